@@ -41,7 +41,9 @@ const PROXY_CHECK_MAX_AGE_MS = 2000;
 /** Replies older than this are stale. The pod's server is polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
-/** How often the pod's memory volume is polled if inotify is unavailable. A crash is then noticed up to this much later. */
+/**
+ * How often the pod's memory volume is polled if inotify is unavailable. A crash is then noticed up to this much later.
+ */
 const FILE_POLL_MS = 100;
 
 /** A periodic task that runs alongside the decision loop. */
@@ -50,17 +52,17 @@ interface PeriodicTask {
   tick(now: number): number;
 }
 
-/** The agent of one pod. Connects the `Driver` to real sockets, files and timers. */
+/** The agent of one pod. It connects the main loop (`Driver`) to real sockets, files and timers. */
 export class Agent implements DriverHost {
   readonly clock: AgentContext['clock'];
   readonly counters = new Counters();
-  /** One rotation per distinct password. */
+  /** The handlers for password changes, one for each distinct password of the topology. */
   readonly passwordRotations: readonly PasswordRotation[];
   /** Certificate renewal. Undefined without TLS. */
   readonly renewal?: CertificateRenewal;
   /**
-   * Handles a Valkey Sentinel's stale votes. Undefined without a Sentinel, and with Redis, whose Sentinel discards such
-   * votes itself.
+   * Restarts a Valkey Sentinel that keeps counting old `master_down` votes. Undefined without a Sentinel, and with
+   * Redis, whose Sentinel discards those votes itself.
    */
   readonly staleVotes?: StaleVotes;
   /** Measures clock skew. Undefined in a pod without a server. */
@@ -83,7 +85,7 @@ export class Agent implements DriverHost {
   private timer?: NodeJS.Timeout;
 
   /**
-   * @param context its `changed` must call this agent's `changed()`
+   * @param context the shared settings and services. `context.changed` must call this agent's `changed()`.
    * @param whenDecided called after every pass of the decision loop
    */
   constructor(
@@ -175,7 +177,8 @@ export class Agent implements DriverHost {
   }
 
   /**
-   * Whether the listener that is used during a TLS transition may forward connections to the server or the Sentinel.
+   * Whether the agent may forward client connections to the server or the Sentinel. It forwards them only while TLS is
+   * being turned on or off.
    */
   mayAdmitClients(part: 'redis' | 'sentinel'): boolean {
     if (part === 'sentinel') return this.observed.sentinel.state === 'running';
@@ -193,7 +196,10 @@ export class Agent implements DriverHost {
     this.driver.runOnce();
   }
 
-  /** Falls back to polling, because other pods can use up the node's inotify instances. */
+  /**
+   * Watches the pod's memory volume for changes. Falls back to polling if inotify fails, because other pods can use up
+   * the node's inotify instances.
+   */
   private watchFiles(): void {
     const { settings, log } = this.context;
     const poll = ({ message }: Error) => {

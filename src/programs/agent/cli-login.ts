@@ -11,16 +11,19 @@ import { TLS_FILES } from './tls/certificate.js';
 import { internalEndpointOf } from './tls/transition.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
-/** The session deletes its password file when it starts. A file of this age belongs to a session that never started. */
+/**
+ * The age at which a leftover password file is deleted. A redis-cli session deletes its file when it starts, so an old
+ * file belongs to a session that never started.
+ */
 const ABANDONED_FILE_AGE_MS = 60_000;
 
 type Target = 'redis' | 'sentinel';
 
 /**
- * Prepares a redis-cli session in one of this pod's engine containers, which do not mount the Secrets. The password goes into
- * a file in the pod's memory volume, so it never leaves the pod.
+ * Prepares a redis-cli session in this pod's server or Sentinel container. Those containers do not mount the Secrets,
+ * so the password goes into a file in the pod's memory volume. It never leaves the pod.
  * @param args `redis` or `sentinel`, and optionally a user
- * @throws Error if the pod has no such part, or there is no such user
+ * @throws Error if the pod does not run the requested process, or the user does not exist
  */
 export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: readonly string[]): CliLogin {
   if (part !== 'redis' && part !== 'sentinel') throw new Error('usage: agent.cjs cli-login redis|sentinel [USER]');
@@ -54,7 +57,9 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
   throw new Error(`User '${user}' cannot log in. Use one of: ${observed.join(', ')}.`);
 }
 
-/** Returns the password that is in force, which differs from the Secret's during a rotation. */
+/**
+ * Returns the password that the pod currently logs in with. During a rotation, it differs from the one in the Secret.
+ */
 function topologyPassword(
   { passwordFile, sentinelPassword, keptDir }: AgentSettings,
   part: Target,

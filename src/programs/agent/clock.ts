@@ -7,8 +7,8 @@ export const STALL_THRESHOLD_MS = 50;
  * node.
  *
  * Before sleeping, the caller announces its latest wake-up time with `expect()`. The next reading counts any delay
- * beyond that time plus `STALL_THRESHOLD_MS` as a stall. A stall that ends before the wake-up time is not detected, so the agent
- * must wake up often while a timeout is running.
+ * beyond that time plus `STALL_THRESHOLD_MS` as a stall. A stall that ends before the wake-up time is not detected, so
+ * the agent must wake up often while a timeout is running.
  */
 export class Clock {
   /** The number of stalls so far. Exported as a metric, together with their total and longest duration. */

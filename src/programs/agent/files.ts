@@ -2,7 +2,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** Only the owner may read these files, because some contain passwords. */
+/** The file mode that gives access only to the owner, because some of the agent's files contain passwords. */
 const PRIVATE_MODE = 0o600;
 
 /** Replaces a file atomically, so that readers never see partial content. Does not call fsync. */

@@ -11,13 +11,13 @@ import { event } from './events.js';
 import { readText, replaceFileOnDisk } from './files.js';
 import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
 
-/** Longer than a peer delays a long poll. */
+/** The timeout for a request to another agent. It is longer than the 2 s for which that agent may delay a long poll. */
 const REQUEST_TIMEOUT_MS = 3000;
-/** The decisions would repeat a failed write at once, so its failure is reported with this delay. */
+/** The delay before a failed write to the volume is reported. Without it, the agent would retry in a tight loop. */
 const FAILED_SAVE_DELAY_MS = 1000;
 
 /**
- * Reads the incarnation record from a data volume.
+ * Reads the topology's phase and data set ID from a data volume. Returns undefined if the volume has no such record.
  * @throws Error if the file exists but is unreadable or invalid, because guessing the phase could lose data
  */
 export function readIncarnation(dataDir: string): IncarnationRecord | undefined {
@@ -34,14 +34,20 @@ function recordPath(dataDir: string): string {
   return join(dataDir, 'incarnation.json');
 }
 
-/** The incarnation record on the pod's volume, and HTTP requests to the other agents. */
+/**
+ * Stores the topology's phase and data set (incarnation) ID on the pod's volume, and fetches those of the other agents
+ * over HTTP.
+ */
 export class PodIncarnation implements IncarnationHost {
   readonly mayReceive: boolean;
   readonly isSite: boolean;
   readonly isFormerSite: boolean;
   readonly stored?: IncarnationRecord;
 
-  /** @param enqueue runs a job after the earlier writes to the volume, and before a server that is started later */
+  /**
+   * @param enqueue queues a write to the volume. The write runs after all earlier writes, and before any later start of
+   *   the server.
+   */
   constructor(
     private readonly context: AgentContext,
     private readonly enqueue: (job: () => Promise<void>) => void,
@@ -64,7 +70,8 @@ export class PodIncarnation implements IncarnationHost {
         () => done(true),
         (error: Error) => {
           this.context.log(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
-          // If only the last fsync failed, the next agent would act on the new record, so this one must too.
+          // If only the last fsync failed, the file has the new record. A restarted agent would use it, so this agent
+          // must too.
           setTimeout(() => done(readText(path) === text), FAILED_SAVE_DELAY_MS);
         },
       ),

@@ -37,7 +37,7 @@ export class Lifecycle {
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
-  /** The token of the server that this agent process started. */
+  /** The token of the container run in which this agent process started the server. */
   private startedHere?: string;
 
   /** @param isServerConnected whether a connection to the pod's own server is established */
@@ -81,7 +81,8 @@ export class Lifecycle {
     const sameSentinel = sentinelToken !== undefined && sentinelToken === this.sentinel.runs;
     if (sameServer) this.data = server.data;
     const { patient, ...ofServer } = durable;
-    // With no record of this Sentinel, assume that the agent that started it has set `patient`, or was about to.
+    // `patient` means that the Sentinel's down-after is raised. Without saved state for this Sentinel, assume that the
+    // agent that started it has raised down-after, or was about to.
     const hasRaisedDownAfter = sameSentinel ? patient : true;
     const isKnown = this.sentinel.runs !== undefined && hasRaisedDownAfter !== undefined;
     return { ...(sameServer && ofServer), ...(isKnown && { patient: hasRaisedDownAfter }) };
@@ -165,9 +166,9 @@ export class Lifecycle {
   }
 
   /**
-   * Restores data files that were set aside as damaged. The server also failed without them, so the cause is something
-   * else, such as a missing module or an unknown command in an ACL rule. The server checks both after parsing its
-   * configuration, and exits in the same way as for a damaged file.
+   * Restores data files that were moved aside as damaged, after the server has also failed without them. The cause is
+   * then something else, such as a missing module or an unknown command in an ACL rule. Those errors look like a
+   * damaged file, because the server detects them after parsing its configuration and exits in the same way.
    */
   private async restoreSetAside(): Promise<void> {
     const { server } = this.saved;

@@ -36,8 +36,8 @@ const SECRET_RETRY_MS = 500;
 const LIVENESS_TIMEOUT_MS = 30_000;
 
 /**
- * The readiness result during a TLS transition while the listener is closed, as it briefly is after the engine or the
- * agent starts.
+ * The readiness result while the agent's listener for both plaintext and TLS is closed. That listener exists only while
+ * TLS is being turned on or off, and is briefly closed after the server, the Sentinel or the agent starts.
  */
 const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
@@ -138,7 +138,8 @@ async function run(settings: AgentSettings): Promise<void> {
   listeners.push(...createDualModeListeners(settings, agent));
   for (const listener of listeners) listener.start();
   const changed = await awaitAddressChange({ settings }, addresses);
-  // All of the agent's state is keyed by address, so it starts again. The kubelet restarts it without touching the server.
+  // All of the agent's state is keyed by address, so it starts again. The kubelet restarts it without touching the
+  // server.
   log(event('addresses-changed', { names: Object.keys(changed).join(','), to: Object.values(changed).join(',') }));
   process.exit(0);
 }
@@ -190,8 +191,8 @@ async function awaitPassword(
 }
 
 /**
- * Waits until a valid certificate is mounted. No engine starts before that, and there is no fallback to plaintext.
- * Returns undefined without TLS.
+ * Waits until a valid certificate is mounted. Neither the server nor the Sentinel starts before that, and there is no
+ * fallback to plaintext. Returns undefined without TLS.
  */
 async function awaitCertificate(settings: AgentSettings, waiting: WaitTracker): Promise<TlsStore | undefined> {
   const { tls, runDir, local } = settings;

@@ -25,8 +25,8 @@ const REQUEST_TIMEOUT_MS = 1000;
  * - No server has any data left.
  * - The last master does not return, and a strict topology cannot determine which server has every confirmed write.
  *
- * If the topology is receiving data, the subcommand ends that phase instead.
- * @param acceptsIncomplete promote a receiving topology even if its load has failed or has not finished
+ * If the topology is importing data, the subcommand instead ends the import and makes the topology writable.
+ * @param acceptsIncomplete whether to end an import even if it has failed or has not finished
  * @throws Error with the reason if nothing was done
  */
 export async function promote(settings: AgentSettings, acceptsIncomplete = false): Promise<AgentEvent> {
@@ -69,7 +69,10 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   return event('promote', { pod: podName }, ": requested. Follow the log of this pod's agent");
 }
 
-/** @throws Error if a promotion by hand would lose data that the person has not agreed to lose */
+/**
+ * Checks that an operator may end the topology's data import by hand.
+ * @throws Error if that would lose data that the operator has not agreed to lose
+ */
 async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
   if (!settings.hasServer || settings.ordinal !== HEAD_ORDINAL) {
     throw new Error('The topology is receiving data, and only server 0 can end that. Run promote in its pod.');
@@ -91,7 +94,7 @@ async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolea
 }
 
 /**
- * Connects to members in the same way as the running agent.
+ * Returns a resolver with which the subcommand connects to members in the same way as the running agent.
  * @throws Error if the certificate is invalid
  */
 function endpointResolverOf(settings: AgentSettings, addresses: MemberAddresses): EndpointResolver {

@@ -9,14 +9,17 @@ import { bindOf } from './tls/transition.js';
 
 const WRITE_RETRY_MS = 1000;
 
-/** Keeps the relay's access file up to date with the password and the certificate in force. */
+/**
+ * Writes the file from which the gateway sidecar reads how to connect to the server (`RelayAccess`). It keeps the file
+ * up to date with the current password and certificate.
+ */
 export class RelayAccessWriter {
   private written?: string;
   private retryAt = -Infinity;
 
   constructor(private readonly context: AgentContext) {}
 
-  /** Returns the time at which it must be called again. */
+  /** Writes the file if its content has changed. Returns when to call this method again. */
   tick(now: number): number {
     const text = JSON.stringify(this.access);
     if (text === this.written) return Infinity;
@@ -45,14 +48,18 @@ export class RelayAccessWriter {
   }
 }
 
-/** The server's `bind` directive. A durable server must not listen on the addresses with `RELAY_SOURCE_PREFIX`. */
+/**
+ * Returns the server's `bind` directive. In the durable profile, it lists explicit addresses, because the server must
+ * not listen on the loopback addresses from which the gateway connects (see `RELAY_SOURCE_PREFIX`).
+ */
 export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
   return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
 }
 
 /**
- * The ACL rules that all users of the server get. After `CLIENT CAPA redirect`, a Valkey replica would redirect its
- * client to the master's own port, which bypasses the relay.
+ * Returns the ACL rules that all users of the server get. With Valkey in the durable profile, they forbid
+ * `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would redirect its client to the master's own port, which
+ * bypasses the gateway.
  */
 export function commonAclRules({ engine, gatewayPort }: Pick<AgentSettings, 'engine' | 'gatewayPort'>): string[] {
   return engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : [];

@@ -4,9 +4,9 @@ import type { VolumeData } from './decide/observed-state.js';
 import { readText, replaceFile } from './files.js';
 import type { LoadFailure } from './observe/volume.js';
 
-/** The saved state of the server's current or most recent run. */
+/** The saved state of the current or most recent server process. */
 export interface ServerRun {
-  /** Identifies the container run. */
+  /** The unique ID of the container run, which changes each time the container restarts. */
   readonly token: string;
   /** The data that was on the volume when the server started. */
   readonly data: VolumeData;
@@ -22,9 +22,12 @@ export interface SavedState {
   readonly server?: ServerRun;
   /** The last failure to load the data files. */
   readonly failure?: LoadFailure;
-  /** The server also failed without its data files, so failures are not blamed on them until it has started. */
+  /**
+   * Whether the server has also failed without its data files. If so, further failures are not attributed to those
+   * files until the server has started successfully.
+   */
   readonly blameless?: boolean;
-  /** Identifies the Sentinel's container run. */
+  /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */
   readonly sentinelToken?: string;
 }
 

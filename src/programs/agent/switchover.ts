@@ -13,9 +13,12 @@ import { readText, remove, writePrivate } from './files.js';
 import { status } from './report/status.js';
 
 const REQUEST_FILE = 'switchover.json';
-/** Every step of a switchover has a timeout. Together they are shorter than this. */
+/** How long the subcommand waits for the result of a switchover. It exceeds the sum of the timeouts of all steps. */
 const RESULT_TIMEOUT_MS = 40_000;
-/** The agent has to serialize its status for each poll, so polling more often could lengthen the pause of writes. */
+/**
+ * How often the subcommand polls the agent for the result. Each poll makes the agent serialize its status, so polling
+ * more often could lengthen the pause of writes.
+ */
 const RESULT_POLL_MS = 250;
 
 type StoredRequest = SwitchoverRequest & { readonly unixMs: number };

@@ -20,8 +20,9 @@ export interface AddressRepairHooks {
 }
 
 /**
- * Carries out `decideAddressRepair`. It runs only in pods that have seen a Service change its ClusterIP. It sends requests of
- * its own, because the agent's other observations already translate former addresses into current ones.
+ * Moves this pod's server and Sentinel to new ClusterIPs, as `decideAddressRepair` orders. It runs only in pods that
+ * have seen a Service change its ClusterIP. It sends its own requests, because the agent's regular polls translate
+ * former addresses into current ones.
  */
 export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);
@@ -105,7 +106,7 @@ export class AddressRepair {
   }
 }
 
-/** @returns undefined if the command failed or timed out */
+/** Sends a command and returns the reply, or undefined if the command failed or timed out. */
 function send(link: Link | undefined, ...command: string[]): Promise<Reply | undefined> {
   return new Promise((resolve) => {
     if (!link) resolve(undefined);

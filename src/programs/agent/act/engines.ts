@@ -22,8 +22,8 @@ import { bindOf } from '../tls/transition.js';
 type Started<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
 /**
- * Starts and kills the pod's server and Sentinel. It writes the configuration first, then sends the order through the
- * container's pipe.
+ * Starts and kills the pod's server and Sentinel. To start either, it writes the configuration file and then sends an
+ * order to the container's launch script through a named pipe.
  */
 export class Engines {
   constructor(
@@ -32,8 +32,8 @@ export class Engines {
     private readonly sentinel: EngineContainer,
     private readonly volume: DataDirectory,
     /**
-     * Called just before the server is ordered to start, with its container's token and whether its files were moved
-     * aside.
+     * Called just before the server is ordered to start. `token` identifies the current start of its container, and
+     * `aside` is true if damaged data files were moved aside.
      */
     private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
   ) {}
@@ -54,8 +54,8 @@ export class Engines {
       port: settings.redisPort,
       dir: join(settings.dataDir, 'redis'),
       pidFile,
-      // The server announces its host name from the first stage of a TLS transition, so that no Sentinel of the next
-      // stage sees it under both its name and its address.
+      // The server announces its host name as soon as TLS starts to be turned on. Otherwise a Sentinel that already
+      // uses TLS would list it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
       authLines: accounts.lines('server', passwords, commonAclRules(settings)),
       login: loginOf(settings, 'replication', passwords.used),

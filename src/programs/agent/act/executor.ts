@@ -20,19 +20,28 @@ import { resultOf } from './result-of.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
 
-/** The longest time for which the relay's drain delays a switchover. */
+/**
+ * In the durable profile, how long a switchover waits for the gateway to release the replies that it is holding back.
+ */
 const DRAIN_TIMEOUT_MS = 100;
 
 /** The timeout for a command to a server. */
 const COMMAND_TIMEOUT_MS = 1000;
 
-/** Executes orders, each with a timeout, and records the results of the numbered ones. It makes no decisions. */
+/**
+ * Performs the actions (orders) that the decision functions return, each with a timeout. If an order has a number, its
+ * result is recorded under that number.
+ */
 export class Executor {
-  /** A separate connection for position marks, because a pause of writes would block every command behind a mark. */
+  /**
+   * The connection that writes the master's epoch and offset into the AOF. It is separate because a pause of writes
+   * would block every later command on it.
+   */
   private readonly marks: Link;
   private readonly lease: Lease;
   /**
-   * The queue of writes to the volume. They run in the order decided, so that a fact is on disk before a server starts.
+   * The queue of writes to the volume. They run in sequence, so that flags such as `incomplete` are on disk before a
+   * server starts.
    */
   private files: Promise<void> = Promise.resolve();
   private readonly unwritten = new Set<VolumeFact>();
@@ -87,7 +96,7 @@ export class Executor {
     'reconnect-sentinel': () => this.sentinels.reconnect(),
   };
 
-  /** Starts the server, unless a fact could not be written to disk and so might be lost. */
+  /** Starts the server, unless a flag such as `incomplete` could not be written to the volume. */
   private async startServer(order: Extract<Order, { do: 'start-server' }>): Promise<void> {
     if (this.unwritten.size > 0)
       throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
@@ -101,7 +110,10 @@ export class Executor {
     this.unwritten.delete(fact);
   }
 
-  /** A server replaces `dump.rdb` by renaming another file, so the link keeps the old content. */
+  /**
+   * Keeps the current `dump.rdb` under the name `file`, as a hard link. The server replaces `dump.rdb` by renaming
+   * another file, so the link keeps the old content.
+   */
   private async keepDump(file: string, number: number): Promise<void> {
     const folder = join(this.context.settings.dataDir, 'redis');
     try {
@@ -118,7 +130,10 @@ export class Executor {
     this.send(this.context.plan.me, command, number);
   }
 
-  /** Only a switchover waits for the result of its pause. The fence must not wait for the relay. */
+  /**
+   * Pauses writes on the local server. In the durable profile, a switchover (which passes `number`) first lets the
+   * gateway release the replies that it is holding back. Fencing a master must not wait for that.
+   */
   private pause(ms: number, number: number | undefined): void {
     const { local, gatewayPort } = this.context.settings;
     const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);

@@ -9,10 +9,13 @@ import { serverLink } from '../observe/servers.js';
  * More replicas than any topology has. WAIT for this many always times out, and requiring this many blocks all writes.
  */
 const UNREACHABLE_REPLICA_COUNT = 999;
-/** The timer that allows writes again is set this much later than needed, because each reset takes a new connection. */
+/**
+ * The extra delay on the timer that allows writes again after the lease has expired. It lets one timer cover several
+ * renewals, because each new timer needs a new connection.
+ */
 const RELEASE_STEP_MS = 2500;
 
-/** One period of the lease. */
+/** One period of the master's lease, which begins with a renewal. */
 interface LeaseTerm {
   readonly link: Link;
   /** The latest time at which this period ends, on the real-time clock. Infinity until the server has started it. */
@@ -21,14 +24,15 @@ interface LeaseTerm {
 }
 
 /**
- * Makes the local server block writes by itself unless the lease is renewed in time. The command that blocks writes is
- * pipelined behind a WAIT that can only time out. The command that allows writes again waits in the same way on another
- * connection. This works if the agent hangs. If the agent's process exits, its connections close and neither command
- * runs.
+ * Implements the master's lease: the local server blocks writes by itself unless the agent renews the lease in time.
  *
- * A period is revoked by pipelining the opposite command behind it. The server runs both with no other client in
- * between, and the connection can be reused. Closing the connection would also work, but a new one for each renewal
- * takes twice the CPU time, and a handshake with TLS.
+ * The command that blocks writes is pipelined behind a WAIT that can only time out, and so acts as a timer. The command
+ * that allows writes again waits in the same way on another connection. This works even if the agent hangs. If the
+ * agent's process exits, its connections close and neither command runs.
+ *
+ * A renewal cancels the previous timer by pipelining the opposite command behind it. The server runs both commands with
+ * no other client in between, and the connection can be reused. Closing the connection would also work, but a new one
+ * for each renewal takes twice the CPU time, and a handshake with TLS.
  */
 export class Lease {
   private term?: LeaseTerm;
@@ -54,7 +58,8 @@ export class Lease {
   /**
    * Cancels the lease by closing its connections.
    *
-   * @param mayWrite also undo a refusal of writes, as a replica needs in case it is promoted
+   * @param mayWrite whether to allow writes again if an expired lease has blocked them. A replica needs this, because
+   *   it may be promoted later.
    */
   end(mayWrite: boolean): void {
     for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();
@@ -85,7 +90,8 @@ export class Lease {
   private revoke(term: LeaseTerm, nextEndsAt: number): void {
     const { link } = term;
     term.isRevoked = true;
-    // A period that a stalled server started late could end after the next one, and would undo its refusal of writes.
+    // Close the connection if a stalled server started this period late. It could end after the next period, and would
+    // then allow writes that the next period has blocked.
     if (term.endsBy >= nextEndsAt || link.connectedSince === undefined) link.abort();
     else this.allow(link, () => (this.term ? this.spare.push(link) : link.abort()));
   }

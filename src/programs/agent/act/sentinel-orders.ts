@@ -39,9 +39,8 @@ export class SentinelOrders {
   }
 
   /**
-   * Announces a master and its epoch in the hello message that Sentinels use among themselves. A Sentinel ignores its
-   * own messages, so the nearest one is named as the sender for all others, and another one as the sender for the
-   * nearest.
+   * Announces a master and its epoch to all Sentinels, in the hello message that they use among themselves. Each
+   * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
    */
   announce(master: MemberAddress, epoch: number, number: number | undefined): void {
     const { plan } = this.context;
@@ -115,8 +114,8 @@ export class SentinelOrders {
   }
 
   /**
-   * Builds a hello message with host names or IP addresses, whichever the recipient uses, because it passes that form
-   * on to clients.
+   * Builds a Sentinel hello message for the recipient `to`. It has host names if the recipient uses host names, and IP
+   * addresses otherwise, because the recipient passes the addresses on to clients.
    */
   private hello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): string {
     const { settings, plan, memberNames } = this.context;

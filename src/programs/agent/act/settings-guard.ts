@@ -22,9 +22,12 @@ import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
-/** How long the status lists a change. The alert fires for the same time. */
+/** How long the agent's status lists a setting that was changed at runtime. The alert fires for the same time. */
 const CHANGE_RETENTION_MS = 900_000;
-/** While an operator keeps this file in the pod's memory volume, changes are reported but not restored. */
+/**
+ * The name of a file that an operator can create in the pod's memory volume. While it exists, the agent reports changed
+ * settings but does not restore them.
+ */
 const KEEP_SETTINGS_FILE = 'keep-settings';
 
 export interface SettingsGuardHost {
@@ -34,7 +37,10 @@ export interface SettingsGuardHost {
   log(event: AgentEvent): void;
 }
 
-/** Restores and reports the settings of this pod's server and Sentinel that guarantees depend on. See `decide/settings.ts`. */
+/**
+ * Reports and undoes runtime changes to important settings of this pod's server and Sentinel. See `decide/settings.ts`
+ * for the settings, which the topology's guarantees depend on.
+ */
 export class SettingsGuard {
   private readonly checks = new Periodic(CHECK_INTERVAL_MS);
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
@@ -54,7 +60,9 @@ export class SettingsGuard {
     if (plan.hasSentinel) this.sentinelChanges = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
-  /** The changes that were restored in the last 15 minutes, and those that are still in force. */
+  /**
+   * The changed settings: those that were restored in the last 15 minutes, and those that still have the wrong value.
+   */
   get status(): SettingChange[] {
     const now = this.context.clock.now();
     return [...this.changes.values()].flatMap(({ seenAt, ...change }) => {
@@ -63,7 +71,7 @@ export class SettingsGuard {
     });
   }
 
-  /** @returns the time of the next check */
+  /** Checks the settings if a check is due, and returns the time of the next check. */
   tick(now: number): number {
     if (this.checks.isUp(now)) {
       Promise.all([this.checkServer(), this.checkSentinel()]).catch((error: Error) =>
@@ -105,7 +113,10 @@ export class SettingsGuard {
     await this.handle({ setting: 'monitor', found: 'none', expected: settings.masterName }, () => this.monitorAgain());
   }
 
-  /** An agent needs a moment to undo its own change of down-after, so another value must be seen in two checks in a row. */
+  /**
+   * Returns the Sentinel's changed settings, except for changes that agents made. An unexpected down-after counts only
+   * if two checks in a row find it, because an agent needs a moment to undo its own change.
+   */
   private withoutAgentsChanges(expected: SettingValues, master: SettingValues): ChangedSetting[] {
     const isForeign =
       master.get(DOWN_AFTER) !== expected.get(DOWN_AFTER) && !mayAdjustDownAfter(master, this.context.plan);
@@ -115,8 +126,9 @@ export class SettingsGuard {
   }
 
   /**
-   * Restarts the Sentinel with its last master and epoch. SENTINEL MONITOR would reset the epochs, and so allow a second
-   * vote in an epoch. If no member is known as master, the Sentinel adopts the master of the others.
+   * Undoes SENTINEL REMOVE by restarting the Sentinel with its last master and epoch. SENTINEL MONITOR would reset the
+   * epochs, and so allow a second vote in an epoch. If the last master is unknown or not a member, the Sentinel starts
+   * with the master that the other Sentinels report.
    */
   private async monitorAgain(): Promise<boolean> {
     const { dataDir, masterName, redisPort, quorum } = this.context.settings;
@@ -142,7 +154,10 @@ export class SettingsGuard {
     }
   }
 
-  /** @param restore returns whether it succeeded */
+  /**
+   * Restores a changed setting unless an operator has disabled that, and reports the change.
+   * @param restore returns whether it succeeded
+   */
   private async handle(change: ChangedSetting, restore: () => Promise<boolean>): Promise<void> {
     const { settings, clock } = this.context;
     const isRestored = !existsSync(join(settings.runDir, KEEP_SETTINGS_FILE)) && (await restore());

@@ -8,7 +8,10 @@ import type { SentinelConnections } from '../observe/sentinels.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 
-/** Connects the decision about stale votes to the local Sentinel. */
+/**
+ * Restarts the local Sentinel if it keeps counting old `master_down` votes. `StaleVotesDriver` decides when, and this
+ * class queries the real Sentinel.
+ */
 export class StaleVotes implements StaleVotesHost {
   private readonly driver = new StaleVotesDriver(this);
 

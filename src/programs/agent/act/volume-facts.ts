@@ -6,7 +6,7 @@ import { replaceFileOnDisk, syncDirectory } from '../files.js';
 import { baseOf } from '../observe/append-only.js';
 
 /**
- * Stores facts that must outlive the pod as files on the data volume. Each write is synced to disk before it returns.
+ * Stores flags that must outlive the pod as files on the data volume. Each write is synced to disk before it returns.
  */
 export class VolumeFacts {
   /** The values already written, so that they are not written again. */
@@ -15,7 +15,7 @@ export class VolumeFacts {
   constructor(private readonly dataDir: string) {}
 
   async write(fact: VolumeFact, holds: boolean): Promise<void> {
-    // `outdated` names the current base file, which may have changed, so it is always written again.
+    // The `outdated` file holds the name of the AOF base file, which may have changed, so it is always written again.
     const isOfFile = holds && fact === 'outdated';
     if (this.cached.get(fact) === holds && !isOfFile) return;
     const path = factPath(this.dataDir, fact);

@@ -20,8 +20,8 @@ export interface Login {
 }
 
 /**
- * Returns the credentials of an internal user. Its password is derived from the topology's password. Without `users`,
- * or while `default` is still in use, the result is the `default` user with the password itself.
+ * Returns the credentials of an internal ACL user, whose password is derived from the topology's `password`. If `users`
+ * is not set, or the topology's processes still log in as `default`, it returns only the unchanged `password`.
  */
 export function loginOf(
   { users }: Pick<AgentSettings, 'users'>,
@@ -87,7 +87,7 @@ export class Accounts {
     return setUser(name, this.listed?.hashesOf(name) ?? []);
   }
 
-  /** Returns undefined for a user that is disabled or needs no password. */
+  /** Returns the hashes of a user's valid passwords, or undefined if the user is disabled or needs no password. */
   private hashesOf(name: string, rights: string): readonly string[] | undefined {
     if (/^(off|on nopass)\b/.test(rights)) return undefined;
     if (this.isListed(name)) return this.listed?.hashesOf(name) ?? [];
@@ -132,7 +132,7 @@ export function hashOf(password: string): string {
   return createHash('sha256').update(password).digest('hex');
 }
 
-/** A user without a password is disabled. */
+/** Returns the ACL rules that enable a user with these password hashes. Without hashes, they disable the user. */
 function passwordRules(hashes: readonly string[]): string {
   return hashes.length === 0 ? 'off' : ['on', ...hashes.map((hash) => `#${hash}`)].join(' ');
 }

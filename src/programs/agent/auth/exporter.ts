@@ -39,7 +39,7 @@ export class ExporterPasswords {
     private readonly log: (event: AgentEvent) => void,
   ) {}
 
-  /** Returns the time of the next run. */
+  /** Updates the password file and reloads the exporter if needed. Returns when to call this method again. */
   tick(now: number): number {
     const { exporter } = this.settings;
     if (!exporter) return Infinity;

@@ -64,7 +64,7 @@ export class PasswordRotation implements PasswordHost {
     return this.driver.status;
   }
 
-  /** Returns the time of the next run. */
+  /** Advances the rotation if a check is due, and returns the time of the next check. */
   tick(now: number): number {
     return this.driver.tick(now);
   }
@@ -129,8 +129,8 @@ export class PasswordRotation implements PasswordHost {
   }
 
   /**
-   * The commands for one rotation step. Never use a bare `resetpass` or `CONFIG SET requirepass`, because both remove
-   * the other password.
+   * Returns the commands for one rotation step. Never add a bare `resetpass` or `CONFIG SET requirepass` here, because
+   * both would remove the second password, which must stay valid during the rotation.
    */
   private commands(part: PasswordProcess, step: PasswordStepName): Command[] {
     const { settings, accounts } = this.context;

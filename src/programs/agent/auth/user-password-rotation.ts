@@ -35,7 +35,7 @@ export class UserPasswordRotation {
     return Object.fromEntries(this.listed.users.map((user) => [user, this.stateOf(user)]));
   }
 
-  /** Returns the time of the next run. */
+  /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
   tick(now: number): number {
     if (this.schedule.isUp(now)) {
       this.poll();

@@ -23,7 +23,10 @@ export interface AgentSettings extends Policy {
   readonly agentPort: number;
   /** The port on which the agent streams the server's role to the clients' proxies. */
   readonly rolePort: number;
-  /** The HTTP port of the gateway whose relay holds this server's replies. Undefined unless the profile is durable. */
+  /**
+   * The HTTP port of the gateway sidecar, which holds back the server's replies until replicas have confirmed the
+   * writes. Undefined unless the profile is `durable`.
+   */
   readonly gatewayPort?: number;
   /** The pod's IP address in each address family. Undefined unless the profile is durable. */
   readonly podIps?: readonly string[];
@@ -40,13 +43,16 @@ export interface AgentSettings extends Policy {
   readonly persistent: boolean;
   /** The data is persisted as RDB snapshots instead of an AOF. */
   readonly snapshots: boolean;
-  /** An empty volume may enter the receiving phase. It has no effect on a volume that is in use. */
+  /**
+   * Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. It
+   * has no effect on a volume that is in use.
+   */
   readonly mayReceive: boolean;
-  /** The topology file has `standbyOf`. */
+  /** Whether the topology is one of two disaster recovery sites, because its file sets `standbyOf`. */
   readonly isSite: boolean;
-  /** The topology file has `standbyOf: none`. */
+  /** Whether the topology has stopped being a disaster recovery site, because its file sets `standbyOf: none`. */
   readonly isFormerSite: boolean;
-  /** The planned memory of the server's container, in bytes. */
+  /** The memory that the topology's configuration assigns to the server's container, in bytes. */
   readonly memory: number;
   /**
    * The path of the servers' mounted password, which the Sentinels also use unless they have their own. Undefined
@@ -65,11 +71,14 @@ export interface AgentSettings extends Policy {
   readonly dataDir: string;
   readonly runDir: string;
   /**
-   * The directory that stores the current passwords. With `users`, only the agent can access it. Otherwise it is
-   * `runDir`.
+   * The directory that stores the current passwords. If `users` is set, only the agent can access it. Otherwise it is
+   * the same as `runDir`.
    */
   readonly keptDir: string;
-  /** Holds a password file for each user with a Secret of its own. The `backup` user can exist without `users`. */
+  /**
+   * The directory with one password file for each user that has its own Secret. It can be set without `users`, for the
+   * `backup` user.
+   */
   readonly usersDir?: string;
 }
 
@@ -90,7 +99,10 @@ export interface UserSettings {
   readonly default: 'closed' | 'open' | 'used';
 }
 
-/** @throws SettingsError if a variable is missing or invalid */
+/**
+ * Reads the agent's settings from its environment variables.
+ * @throws SettingsError if a variable is missing or invalid
+ */
 export function readSettings(environment: Environment): AgentSettings {
   return readEnvironment(environment, agentSettings);
 }

@@ -8,7 +8,7 @@ const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   'had-data': 'sentinel/had-data',
 };
 
-/** The path of the marker file that records a fact about the volume. */
+/** The path of the file on the data volume whose existence means that the flag `fact` is set. */
 export function factPath(dataDir: string, fact: VolumeFact): string {
   return join(dataDir, FACT_FILES[fact]);
 }
@@ -20,8 +20,8 @@ export function serverAddressesPath(dataDir: string): string {
 
 /**
  * The path of the server's PID file, which the server writes after parsing its configuration and before loading its
- * data. If the server exited without writing it, the data files were not the cause. The reverse does not hold, because
- * modules and the commands in ACL rules are also checked after that point.
+ * data. If the server exits without writing it, the data files were not the cause. If it exits later, the cause may be
+ * the data files, a module, or a command in an ACL rule.
  */
 export function pidFilePath(runDir: string): string {
   return join(runDir, 'redis.pid');

@@ -1,14 +1,22 @@
-/** An address that this pod has replaced is accepted again only after this long. CoreDNS caches replies for up to 30 s. */
+/**
+ * How long DNS must keep returning a Service's former address before the pod switches back to it. The reply may be
+ * stale, because CoreDNS caches replies for up to 30 s.
+ */
 const STALE_DNS_MS = 45_000;
-/** How long the restart of the Sentinel waits for the replicas to announce their new addresses, or for a failover. */
+/**
+ * The longest delay of the Sentinel's restart after the members' addresses have changed. The restart waits for the
+ * replicas to announce their new addresses, and for a running failover to finish.
+ */
 const SENTINEL_RESTART_DEADLINE_MS = 10_000;
-/** The time that a restarted Sentinel is given before it can be restarted again. */
+/** The minimum interval between two restarts of the local Sentinel. */
 const SENTINEL_RESTART_INTERVAL_MS = 10_000;
 
 /** ClusterIPs by the DNS name of their Service. */
 export type AddressMap = Readonly<Record<string, string>>;
 
-/** New addresses that DNS has returned in every lookup since a point in time. */
+/**
+ * An address change that is not confirmed yet: the new addresses, and since when every DNS lookup has returned them.
+ */
 export interface PendingChange {
   readonly changed: AddressMap;
   readonly since: number;
@@ -41,14 +49,17 @@ export function decideAddressChange(
   return mayBeCached && now - before.since < STALE_DNS_MS ? { pending: before } : { adopt: changed };
 }
 
-/** Where this pod's server and Sentinel still use former addresses. A part that did not reply is undefined. */
+/**
+ * Shows whether this pod's server and Sentinel still use ClusterIPs that have been replaced. A field is undefined if
+ * its server or Sentinel did not reply.
+ */
 export interface FormerAddressUse {
   /** Undefined unless this pod's server replicates from another member. */
   readonly replica?: { readonly usesFormerMaster: boolean; readonly isSyncing: boolean };
-  /** The master's own report, received through its current address. */
+  /** Which former addresses appear in the master's list of replicas. The master is queried at its current address. */
   readonly master?: { readonly listsThisReplicaAsFormer: boolean; readonly listsFormerReplica: boolean };
   readonly sentinel?: {
-    /** The Sentinel was started before the change, or reports a former address as the master. */
+    /** The Sentinel was started before the addresses changed, or reports the master under a former address. */
     readonly isOutdated: boolean;
     readonly listsFormerReplica: boolean;
   };
@@ -64,10 +75,11 @@ export interface AddressRepairMemory {
 }
 
 /**
- * Moves this pod's server and Sentinel to the new addresses. No server restarts and no role changes, so no data is lost.
+ * Moves this pod's server and Sentinel to the new addresses. No server restarts and no role changes, so no data is
+ * lost.
  *
- * A Sentinel learns replicas from the master and never forgets one. Its restart therefore waits until the master lists only
- * current addresses.
+ * A Sentinel learns replicas from the master and never forgets one. Its restart therefore waits until the master lists
+ * only current addresses.
  *
  * | observed                                           | unless                                         | then                 |
  * |----------------------------------------------------|------------------------------------------------|----------------------|

@@ -32,8 +32,8 @@ import { decidePlannedStop, isPromoting, isSwitchingOver } from './switchover-st
 import { decideTakeover } from './takeover.js';
 
 /**
- * Runs one round of all the agent's decisions, each with its own memory. It uses no I/O, clock or randomness, so the
- * same observed state and memory always produce the same orders.
+ * Runs each of the agent's decision functions once, and returns their combined orders and their state for the next
+ * round. It uses no I/O, clock or randomness, so the same arguments always produce the same orders.
  */
 export function decide(observed: ObservedState, memory: Memory): Decision {
   const { plan } = observed;
@@ -63,7 +63,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
 
   const before = { switchover: memory.switchover, handOver: memory.handOver, durable };
   const requested = round.add('switchover', decideSwitchover(observed, before, nextNumber));
-  // A pod that is stopped during a switchover on request waits for its end.
+  // If the pod is stopped during a manually requested switchover, that switchover finishes first.
   const handOver = requested.switchover.request
     ? requested.handOver
     : round.add('hand-over', decidePlannedStop(observed, requested.handOver, nextNumber));

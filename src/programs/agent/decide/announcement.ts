@@ -5,18 +5,25 @@ import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import { freshInfo, isSilent, majority, reportedMaster, runningInfo } from './views.js';
 
-/** An agent announces its promotion at once. If it has not after this long, it is assumed to have died. */
+/**
+ * How long to wait for another agent to announce the promotion that it has performed. An agent announces at once, so
+ * after this long it is assumed to have died.
+ */
 const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
-/** After this long, the announcement is left to the Sentinels, which notice a promotion within a second or two. */
+/**
+ * How long the agent tries to announce its server's promotion. After that, it relies on the Sentinels, which notice a
+ * promotion within a second or two.
+ */
 const ANNOUNCE_DEADLINE_MS = 3000;
 
 /**
  * Announces the local server as master when another process has promoted it. An elected Sentinel notices the promotion
  * only with its next INFO, up to a second later, and clients are not notified until then.
  *
- * This makes no decision of its own. A majority has elected the Sentinel in one epoch, and that Sentinel lists this
- * server as promoted, so the announcement is the one that it would make. An elected agent promotes one server per epoch
- * and announces it itself. If that agent dies in between, the promoted server's agent does it.
+ * The agent only announces the result of an election that has already been held. If a majority has elected a Sentinel
+ * in one epoch, and that Sentinel lists this server as promoted, it would make the same announcement. If an agent was
+ * elected, it promotes one server per epoch and normally announces that server itself. If it dies in between, the
+ * promoted server's agent makes the announcement.
  *
  * The first matching row applies.
  *

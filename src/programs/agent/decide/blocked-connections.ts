@@ -4,11 +4,15 @@ import type { Step } from './orders.js';
 import type { SwitchoverPhase } from './switchover-phases.js';
 import { localServer } from './views.js';
 
-/** The interval at which blocked connections are closed: half of the shortest down-after that a topology may have. */
+/**
+ * How often the Sentinels' connections are closed while a pause of writes blocks them. The value is half of the
+ * shortest down-after that a topology may have.
+ */
 const CLOSE_INTERVAL_MS = 500;
 
 /**
- * Keeps a master with paused writes from appearing down.
+ * Keeps the Sentinels from considering the master down while its writes are paused, by closing their blocked
+ * connections.
  *
  * Sentinels publish their hello messages on the master, and the pause blocks PUBLISH. The PINGs on that connection then
  * get no reply either. After down-after, the Sentinels would promote a replica that may lack writes. This lost writes
@@ -30,7 +34,8 @@ export function decideBlockedConnections(
 ): Step<BlockedConnectionsMemory> {
   const { now } = observed;
   const { state, since } = observed.server;
-  // The request is withdrawn when the switchover ends, and only then does the server start to shut down.
+  // The preStop hook withdraws its request when the switchover ends, and only then does the server start to shut down.
+  // So remember which server process is stopping.
   const stopping = phase === 'over' ? since : memory.stopping;
   const waits = fenced || phase === 'catch-up' || phase === 'by-sentinel' || stopping === since;
   if (!waits || state !== 'running' || localServer(observed)?.info?.role !== 'master') {

@@ -4,8 +4,8 @@ import type { ObservedState, PodConfig } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 
 /**
- * The time that the agent gets to raise down-after before a timeout expires. Each Sentinel writes its file before it
- * replies.
+ * How long before a failover timeout the server must start to reply BUSY. The agent needs this time to raise
+ * down-after, because each Sentinel writes its configuration file before it replies.
  */
 const RAISE_MARGIN_MS = 1000;
 /**
@@ -14,8 +14,8 @@ const RAISE_MARGIN_MS = 1000;
  */
 const SCRIPT_KILL_AFTER_MS = 10_000;
 /**
- * After a script has run for this long, the master is given up. The time since `SCRIPT_KILL_AFTER_MS` lets the local Sentinel kill
- * the script with its next PING.
+ * After a script has run for this long, the agent allows a failover. The gap after `SCRIPT_KILL_AFTER_MS` gives the
+ * local Sentinel time to kill the script with its next PING.
  */
 const SCRIPT_FAILOVER_AFTER_MS = 13_000;
 const KILL_RETRY_MS = 5000;
@@ -31,8 +31,8 @@ export function busyReplyMs({ strict, maxLag, downAfter }: Pick<PodConfig, 'stri
 }
 
 /**
- * Returns the Sentinels' down-after while the master runs a long script, in milliseconds. Nothing else sets this value,
- * so it identifies that state.
+ * Returns the raised down-after that the Sentinels get while the master runs a long script, in milliseconds. The value
+ * is used for nothing else, so it also shows that down-after was raised because of a script.
  */
 export function busyDownAfter({ downAfter }: Pick<PodConfig, 'downAfter'>): number {
   return downAfter + 20_000;

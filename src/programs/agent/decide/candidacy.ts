@@ -8,7 +8,10 @@ import { comparePositions, positionText, provenPosition } from './position.js';
 import { afterPromotion, stepTakeover } from './takeover.js';
 import { freshInfo, isOpaque, majority, reportedMaster, runningInfo } from './views.js';
 
-/** How long a candidate waits for servers that start later before it may be promoted. */
+/**
+ * After a full outage, how long a candidate for master waits before it may be promoted. The wait lets servers that
+ * start later become candidates too.
+ */
 export const CANDIDACY_WAIT_MS = 10_000;
 const MAX_OBSERVATION_AGE_MS = 2500;
 
@@ -18,10 +21,10 @@ export interface CandidacyState {
 }
 
 /**
- * Elects a new master when the last master does not return and no replica is promotable, as after a full outage.
- * Servers run as candidates, which serve no clients and publish their positions. The most up-to-date candidate among a
- * majority promotes itself. A replica that has never synced with its master becomes a candidate after the same delay as
- * a server that has not started.
+ * Elects a new master when the last master does not return and no replica is promotable, as after a full outage. The
+ * servers run as candidates: they serve no clients, and publish their position (how up to date their data is). Once a
+ * majority of the servers are candidates, the most up-to-date one promotes itself. A running replica that has never
+ * synced with its master becomes a candidate too, after the same delay as a server that waits to start.
  *
  * With `promote-if-certain`, as in `strict`, the new master must have every write that WAIT confirmed. Such a write is
  * on the master and on half of the servers, so every majority includes a server that has it. A majority must therefore
@@ -188,14 +191,17 @@ function reportedSince(
 }
 
 /**
- * Whether a poll sent at or after `since` has returned the server's INFO, or has failed. A reply with only its position
- * does not count, because that does not show a promotion.
+ * Whether a poll that was sent at or after `since` has returned the server's INFO, or has failed. Replies to other
+ * queries do not count, because only INFO shows whether the server was promoted.
  */
 function hasPollResultSince(seen: ObservedServer | undefined, since: number): boolean {
   return seen !== undefined && (seen.contact === 'answered' ? seen.infoAt : seen.askedAt) >= since;
 }
 
-/** Counts the candidates and finds the best. The lowest ordinal wins a tie, so all agents reach the same result. */
+/**
+ * Counts the servers that are candidates for master, and finds the most up-to-date one. The lowest ordinal wins a tie,
+ * so all agents reach the same result.
+ */
 function rankCandidates(observed: ObservedState): {
   count: number;
   exact: number;

@@ -1,13 +1,13 @@
 import type { ObservedState } from './observed-state.js';
 import { infoAt, majority, reportedMaster, runningInfo } from './views.js';
 
-/** The maximum age of the observations that allow clients in. */
+/** Older replies from the server and the Sentinels are ignored when deciding whether clients may connect. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
 /**
- * Decides whether connections that pass through the agent may reach the local server. While the agent was down, its
- * server was unreachable and may have been replaced. A replaced master would accept writes that are then lost. The same
- * applies after the agent has stalled for as long as a failover takes.
+ * Decides whether the agent may forward client connections to the local server, as it does while TLS is being turned on
+ * or off. If the agent was down, its server was unreachable, and a failover may have happened. The old master would
+ * then accept writes that are lost. The same risk exists after the agent has stalled for as long as a failover takes.
  *
  * The first matching row applies.
  *
@@ -20,7 +20,8 @@ const MAX_OBSERVATION_AGE_MS = 5000;
  * | It is a master, and a majority of the Sentinels reports it | Yes |
  * | Otherwise | No |
  *
- * @param stalledAt when the agent last resumed after such a stall. Earlier observations do not count.
+ * @param stalledAt when the agent last resumed after a stall that was long enough for a failover. Earlier observations
+ *   do not count.
  */
 export function mayAdmitClients(observed: ObservedState, hasStarted: boolean, stalledAt?: number): boolean {
   if (observed.server.state !== 'running') return false;

@@ -4,28 +4,30 @@ import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { isSilent, majority, runningInfo } from './views.js';
 
-/** The time beyond down-after within which the other side of a partition has elected a master. */
+/** The time that the other side of a network partition needs to elect a master, once down-after has passed. */
 const REMOTE_ELECTION_MS = 1000;
-/** How long the local Sentinel stays down. Client libraries have tried another Sentinel by then. */
+/** How long an isolated master's Sentinel is kept down, so that client libraries try another Sentinel. */
 const SENTINEL_DOWNTIME_MS = 10_000;
-/** The interval between disconnects, for clients that came back through a Sentinel that still reported this master. */
+/**
+ * How often an isolated master disconnects its clients. Clients can come back through a Sentinel that still reports
+ * this master.
+ */
 const DISCONNECT_INTERVAL_MS = 2000;
 /**
- * The minimum interval between two such Sentinel restarts. The kubelet delays a container that exits twice in ten
- * minutes.
+ * The minimum interval between two restarts of the local Sentinel to redirect clients. The kubelet delays a container
+ * that exits twice in ten minutes.
  */
 const MIN_RESTART_INTERVAL_MS = 600_000;
 /** The Sentinel polling interval while too few replicas are connected. */
 const SENTINEL_POLL_MS = 500;
 
 /**
- * Sends the clients of an isolated master to the other side of a network partition. A client may reach both sides. This
- * master rejects its writes and the local Sentinel keeps reporting this master, while the other side has a writable
- * one.
+ * Makes the clients of an isolated master look for the master on the other side of a network partition. A client may be
+ * able to reach both sides. It would stay with this master, which rejects its writes, because the local Sentinel keeps
+ * reporting this master.
  *
  * The agent cannot tell whether another side exists or the other nodes are dead, so it stops the Sentinel for only a
- * few seconds. A client that reaches another Sentinel stays with it. A client that does not comes back and can still
- * read.
+ * few seconds. A client that reaches another Sentinel stays with it. All other clients come back and can still read.
  *
  * The first matching row applies.
  *
@@ -82,7 +84,7 @@ export function decideClientRedirect(
 
 const EMPTY_MEMORY: ClientRedirectMemory = {};
 
-/** Returns the memory for the state in which the Sentinel may run and clients may stay. */
+/** Returns `memory` with any redirect of clients ended, so that the local Sentinel may run and clients may stay. */
 function withoutRedirect(memory: ClientRedirectMemory, hadReplicas = memory.hadReplicas): ClientRedirectMemory {
   return memory.isAway || hadReplicas !== memory.hadReplicas ? { hadReplicas, sentAt: memory.sentAt } : memory;
 }

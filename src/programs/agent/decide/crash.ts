@@ -12,8 +12,10 @@ const MAX_OBSERVATION_AGE_MS = 1000;
 
 /**
  * Fails over at once, without waiting for down-after, when the local master's process has exited. This is safe for
- * three reasons: the refused connection proves that the server is dead, the guard (start.ts) keeps it from listening
- * again while a replica is promotable, and a majority of the Sentinels must elect the agent.
+ * three reasons:
+ * - The refused connection proves that the server is dead.
+ * - The server is not started again while a replica is promotable (see start.ts).
+ * - A majority of the Sentinels must elect the agent.
  *
  * The first matching row applies.
  *

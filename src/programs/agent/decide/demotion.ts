@@ -5,23 +5,26 @@ import type { MemberAddress, ObservedState } from './observed-state.js';
 import { type Step, withMemory } from './orders.js';
 import { freshInfo, freshView, isDetached, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
-/** The minimum time between the two polls of the Sentinels that must report the same master. */
+/**
+ * The minimum time between two polls of the Sentinels. Both polls must report the same new master before the local
+ * server is made its replica.
+ */
 const CONFIRMATION_GAP_MS = 200;
 const MAX_OBSERVATION_AGE_MS = 1500;
-/** The maximum age of the Sentinel replies that determine the epoch at the time of a promotion. */
+/** The maximum age of the Sentinel replies from which the agent reads the current epoch when its server is promoted. */
 const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 /**
- * In `strict`, how long a replaced master waits for the new master to reply. A reported master has been promoted, so if
- * it does not reply as master for this long, it has exited since.
+ * In the `strict` profile, how long an old master waits for the new master to reply before becoming its replica anyway.
+ * Sentinels only report a server that was promoted, so if it does not reply as master for this long, it has exited.
  */
 const NEW_MASTER_TIMEOUT_MS = 3000;
 /** The delay before a REPLICAOF that had no effect is sent again. */
 const REPLICAOF_RETRY_MS = 1000;
 
 /**
- * Points the local server at the master that a majority of the Sentinels reports. Sentinel itself would take about ten
- * seconds. A replaced master also disconnects its clients, so that pooled connections move. A replica that missed the
- * announcement is reconfigured too, because a `strict` master accepts no writes without a replica.
+ * Makes the local server a replica of the master that a majority of the Sentinels reports. Sentinel itself would take
+ * about ten seconds to do so. An old master also disconnects its clients, so that pooled connections move. A replica
+ * that missed the failover is reconfigured too, because a `strict` master accepts no writes without a replica.
  *
  * The first matching row applies.
  *
@@ -105,7 +108,10 @@ interface Replacement {
   readonly followed: MemberAddress | undefined;
 }
 
-/** Follows the reported master once a second poll of the Sentinels and the servers has confirmed it. */
+/**
+ * Makes the local server a replica of the master that the Sentinels report, once a second poll of the Sentinels and the
+ * servers has confirmed that master.
+ */
 function confirmAndFollow(
   observed: ObservedState,
   memory: DemotionMemory,

@@ -12,16 +12,18 @@ const AGREEMENT_POLL_MS = 5000;
 const DISAGREEMENT_POLL_MS = 1000;
 const MAX_OBSERVATION_AGE_MS = AGREEMENT_POLL_MS + 1000;
 /**
- * How long a disagreement must last before the agent resolves it. Sentinels normally converge within two seconds of a
- * failover.
+ * How long the Sentinels must report different masters before the agent intervenes. They normally converge within two
+ * seconds of a failover.
  */
 const DISAGREEMENT_TIMEOUT_MS = 10_000;
 
 /**
- * Resolves a state in which the Sentinels report different masters in the same epoch. It arises when a Sentinel forgets
- * a vote or is pointed at a master by hand. It is permanent, even across restarts, because only a higher epoch replaces
- * a configuration. While it lasts, no agent can fail over or switch over. The master's agent therefore wins a new epoch
- * and announces its server.
+ * Repairs Sentinels that report different masters in the same epoch. The master's agent wins an election in a new
+ * epoch, and announces its own server as master.
+ *
+ * The disagreement arises when a Sentinel forgets a vote or is pointed at a master by hand. It would be permanent, even
+ * across restarts, because only a higher epoch replaces a configuration. While it lasts, no agent can fail over or
+ * switch over.
  *
  * The first matching row applies.
  *
@@ -121,7 +123,10 @@ function countReportedMasters(observed: ObservedState): Map<MemberAddress, numbe
   return reported;
 }
 
-/** Returns another server that replies as master, or else a suspect that is not known to replicate from this server. */
+/**
+ * Returns another server that may be master. That is a server that replies as master, or else the first of `suspects`
+ * that is not known to replicate from the local server.
+ */
 function mayBeMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
   const { plan, now, servers } = observed;
   const infoOf = (address: MemberAddress) => freshInfo(servers.get(address), now - 2 * DISAGREEMENT_POLL_MS);

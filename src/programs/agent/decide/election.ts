@@ -12,19 +12,23 @@ const VIEW_TIMEOUT_MS = 150;
 const VOTE_TIMEOUT_MS = 1000;
 const MAX_ELECTION_ATTEMPTS = 5;
 /**
- * How long an agent waits for a rival agent that may have won to announce its result. Each ordinal adds
- * `RIVAL_WAIT_PER_ORDINAL_MS`, so that two agents that block each other do not retry together.
+ * How long an agent waits before it retries an election in which another agent received votes. The other agent may have
+ * won, and needs time to announce its result. Each ordinal adds `RIVAL_WAIT_PER_ORDINAL_MS`, so that two agents do not
+ * retry at the same time.
  */
 const RIVAL_WAIT_MS = 1000;
 const RIVAL_WAIT_PER_ORDINAL_MS = 200;
-/** An agent that stalls for longer than this, or than half of down-after, no longer uses its election result. */
+/**
+ * The longest stall of the agent after which it still uses an election that it has won. If half of down-after is
+ * shorter, that is the limit instead.
+ */
 const MAX_STALL_MS = 1000;
 /**
- * The retry delay after an election is lost to a Sentinel. A Sentinel that is not elected abandons its failover after a
- * second or two.
+ * How long an agent waits before it retries an election that it lost to a Sentinel. If that Sentinel is not elected
+ * either, it abandons its failover after a second or two.
  */
 export const FAILOVER_RETRY_MS = 200;
-/** The lowest epoch of an election. Epoch 1 is reserved for the first start. */
+/** The lowest epoch of an election. Epoch 1 is reserved for the first start of a new topology. */
 const FIRST_EPOCH = 2;
 
 export type ElectionStep =
@@ -42,7 +46,8 @@ export type ElectionStep =
 /**
  * Creates an election to replace the master `old`.
  *
- * @param after an epoch that this agent has already won, and in which it may have promoted another replica
+ * @param after an epoch that the new election must exceed, because this agent has already won it and may have promoted
+ *   another replica in it
  */
 export function newElection(observed: ObservedState, old: MemberAddress, after = 0): Election {
   const { now, realNow } = observed;
@@ -58,8 +63,8 @@ export function newElection(observed: ObservedState, old: MemberAddress, after =
 }
 
 /**
- * Whether a stall since the election began was long enough for another master to be elected in a later epoch and accept
- * writes.
+ * Whether the agent has stalled for too long since the election began. During a long stall, another master may have
+ * been elected in a later epoch and accepted writes.
  */
 export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { ahead }: Election): boolean {
   return realNow - now - ahead > Math.min(MAX_STALL_MS, plan.downAfter / 2);
@@ -71,6 +76,9 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { ahead
  *
  * The votes go to an ID that belongs to no Sentinel. Every Sentinel that votes, including the local one, then leaves
  * the failover to the agent for twice the failover timeout. One crash therefore causes one promotion.
+ *
+ * An election has two phases. In `views`, the agent asks each Sentinel which master it reports. In `votes`, it counts
+ * the votes.
  *
  * The first matching row of a phase applies.
  *
@@ -142,13 +150,16 @@ function awaitViews(observed: ObservedState, election: Election, nextNumber: () 
   };
 }
 
-/** The views are requested on the same connections as the votes, so they arrive together. */
+/**
+ * Polls SENTINEL MASTER on all Sentinels during a vote. The poll uses the same connections as the vote requests, so
+ * both replies arrive together.
+ */
 const VOTE_NEEDS: PollNeeds = { sentinels: 0 };
 
 function countVotes(observed: ObservedState, election: Election): ElectionStep {
   const { plan, now } = observed;
-  // A Sentinel votes even while it leads a failover. Its vote therefore counts only together with a view that shows
-  // that it was not elected.
+  // A Sentinel votes even while it leads a failover. Its vote therefore counts only if its SENTINEL MASTER reply shows
+  // that it was not elected itself.
   if (isSentinelElected(observed, election.since))
     return { outcome: 'lost', why: 'a Sentinel was elected before', again: FAILOVER_RETRY_MS };
   const { votes, answered, awaited, newest, isRivalAgent, isComplete } = tallyVotes(observed, election);
@@ -200,7 +211,7 @@ interface VoteTally {
   readonly newest: number;
   /** Whether another agent received a vote. */
   readonly isRivalAgent: boolean;
-  /** Whether a fresh view has arrived from every Sentinel that voted. */
+  /** Whether every Sentinel that voted has also replied to a new SENTINEL MASTER request. */
   readonly isComplete: boolean;
 }
 
@@ -234,8 +245,8 @@ function isAgent({ plan }: ObservedState, leader: string): boolean {
 }
 
 /**
- * Returns the Sentinel that a majority voted for in this election's epoch or a later one, if any. Those votes may be
- * old.
+ * Returns the Sentinel that has a majority of the votes in this election's epoch or a later one, if any. The votes may
+ * have been cast long ago.
  */
 function sentinelVotedFor({ plan, sentinels }: ObservedState, election: Election): MemberAddress | undefined {
   return plan.sentinels.find((_, ordinal) => {

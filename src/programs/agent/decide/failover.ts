@@ -6,19 +6,22 @@ import { selectBestReplica } from './replica-selection.js';
 import { freshInfo, isSentinelElected, majority, reportedMaster } from './views.js';
 
 const PROMOTION_TIMEOUT_MS = 2000;
-/** The timeout for detaching the replicas, and again for comparing their offsets. */
+/**
+ * The timeout for disconnecting the replicas from the old master during a failover. Comparing their offsets afterwards
+ * has the same timeout.
+ */
 const DETACH_TIMEOUT_MS = 1000;
 /**
- * How long a replica stays detached before its own agent reattaches it. By then, that election can no longer promote a
- * replica.
+ * How long a replica stays without a master after a failover has disconnected it. Its own agent then reconnects it,
+ * because that failover can no longer promote a replica.
  */
 export const REATTACH_AFTER_MS = 5000;
 /**
- * The interval at which the announcement is repeated. Sentinels apply a hello message at once, so all have replied by
- * then.
+ * How often the agent repeats its announcement of a new master. Sentinels apply the announcement (a hello message) at
+ * once, so all have replied within this time.
  */
 const ANNOUNCE_INTERVAL_MS = 500;
-/** How long the announcement is repeated. After that, the Sentinels spread it among themselves. */
+/** How long the agent keeps announcing a new master. After that, the Sentinels spread the news among themselves. */
 const ANNOUNCE_TIMEOUT_MS = 10_000;
 
 export type FailoverStep =
@@ -35,11 +38,12 @@ export type FailoverStep =
   | { readonly outcome: 'lost'; readonly why: string; readonly again?: number };
 
 /**
- * Creates a failover from `old` to `heir`.
+ * Creates the state of a failover that replaces the master `old` with the replica `heir`.
  *
  * @param followers the replicas that may still confirm the old master's writes. Empty if its process is known to be
  *   dead.
- * @param after an epoch that this agent has already won, and in which it may have promoted another replica
+ * @param after an epoch that the new election must exceed, because this agent has already won it and may have promoted
+ *   another replica in it
  */
 export function newFailover(
   observed: ObservedState,
@@ -95,8 +99,8 @@ function inProgress(
 }
 
 /**
- * Detaches each replica by making it a replica of itself. It then has no master, keeps its data, and can do a partial
- * resync later.
+ * Disconnects each replica from the old master by making it a replica of itself. The replica keeps its data, and can do
+ * a partial resync later.
  */
 function detachReplicas(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
   const { followers } = switching;
@@ -170,9 +174,12 @@ function awaitPromotion(observed: ObservedState, switching: Failover, nextNumber
 }
 
 /**
- * Announces the new master to the Sentinels and to the other servers at once, because a strict master accepts no write until
- * it has a replica. Only members get the order: any client with PSYNC can put an address into INFO, and a login there would
- * reveal the agent's password. A server that a scale-up has added is reconfigured by its own agent.
+ * Returns the orders that announce the new master `heir` to the Sentinels, and make the other servers its replicas.
+ * Both happen at once, because a `strict` master accepts no write until it has a replica.
+ *
+ * Only the configured servers are contacted, not the replicas that INFO lists. Any client that may run PSYNC can add an
+ * address to INFO, and logging in there would reveal the agent's password. A server that a scale-up has added is
+ * reconfigured by its own agent.
  */
 export function announceMaster({ plan }: ObservedState, heir: MemberAddress, epoch: number, number: number): Order[] {
   const followers = plan.servers.filter((server) => server !== heir);
@@ -187,9 +194,9 @@ export function newCompletedPromotion(observed: ObservedState, heir: MemberAddre
 }
 
 /**
- * Repeats the announcement until a majority of the Sentinels reports the epoch, or the timeout expires. The result then
- * has no `promoted`. Only the Sentinels are notified again: they ignore an outdated epoch, whereas a server obeys any
- * REPLICAOF.
+ * Repeats the announcement of a new master until a majority of the Sentinels reports its epoch, or the timeout expires.
+ * After that, `promoted` is undefined in the result. Only the Sentinels are notified again, because they ignore an
+ * outdated epoch, whereas a server would obey an outdated REPLICAOF.
  */
 export function repeatAnnouncement(
   observed: ObservedState,

@@ -8,31 +8,32 @@ import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo
 export const CONFIRM_INTERVAL_MS = 250;
 /** How long the Sentinels have to reply before the master counts as isolated. */
 const SENTINEL_REPLY_TIMEOUT_MS = 250;
-/** The maximum age of a confirmation or a Sentinel's view. */
+/** The maximum age of a WAIT result or of a Sentinel's reply. Older ones are ignored. */
 const MAX_OBSERVATION_AGE_MS = 1500;
 /**
- * A confirmation request that is pending for this long counts as confirmed by no replica. A healthy server replies
- * within 100 ms.
+ * The timeout for the WAIT that checks whether the replicas confirm writes. After it, no replica counts as confirming.
+ * A healthy server replies within 100 ms.
  */
 const CONFIRM_TIMEOUT_MS = 500;
 /**
- * A fence pauses writes for down-after plus this long. If the agent dies or hangs, the pause expires, but only after
- * the master has been replaced. Otherwise, if the partition healed at that moment, replicas that have not switched yet
- * would confirm writes that are then lost. Sentinels that still reach the master notice the pause only when it blocks
- * their next hello message, up to 2.5 s later.
+ * The time that is added to down-after to get the duration of an isolated master's CLIENT PAUSE.
+ *
+ * If the agent dies or hangs, the pause must last until the master has been replaced. Otherwise, if the partition
+ * healed at that moment, the master's remaining replicas would confirm writes that are then lost. Sentinels that still
+ * reach the master notice the pause only when it blocks their next hello message, up to 2.5 s later.
  */
 const PAUSE_MARGIN_MS = 6000;
 const PAUSE_RENEWAL_MS = 1000;
 /** The maximum lag of a replica that counts as connected. INFO reports lag in whole seconds. */
 const MAX_REPLICA_LAG_MS = 1000;
 /**
- * A Sentinel pings every 500 ms. If its last reply from the master is more recent than this, its next check does not
- * consider the master down.
+ * A Sentinel counts as reaching the master if the master has replied to it within this time. A Sentinel pings every 500
+ * ms, so its next check will not consider the master down.
  */
 const RECENT_PING_MS = 700;
 /**
- * How long the Sentinels get to reconnect after the server has started or a partition has healed. If the replicas are
- * back for this long and no majority of the Sentinels is, the rest are assumed to be gone.
+ * How long the Sentinels get to reconnect to the master after it has started or a partition has healed. If the replicas
+ * have been back for this long, the Sentinels that are still missing are assumed to be gone.
  */
 const SENTINEL_RECONNECT_GRACE_MS = 5000;
 
@@ -46,8 +47,8 @@ export interface FenceState {
  * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` also stops writes, but a second
  * or two later, and the writes acknowledged in between are lost when the partition heals.
  *
- * A master is isolated if too few replicas confirm and no majority of the Sentinels replies. Either condition by itself
- * means a busy replica or a lost Sentinel, and cannot cause an election that this agent does not see.
+ * A master is isolated if too few replicas confirm its writes and no majority of the Sentinels replies. If only one of
+ * these conditions holds, a replica is busy or a Sentinel is lost, and the agent would notice any election.
  *
  * | State | Condition | Action |
  * |---|---|---|
@@ -120,10 +121,11 @@ export function decideFence(observed: ObservedState, memory: FenceState, undistu
 }
 
 /**
- * Handles a master whose replicas confirm. With an expired certificate, the replicas' connections keep working, while
- * Sentinels that reconnect consider the master down. In `strict`, they fail over by themselves only if all of them
- * agree, including the local one. They do not detach the replicas, so a replica that is not promoted would confirm
- * writes that are then lost. The master is therefore fenced.
+ * Fences a `strict` master if all Sentinels consider it down, although its replicas still confirm writes.
+ *
+ * An expired certificate can cause this: the replicas' connections keep working, while Sentinels that reconnect fail.
+ * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. They do not
+ * disconnect the replicas from the old master first, so a remaining replica would confirm writes that are then lost.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
@@ -154,10 +156,10 @@ function raiseFence(
 }
 
 /**
- * Returns how many replicas confirm, and when that was measured.
+ * Returns how many replicas confirm the master's writes according to WAIT, and when that was measured.
  *
- * A request that has been pending too long counts as zero. A server on a slow disk, such as network storage that fails
- * with the partition, would otherwise be fenced seconds after a new master was elected.
+ * If the WAIT has been pending for too long, the result is zero. Otherwise a server that hangs on its disk would be
+ * fenced seconds after a new master was elected. Network storage can fail together with the network, for example.
  *
  * If no request can be sent, because the connection is lost and the server is at its client limit, the replica lag in
  * INFO is used. It is in whole seconds, so the fence comes later.
@@ -205,7 +207,10 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   };
 }
 
-/** Lifts the fence. It requests a confirmation at once, because the master may already be isolated again. */
+/**
+ * Resumes writes on a fenced master. It also checks the replicas again at once, because the master may already be
+ * isolated again.
+ */
 function liftFence(memory: FenceState, why: string): Step<FenceState> {
   return {
     memory: lifted(memory),
@@ -217,9 +222,9 @@ function liftFence(memory: FenceState, why: string): Step<FenceState> {
 }
 
 /**
- * Counts the Sentinels that recently had a reply from the master and do not consider it down. A Sentinel that considers
- * it down may just have voted for a leader that has not replied yet. A Sentinel that rejects the agent, for example
- * over a password, counts because it is reachable.
+ * Counts the Sentinels that recently had a reply from the master and consider it up. A Sentinel that considers it down
+ * is excluded, because it may just have voted for a failover whose leader has not replied yet. A Sentinel that rejects
+ * the agent, for example because of its password, is included because it is reachable.
  */
 function countSentinelsSeeingUp(observed: ObservedState, since: number): number {
   const maxReplyAgeMs = Math.max(RECENT_PING_MS, observed.plan.downAfter / 2);

@@ -10,28 +10,38 @@ import { freshInfo, majority, otherServers, reportedMaster, runningInfo } from '
 const REPLY_MAX_AGE_MS = 2500;
 /** The delay after an election, before the next one can start. */
 const ELECTION_RETRY_MS = 1000;
-/** More than any scale-up adds. It bounds the memory that clients with PSYNC permission can take. */
+/**
+ * The maximum number of unknown replicas that the agent remembers. It is more than any scale-up adds, and limits the
+ * memory that clients can use up by registering as replicas with PSYNC.
+ */
 const MAX_NEW_REPLICAS = 32;
-/** The Sentinels demote the real master after 8 s, or promote a replica after down-after, so the repair must be quick. */
+/**
+ * The polling intervals in milliseconds while the Sentinels report a master outside the topology. They are short
+ * because the Sentinels demote the real master after 8 s, or promote a replica after down-after.
+ */
 const POLL_NEEDS: PollNeeds = { sentinels: 200, servers: 200 };
 
 export interface ForeignMasterMemory {
-  /** A majority of the Sentinels has named this server since it became master. */
+  /** Whether a majority of the Sentinels has reported this server as master since it became master. */
   readonly wasNamed?: boolean;
-  /** Replicas of this master that are not in the plan. During a scale-up, they are members that this agent does not know. */
+  /**
+   * The replicas of this master that are not among the configured servers. During a scale-up, these are the new
+   * servers.
+   */
   readonly newReplicas?: readonly MemberAddress[];
-  /** When the Sentinels were first seen to name a non-member. */
+  /** When the agent first saw the Sentinels report a master that is not a member of the topology. */
   readonly since?: number;
   readonly election?: Election;
   readonly notBefore?: number;
 }
 
 /**
- * Repairs Sentinels that name a non-member as master. Sentinels accept any hello message with a higher epoch, so a client
- * that may publish can cause this. The agent of the real master wins an election in a later epoch and announces its server.
+ * Repairs Sentinels that report a master that is not a member of the topology. Sentinels accept any hello message with
+ * a higher epoch, so any client that may publish can cause this. The real master's agent wins an election in a later
+ * epoch and announces its own server.
  *
- * An address that is not in the plan can also be a server that a scale-up has added, and that was properly promoted.
- * Replacing it would lose writes, so the agent only acts if nothing suggests that a failover took place.
+ * An unknown address can also belong to a server that a scale-up has added and a failover has promoted. Replacing that
+ * server would lose writes, so the agent acts only if there is no sign of a failover.
  *
  * | the newest epoch names         | the other servers                                  | result               |
  * |--------------------------------|----------------------------------------------------|----------------------|

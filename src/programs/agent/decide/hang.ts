@@ -7,8 +7,8 @@ import { localServer } from './views.js';
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
 export const HANG_TIMEOUT_MS = 60_000;
 /**
- * How long INFO, which distinguishes a hang from paused writes, must be pending before an unanswered confirmation
- * counts too.
+ * How long INFO must be pending before an unanswered WAIT also counts as a sign that the server hangs. WAIT by itself
+ * proves nothing, because it also blocks while writes are paused.
  */
 const INFO_PENDING_MS = 500;
 const KILL_RETRY_MS = 5000;
@@ -17,7 +17,7 @@ const KILL_RETRY_MS = 5000;
  * unread, and a server that was frozen with the whole node is about to reply.
  */
 const MIN_RUN_WITHOUT_STALL_MS = 50;
-/** A smaller difference between the two clocks is measurement noise, not a stall. */
+/** Stalls of the agent that are shorter than this are ignored as measurement noise. */
 const STALL_THRESHOLD_MS = 20;
 
 /**
@@ -43,8 +43,8 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
   if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
     return { memory, orders: [], needs: {}, why: 'the server is not listening' };
   }
-  // A pause of writes blocks the confirmation's PUBLISH but never INFO, so a later INFO reply proves that the server is
-  // alive.
+  // A pause of writes blocks the PUBLISH that precedes WAIT, but never INFO. So a later INFO reply proves that the
+  // server is alive.
   const { confirmPendingSince } = observed;
   const { answeredAt = Number.NEGATIVE_INFINITY } = seen;
   const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
@@ -74,6 +74,7 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
 
 function runningSince({ now, realNow }: ObservedState, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
   const ahead = realNow - now;
-  // A record from an earlier silence still applies only if the agent has not stalled since.
+  // `runs` may date from an earlier time when the server did not reply. It still applies only if the agent has not
+  // stalled since.
   return runs !== undefined && ahead - runs.ahead < STALL_THRESHOLD_MS ? runs : { since: now, ahead };
 }

@@ -4,20 +4,23 @@ import { save } from './receiving/phase.js';
 import { WATCH_PEERS } from './receiving/state.js';
 import { otherServers, runningInfo } from './views.js';
 
-/** A master without an ID waits this long for agents that do not reply. */
+/** How long a master without a data set ID waits for the other agents to report theirs, before it creates a new ID. */
 const PEER_TIMEOUT_MS = 5000;
-/** A full sync can be over between two polls of the server, so a replica compares its ID at this interval too. */
+/**
+ * How often a replica compares its data set ID with its master's. Comparing after each reconnect is not enough, because
+ * a full sync can start and finish between two polls.
+ */
 const RECHECK_MS = 60_000;
 
 export interface IncarnationIdMemory {
-  /** The master whose ID this replica has compared with its own. */
+  /** The master whose data set ID this replica last compared with its own, and when. */
   readonly checked?: { readonly master: MemberAddress; readonly at: number };
   readonly askingSince?: number;
 }
 
 /**
- * Keeps the incarnation ID of an active topology with its data. A server that starts as an empty master creates a new
- * ID (see `startMaster`).
+ * Keeps the incarnation ID on this pod's volume up to date. That random ID identifies the data set, and all servers
+ * with the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
  *
  * | server                  | condition                                   | result                      |
  * |-------------------------|---------------------------------------------|-----------------------------|

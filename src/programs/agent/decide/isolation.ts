@@ -6,13 +6,16 @@ import { idle, type Step } from './orders.js';
 import { freshInfo, infoAt, majority, otherServers, receivesFromMaster, runningInfo } from './views.js';
 
 /**
- * How long a peer must be silent to count as unreachable, and how long the isolation must last before the priority is
- * lowered. It is longer than a connection attempt that loses one packet.
+ * How long a server or Sentinel must be silent to count as unreachable. A replica must also be isolated for this long
+ * before its `replica-priority` is set to 0. It is longer than a connection attempt that loses one packet.
  */
 const ISOLATION_TIMEOUT_MS = 2000;
 /** The polling interval while the replica receives nothing from its master. */
 const ISOLATION_POLL_MS = 500;
-/** How long a reconnected replica waits for a majority of the servers. A running server has replied by then. */
+/**
+ * How long a replica waits after a partition for a majority of the servers to reply, before it becomes promotable
+ * again. Any running server has replied by then.
+ */
 const REJOIN_WAIT_MS = 5000;
 
 export interface IsolationState {
@@ -21,9 +24,10 @@ export interface IsolationState {
 }
 
 /**
- * Makes an isolated replica unpromotable, because it misses writes. If the master dies before the replica is back, the
- * replica's Sentinel may not have discovered any other replica yet, and would promote this one. An isolated replica
- * cannot tell whether it is cut off or the last survivor, so that is decided when it reaches the others again.
+ * Makes an isolated replica unpromotable, because it misses writes. Otherwise, if the master died before the replica
+ * was back, the replica's Sentinel might know no other replica yet, and would promote this one. An isolated replica
+ * cannot tell whether it is cut off or the last survivor, so its priority is reconsidered when it reaches the other
+ * members again.
  *
  * A replica that cannot connect to a live master falls behind in the same way. With an expired certificate, the
  * Sentinels consider that master down and would promote any replica that they reach.

@@ -5,14 +5,17 @@ import type { ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { runningInfo } from './views.js';
 
-/** How long the lease lasts, measured from when the successful confirmation was requested. */
+/**
+ * How long a master may accept writes after its lease is renewed. The time counts from when the agent sent the request
+ * that showed that the master is not isolated.
+ */
 export const LEASE_MS = 700;
 /**
  * The minimum time for which the server blocks writes after the lease expires, if the agent does not return. By then
  * the master has been replaced, or `min-replicas-max-lag` rejects writes.
  */
 const MIN_WRITE_BLOCK_MS = 5000;
-/** A smaller difference between the two clocks is measurement noise, not a stall. */
+/** Stalls of the agent that are shorter than this are ignored as measurement noise. */
 const STALL_THRESHOLD_MS = 10;
 
 export interface LeaseState {
@@ -22,9 +25,9 @@ export interface LeaseState {
 }
 
 /**
- * Maintains the master's lease if `detectNodeLoss` is set. The master may accept writes only while its agent renews the
- * lease. The server runs the timer itself, so writes stop even if the agent hangs. The replicas receive each renewal,
- * so their agents can tell when the master has stopped accepting writes (see node-loss.ts).
+ * Renews the master's lease, which is its time-limited permission to accept writes. Leases exist only with
+ * `detectNodeLoss`. The server runs the timer itself, so writes stop even if the agent hangs. The replicas receive each
+ * renewal, so their agents can tell when the master has stopped accepting writes (see node-loss.ts).
  *
  * | Condition | Action |
  * |---|---|
@@ -75,16 +78,16 @@ export function decideLease(
 }
 
 /**
- * Whether the lease has expired by the server's clock or by the agent's. Both are needed, because a stalled server
- * starts the lease late, when it reads the order.
+ * Whether the master's lease has expired, by the server's clock or by the agent's. Both are checked, because a stalled
+ * server starts its timer late, when it reads the command.
  */
 function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
   return number !== undefined && (results.get(number) === 'done' || realNow > endsAt);
 }
 
 /**
- * Renews the lease if there is a newer confirmation. The lease runs from the request and not from the reply, because
- * the master may have become isolated in between.
+ * Renews the master's lease if replicas or Sentinels have confirmed since the last renewal that it is not isolated. The
+ * lease counts from the request instead of the reply, because the master may have become isolated in between.
  */
 function renew(
   observed: ObservedState,

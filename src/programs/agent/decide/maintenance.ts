@@ -17,9 +17,12 @@ const CATCH_UP_POLL_MS = 200;
  * their replies.
  */
 const PROPAGATION_POLL_MS = 50;
-/** The interval between position marks on a master that receives no writes. */
+/** How often an idle master writes its epoch and offset into the AOF (see observe/marks.ts). */
 const IDLE_MARK_MS = 10_000;
-/** A mark sets a key and deletes it (observe/marks.ts): two changes. */
+/**
+ * How much the server's change counter increases when the agent writes the epoch and offset into the AOF. The agent
+ * sets a key and deletes it again (see observe/marks.ts).
+ */
 export const MARK_CHANGES = 2;
 /**
  * The shortest gap between two regular polls, as a fraction of the interval. A poll may run early (see
@@ -35,8 +38,10 @@ export interface MaintenanceState {
 }
 
 /**
- * Maintains a running server: its replica priority, the position marks that make its file's position readable, and the
- * facts recorded on its volume.
+ * Performs the routine tasks for a running server:
+ * - Sets its `replica-priority`.
+ * - Writes position marks, which record the master's epoch and offset in the AOF (see observe/marks.ts).
+ * - Records on the volume whether the data file is complete and up to date.
  *
  * | Condition | Action |
  * |---|---|
@@ -178,9 +183,9 @@ function maintainReplica(
 }
 
 /**
- * Tracks whether the data file matches the data in memory, and updates the facts on the volume. After a full sync, the
- * file holds the old data until its rewrite has finished. A server that exits in between restarts with the old data,
- * although it has confirmed newer writes.
+ * Tracks whether the data file matches the data in memory, and returns the orders that record this on the volume. After
+ * a full sync, the file holds the old data until its rewrite has finished. A server that exits in between restarts with
+ * the old data, although it has confirmed newer writes.
  *
  * @param isReady whether the server is a master or in sync
  * @param isNew whether a full sync may have happened since the last poll
@@ -206,8 +211,8 @@ function trackDataFile(
 }
 
 /**
- * Whether the nearest Sentinel has reported this server as master since its last INFO, which means that another pod's
- * agent has promoted it.
+ * Whether the nearest Sentinel reports the local server as master, in a reply that is newer than the server's last
+ * INFO. For a replica, this means that another pod's agent has just promoted it.
  */
 function isReportedAsMaster(observed: ObservedState): boolean {
   const nearest = observed.sentinels.get(observed.plan.nearest);

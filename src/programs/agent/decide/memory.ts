@@ -8,10 +8,10 @@ import type { StaleRoleMemory } from './stale-role.js';
 import type { ResumeMemory, SwitchoverMemory } from './switchover/memory.js';
 import type { SwitchoverPhase } from './switchover-phases.js';
 
-/** The state that the decisions carry from one round to the next. Only `durable` survives a restart of the agent. */
+/** The state that the agent's decision functions keep between runs. Only `durable` survives a restart of the agent. */
 export interface Memory {
   readonly durable: DurableMemory;
-  /** The last order number that was used. */
+  /** The last number that was given to an order. Orders are numbered so that their results can be looked up. */
   readonly numbers: number;
   readonly start: StartMemory;
   readonly care: MaintenanceMemory;
@@ -42,7 +42,7 @@ export interface Memory {
   readonly chain: ChainMemory;
   readonly feederOrder: FeederOrderMemory;
   readonly promotion: PromotionMemory;
-  /** The last decisions were taken while the topology was not active. */
+  /** Whether the topology was still waiting for imported data, or being promoted, when the decisions last ran. */
   readonly isReceiving?: boolean;
 }
 
@@ -52,13 +52,16 @@ export interface DurableMemory {
   readonly seenAsMaster: boolean;
   /** Whether the replica has been in sync since it started or was last master. */
   readonly linked: boolean;
-  /** Set while the server is a candidate, with the position that it publishes. */
+  /**
+   * Set while the server is a candidate for master after a full outage. `position` shows the other agents how up to
+   * date its data is.
+   */
   readonly candidate?: { readonly position: DataPosition };
   /** Whether the replica's priority was set to 0 because it was isolated. */
   readonly cutOff?: boolean;
   /** Whether the master is fenced. */
   readonly fenced: boolean;
-  /** The epoch of a switchover on request whose pause of writes has not ended yet. */
+  /** The epoch of a manually requested switchover. It is set for as long as that switchover keeps writes paused. */
   readonly switchoverEpoch?: number;
   /** Whether the local Sentinel runs with a raised down-after because it has not reached the master yet. */
   readonly patient: boolean;
@@ -78,11 +81,14 @@ export interface BusyMemory {
 export interface StartMemory {
   /** Since when a server that may be promotable has been silent. */
   readonly silentSince?: number;
-  /** Since when this master has lacked complete data, with no promotable replica either. */
+  /**
+   * Since when the Sentinels have reported this server as master while it lacks complete data and no replica is
+   * promotable.
+   */
   readonly emptySince?: number;
-  /** Since when the reported master has been absent, with no promotable replica either. */
+  /** Since when the master that the Sentinels report has been down while no replica is promotable. */
   readonly abandonedSince?: number;
-  /** The progress of recording the first start in the Sentinels. */
+  /** The progress of storing epoch 1 in the Sentinels, which a new topology must do before its master starts. */
   readonly noting?: { readonly phase: 'announce' | 'flush' | 'look'; readonly number: number; readonly since: number };
   /** When the agent ordered the server to start. */
   readonly startedAt?: number;
@@ -101,7 +107,8 @@ export interface MaintenanceMemory {
    */
   readonly file?: 'complete' | 'copying' | 'outdated' | 'unknown';
   /**
-   * The last position mark: its epoch, the server's change count including the mark, the online replicas, and its time.
+   * The state when the agent last wrote the master's epoch and offset into the AOF: the epoch, the server's change
+   * counter including that write, the online replicas, and the time.
    */
   readonly mark?: {
     readonly epoch: number;
@@ -115,22 +122,28 @@ export interface MaintenanceMemory {
 
 export interface IsolationMemory {
   /**
-   * Since when the replica has had no master and no majority of the servers or Sentinels in reach, or no link to a
-   * master that replies.
+   * Since when the replica has been isolated. Either it reaches neither its master nor a majority of the servers or
+   * Sentinels, or its replication link is down although the master replies to the agent.
    */
   readonly aloneSince?: number;
-  /** Since when a majority of the Sentinels has been reachable again, with no better server in sight. */
+  /**
+   * Since when the replica has reached a majority of the Sentinels again, without finding a master or a server with a
+   * higher offset.
+   */
   readonly backSince?: number;
   /** When the agent last set the replica priority. */
   readonly orderedAt?: number;
 }
 
 export interface FenceMemory {
-  /** Since when too few replicas have confirmed. Only Sentinel replies to later requests count. */
+  /**
+   * Since when too few replicas have confirmed writes. Only Sentinel replies to later requests show that the master is
+   * not isolated.
+   */
   readonly doubtSince?: number;
   /** When a majority of the Sentinels last replied while too few replicas confirmed. */
   readonly reassuredAt?: number;
-  /** When the fence was raised. `pausedAt` is when its pause was last renewed. */
+  /** When the agent fenced the master by pausing its writes. `pausedAt` is when the pause was last renewed. */
   readonly fencedAt?: number;
   readonly pausedAt?: number;
   /** Since when enough replicas have been connected to the fenced master again. */
@@ -138,13 +151,13 @@ export interface FenceMemory {
 }
 
 export interface LeaseMemory {
-  /** The time of the confirmation that the lease is based on. A renewal needs a later one. */
+  /** When the agent sent the request whose reply allowed the last renewal. The next renewal needs a later request. */
   readonly assuredAt?: number;
   /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
   readonly stalledMs?: number;
   /** When the lease expires, on the `realNow` clock. */
   readonly endsAt?: number;
-  /** The number of the order that holds the lease. */
+  /** The number of the `hold-lease` order that last renewed the lease. */
   readonly number?: number;
   /** Whether the server may still refuse writes because a lease expired. */
   readonly refuses?: boolean;
@@ -154,7 +167,10 @@ export interface NodeLossMemory {
   /** The master being watched, and since when. */
   readonly master?: MemberAddress;
   readonly since?: number;
-  /** The explanation of a reply to a probe. Once it is set, probing stops until the lease is renewed again. */
+  /**
+   * Describes the response to a connection attempt to the master's node. While it is set, no more attempts are made.
+   * The next lease renewal clears it.
+   */
   readonly answer?: string;
   /** When the agent last restored the local Sentinel's down-after. */
   readonly restoredAt?: number;
@@ -167,7 +183,7 @@ export interface NodeLossMemory {
 export interface ClientRedirectMemory {
   /** Whether this agent has seen enough connected replicas since the server became master. */
   readonly hadReplicas?: boolean;
-  /** When the agent last began to send clients away. */
+  /** When the agent last began to redirect clients to the other side of a partition. */
   readonly sentAt?: number;
   /** When the agent last disconnected the clients. */
   readonly droppedAt?: number;
@@ -202,7 +218,8 @@ export interface Election {
   /** The agent's total stall time (`realNow - now`) when the election began, in milliseconds. */
   readonly ahead: number;
   /**
-   * Whether the election resolves a disagreement. Each Sentinel is then asked about the master that it reports itself.
+   * Whether the election repairs Sentinels that report the wrong master. Each Sentinel is then asked to vote on
+   * replacing the master that it currently reports, instead of `old`.
    */
   readonly isSettling?: boolean;
 }
@@ -247,7 +264,7 @@ export interface CrashMemory {
 }
 
 export interface AnnouncementMemory {
-  /** When the agent noticed that another process had promoted the local server to replace `old`. */
+  /** When the agent noticed that another process had promoted the local server to replace the master `old`. */
   readonly since?: number;
   readonly old?: MemberAddress;
   readonly number?: number;
@@ -255,8 +272,8 @@ export interface AnnouncementMemory {
 
 export interface DisagreementMemory {
   /**
-   * Since when the Sentinels have reported different masters in one epoch, or when the last election to resolve that
-   * failed.
+   * Since when the Sentinels have reported different masters in one epoch. It is reset when an election to repair this
+   * fails.
    */
   readonly since?: number;
   readonly election?: Election;
@@ -278,7 +295,7 @@ export interface TakeoverMemory {
 }
 
 export interface StuckFailoverMemory {
-  /** Whether this agent has raised down-after. It is `unknown` after the agent starts. */
+  /** Whether this agent has raised down-after to unblock a failover. It is `unknown` after the agent starts. */
   readonly raised: 'yes' | 'no' | 'unknown';
   readonly raisedAt?: number;
 }
@@ -286,7 +303,7 @@ export interface StuckFailoverMemory {
 export interface CandidacyMemory {
   /** Since when this replica has waited for a master that it never synced with. */
   readonly waitingSince?: number;
-  /** Since when the server has been a candidate. */
+  /** Since when the server has been a candidate for master. */
   readonly standingSince?: number;
   /** The master that the Sentinels report, and since when. */
   readonly named?: { readonly master: MemberAddress; readonly since: number };
@@ -300,13 +317,17 @@ export interface BlockedConnectionsMemory {
   /** When the Sentinels' blocked connections were last closed, or else when the pause began. */
   readonly freedAt?: number;
   /**
-   * The start time of the server process that is shutting down after a switchover, and may be waiting for its replicas.
+   * Identifies, by its start time, the server process that is shutting down after a switchover. That process may still
+   * be waiting for its replicas.
    */
   readonly stopping?: number;
 }
 
 export interface SentinelMemory {
-  /** Since when the agent has polled the other Sentinels for the master. The start is delayed until `heldUntil`. */
+  /**
+   * Since when the agent has been asking the other Sentinels for the master, in order to start the local Sentinel. If
+   * an election may be running, that start is delayed until `heldUntil`.
+   */
   readonly adoptingSince?: number;
   readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
   readonly heldUntil?: number;
@@ -319,7 +340,10 @@ export interface SentinelMemory {
   readonly patientSince?: number;
   /** Since when the master has replied to the agent but not to the local Sentinel. */
   readonly answersSince?: number;
-  /** How long that may last before the Sentinel's links are reset, in milliseconds. It doubles with each reset. */
+  /**
+   * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
+   * milliseconds. It doubles with each reset.
+   */
   readonly reconnectAfter?: number;
   /** When the agent last killed the Sentinel. */
   readonly endedAt?: number;
@@ -327,7 +351,7 @@ export interface SentinelMemory {
 }
 
 export interface BusyLoopMemory {
-  /** Whether the previous CPU sample was above the threshold. */
+  /** Whether the Sentinel's previous CPU sample was high enough to suggest a busy loop. */
   readonly isBusy?: boolean;
   readonly everyMs: number;
   readonly seenAt: number;

@@ -6,7 +6,8 @@ import { idle, type Order, type Step } from './orders.js';
 import { freshView, runningInfo } from './views.js';
 
 /**
- * After this long without a lease renewal, the agent starts to probe the master's node. Renewals are due every 250 ms.
+ * After this long without a renewal of the master's lease, a replica's agent starts to test whether the master's node
+ * responds. Renewals are due every 250 ms.
  */
 const PROBE_AFTER_MS = 350;
 /**
@@ -14,14 +15,17 @@ const PROBE_AFTER_MS = 350;
  * timer.
  */
 const LEASE_EXPIRED_MS = LEASE_MS + 200;
-/** Trust a master's lease only after it has been renewed for this long. */
+/**
+ * How long a replica must have received the master's lease renewals before their absence may trigger a fast failover.
+ */
 const LEASE_TRUST_AFTER_MS = 3000;
 /**
- * The interval between connection probes. At least `MIN_PROBES` must go unanswered, because a few packets may be lost.
+ * The interval between connection attempts to the master's node. At least `MIN_PROBES` attempts must go unanswered
+ * before the node counts as lost, because a few packets may be dropped.
  */
 const PROBE_INTERVAL_MS = 50;
 const MIN_PROBES = 10;
-/** A probe without a reply after this long counts as unanswered. A network round trip takes less. */
+/** A connection attempt to the master's node counts as unanswered after this long. A network round trip takes less. */
 const PROBE_TIMEOUT_MS = 200;
 /**
  * The local Sentinel's down-after once the master's node is declared lost. No topology may configure a value this low.
@@ -30,9 +34,9 @@ const NODE_LOST_DOWN_AFTER_MS = 400;
 
 /**
  * Detects the loss of the master's node, if `detectNodeLoss` is set. It runs on replicas. A silent process may only be
- * busy, but a node that does not respond to new connections is down or isolated. Its master stops accepting writes when
- * the lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own Sentinel
- * consider the master down at once. When a majority does, the takeover begins.
+ * busy, but a node that does not respond to new connections is down or isolated. A master on that node stops accepting
+ * writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own
+ * Sentinel consider the master down at once. Once a majority of the Sentinels agrees, `decideTakeover` fails over.
  *
  * | Condition | Action |
  * |---|---|
@@ -71,7 +75,10 @@ export function decideNodeLoss(
   return probeNode(observed, memory, master, now - lease.heardAt, nextNumber);
 }
 
-/** Whether the local Sentinel still has the lowered down-after, because the agent restarted or an order was lost. */
+/**
+ * Whether the local Sentinel still has the short down-after for a lost node. This happens if the agent has restarted,
+ * or if the command to restore down-after was lost.
+ */
 function isStillLowered({ sentinels, plan }: ObservedState, { restoredAt = -Infinity }: NodeLossMemory): boolean {
   return freshView(sentinels.get(plan.nearest), restoredAt + PROBE_TIMEOUT_MS)?.downAfter === NODE_LOST_DOWN_AFTER_MS;
 }
@@ -121,7 +128,8 @@ const WATCH_NEEDS = { lease: PROBE_AFTER_MS };
 const URGENT_NEEDS = { sentinels: 50, own: 50 };
 
 /**
- * Whether this agent has declared the master's node lost. Data recently received from the master then no longer counts.
+ * Whether this agent has declared the master's node lost. If so, a failover may start even though the replica has
+ * recently received data from the master.
  */
 export function isNodeLost({ saidAt }: NodeLossMemory): boolean {
   return saidAt !== undefined;

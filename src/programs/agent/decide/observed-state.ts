@@ -13,11 +13,11 @@ export type {
 } from '../../../contract/agent-status.js';
 
 /**
- * The observed state, which the decisions only read. The agent in a pod, or the simulation in virtual time, keeps it up
- * to date.
+ * The types that describe what the agent has observed. The decision functions only read this state. The agent in a pod,
+ * or the simulator in virtual time, keeps it up to date.
  *
- * Times are monotonic and in milliseconds. `now` does not advance while the agent is stalled, so a stall never counts
- * as a peer's silence. `realNow` keeps running.
+ * Times are monotonic and in milliseconds. `now` does not advance while the agent is stalled, so the agent's own stall
+ * never makes a peer appear unresponsive. `realNow` keeps running.
  */
 
 /** The address of a server or a Sentinel: the ClusterIP of its Service. */
@@ -40,14 +40,14 @@ export interface ObservedServer extends PollState {
   readonly info?: ServerInfo;
   /** When the request that returned `info` was sent, or -Infinity if there is none. */
   readonly infoAt: number;
-  /** The position that the server publishes while it is a candidate. */
+  /** How up to date the server's data is. The server publishes this only while it is a candidate for master. */
   readonly position?: DataPosition;
   readonly positionAt: number;
 }
 
 /**
- * How up to date a data file is: the configuration epoch and replication offset of its last mark, and the bytes written
- * after that mark.
+ * How up to date a data file is. The master's agent regularly writes the configuration epoch and the replication offset
+ * into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes` counts the data after them.
  */
 export interface DataPosition {
   readonly epoch: number;
@@ -93,18 +93,25 @@ export interface EngineProcess {
 /** The data on the server's volume, as found before the server starts. */
 export interface VolumeData {
   /**
-   * Whether the volume holds an append-only file with a complete data set, unlike that of a replica that never synced.
+   * Whether the volume holds a data file with a complete data set. The file of a replica that never finished a sync
+   * does not count.
    */
   readonly there: boolean;
-  /** Whether this server began the topology's first start, and exited before it had replied as master. */
+  /**
+   * Whether this server was about to become the first master of a new topology, but exited before it had replied as
+   * master.
+   */
   readonly firstStart: boolean;
-  /** The position of the data file. Its epoch is 0 if the file does not record it. */
+  /** How up to date the data file is. The epoch is 0 if the file does not record it. */
   readonly position: DataPosition;
   /** Whether the file predates the server's last full sync, and so may lack writes that the server had confirmed. */
   readonly outdated?: boolean;
   /** Why the data file cannot be loaded. Undefined if it is usable. */
   readonly fault?: string;
-  /** Whether the file is intact, but was written by a newer or different engine that this one cannot read. */
+  /**
+   * Whether the file is intact, but was written by another Redis or Valkey version in a format that this pod's server
+   * cannot read.
+   */
   readonly foreign?: boolean;
 }
 
@@ -139,35 +146,50 @@ export interface PodConfig extends Policy {
   readonly persistent: boolean;
 }
 
-/** The last reply of another member's agent. A failed request removes it. */
+/** The last status that another member's agent returned. It is discarded when a request to that agent fails. */
 export interface PeerReport {
   readonly record: IncarnationRecord;
   readonly askedAt: number;
 }
 
-/** A feeder's order whose signature was valid, and that has no reply yet. */
+/**
+ * A signed order that the agent has not replied to yet. Orders come from the process that loads data into the topology:
+ * the migration's mover, the restore Job, or the bridge to another site.
+ */
 export interface PendingOrder {
   readonly order: ReceiveOrder;
   readonly receivedAt: number;
-  /** The order carried the current nonce when it arrived. */
+  /** Whether the order carried the agent's current nonce when it arrived. If not, it is late or replayed. */
   readonly hasCurrentNonce: boolean;
 }
 
-/** The inputs of the decisions about the incarnation. */
+/**
+ * The state that the agent needs to track which data set (incarnation) the topology holds, and to load data from a
+ * migration, a restore or another site.
+ */
 export interface ObservedIncarnation {
-  /** The pod's environment allows an empty volume to enter the receiving phase. */
+  /** Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. */
   readonly mayReceive: boolean;
-  /** The topology file has `standbyOf`, so a bridge may demote the topology. */
+  /**
+   * Whether the topology is one of two disaster recovery sites (`standbyOf`). The bridge between the sites may then
+   * make it read-only.
+   */
   readonly isSite?: boolean;
-  /** The topology file has `standbyOf: none`, so a server may start although no bridge can fence it. */
+  /**
+   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`). Its servers may then start
+   * without waiting for the bridge to check the other site.
+   */
   readonly isFormerSite?: boolean;
-  /** When the bridge last allowed the server to start. */
+  /** When the bridge between the two sites last allowed the server to start after a full outage. */
   readonly startAllowedAt?: number;
-  /** The record on this pod's volume. Undefined if the volume has none. */
+  /** The phase and data set ID that are stored on this pod's volume. Undefined if the volume has no such record. */
   readonly record?: IncarnationRecord;
-  /** A new record is being written. */
+  /** Whether a new `record` is being written to the volume. */
   readonly isSaving: boolean;
-  /** A random ID that was never saved. The decisions have no other source of randomness. */
+  /**
+   * A fresh random ID for a new data set. It is passed in because the decision functions must not generate random
+   * values.
+   */
   readonly unusedId: string;
   readonly peers: ReadonlyMap<MemberAddress, PeerReport>;
   readonly pending?: PendingOrder;
@@ -189,14 +211,17 @@ export interface ObservedState {
   readonly sentinel: EngineProcess;
   readonly data: VolumeData;
   readonly sentinelState: SavedSentinelState;
-  /** Undefined only in simulations of topologies that never receive data, which count as active. */
+  /**
+   * The topology's data set ID and the state of any data import. Undefined only in simulations without imports, in
+   * which the topology counts as active.
+   */
   readonly incarnation?: ObservedIncarnation;
   /**
    * How many replicas confirmed the latest check, and when it was sent. A check is `PUBLISH` followed by `WAIT
    * minReplicas 100` on a dedicated connection.
    */
   readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
-  /** When the pending confirmation request was sent. */
+  /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   readonly confirmPendingSince?: number;
   /** On a replica: when the master's last lease renewal arrived, and since when renewals have arrived without a gap. */
   readonly lease?: { readonly heardAt: number; readonly steadySince: number };

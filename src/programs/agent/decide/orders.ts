@@ -26,7 +26,7 @@ export type Order =
       readonly leaderEpoch: number;
       readonly currentEpoch: number;
     }
-  /** Records or clears a fact on the volume. */
+  /** Sets a flag on the data volume, or clears it if `holds` is false. */
   | { readonly do: 'set-fact'; readonly fact: VolumeFact; readonly holds: boolean }
   /** Clears an operator's `promote` request. */
   | { readonly do: 'forget-promote' }
@@ -40,11 +40,14 @@ export type Order =
   | { readonly do: 'pause'; readonly ms: number; readonly number?: number }
   | { readonly do: 'unpause'; readonly number?: number }
   /**
-   * Renews the lease for `ms` milliseconds, and notifies the replicas. If it expires, the server blocks writes for
-   * `refuseMs`, and the result is `done`.
+   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If this lease expires, the
+   * server blocks writes for `refuseMs`, and the order's result is `done`.
    */
   | { readonly do: 'hold-lease'; readonly ms: number; readonly refuseMs: number; readonly number: number }
-  /** Cancels the lease. With `mayWrite`, it also undoes the refusal of writes after an expiry. */
+  /**
+   * Stops the timer of the master's lease. With `mayWrite`, it also allows writes again if an expired lease has blocked
+   * them.
+   */
   | { readonly do: 'end-lease'; readonly mayWrite: boolean }
   /**
    * Attempts a connection to a Sentinel's port. The result is `done` if the node responds, even with a refusal, and
@@ -53,9 +56,15 @@ export type Order =
   | { readonly do: 'probe'; readonly machine: MemberAddress; readonly number: number }
   /** Closes the Sentinels' connections that the pause of writes has blocked. */
   | { readonly do: 'free-sentinels' }
-  /** Writes a position mark, with epoch and offset, into the append-only files. It leaves nothing in the data. */
+  /**
+   * Writes the master's epoch and offset into the AOFs, so that the files can be compared after a full outage. No key
+   * remains in the data set.
+   */
   | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
-  /** Publishes the candidate's position to the other agents. Without `position`, it withdraws it. */
+  /**
+   * Publishes how up to date the local server's data is, for the election after a full outage. Without `position`, it
+   * removes the published value.
+   */
   | { readonly do: 'show-position'; readonly position?: DataPosition }
   /**
    * Requests every Sentinel's vote to replace `old` in `epoch`. Without `old`, each Sentinel is asked about the master
@@ -79,13 +88,13 @@ export type Order =
   | { readonly do: 'set-down-after'; readonly ms: number; readonly of: 'all' | 'own'; readonly number?: number }
   /** Makes the local Sentinel open new connections. */
   | { readonly do: 'reconnect-sentinel' }
-  /** Makes the own server a replica of a feeder. */
+  /** Makes the local server replicate from the process that imports data: the mover, the restore Job or the bridge. */
   | { readonly do: 'follow-feeder'; readonly host: string; readonly port: number; readonly number: number }
   /** Links the server's `dump.rdb` to another name in the same folder. */
   | { readonly do: 'keep-dump'; readonly file: string; readonly number: number }
-  /** Writes the incarnation record to the volume. */
+  /** Writes the topology's phase and data set ID to the volume. */
   | { readonly do: 'save-incarnation'; readonly record: IncarnationRecord }
-  /** Replies to the feeder's pending order. */
+  /** Replies to the pending request of the process that imports data. Without `refusal`, the request has succeeded. */
   | { readonly do: 'reply-to-feeder'; readonly refusal?: string }
   /** Lets the preStop hook return. */
   | { readonly do: 'release-hook' };

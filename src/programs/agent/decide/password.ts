@@ -10,7 +10,7 @@ export type PasswordProcess = 'server' | 'sentinel';
  */
 export type PasswordStepName = 'accept' | 'use';
 
-/** The result of trying a password on all servers and Sentinels. */
+/** The result of a survey, in which the agent tries to log in to all servers and Sentinels with one password. */
 export interface PasswordSurvey {
   readonly password: string;
   readonly askedAt: number;
@@ -34,33 +34,39 @@ export interface PasswordObservation {
   readonly downAfter: number;
   /** The password in the mounted Secret, or the reason why it cannot be used. */
   readonly secret: { readonly value?: string; readonly fault?: string };
-  /** The password that the pod authenticates with. `accepted` is the second password that it accepts. */
+  /**
+   * The password that the pod authenticates with. During a rotation, `accepted` is a second password that is also
+   * valid.
+   */
   readonly used: string;
   readonly accepted?: string;
-  /** The phase that each process has applied since the passwords last changed. */
+  /** The rotation step that the pod's server and Sentinel have each applied since the passwords last changed. */
   readonly told: ReadonlyMap<PasswordProcess, PasswordStepName>;
-  /** The latest survey. */
+  /** The result of the latest attempt to log in to all servers and Sentinels. */
   readonly survey?: PasswordSurvey;
 }
 
 export interface PasswordMemory {
-  /** The phase that is being applied. Undefined after the agent restarts. */
+  /** The rotation step that is being applied. Undefined after the agent restarts. */
   readonly step?: PasswordStepName;
-  /** Whether the completion of the phase has been logged. */
+  /** Whether the completion of the rotation step has been logged. */
   readonly said: boolean;
   /** The last logged reason why the Secret cannot be used. */
   readonly ignored?: string;
-  /** The number of consecutive surveys in which all peers accepted the new password. */
+  /**
+   * How many checks in a row have found that all peers accept the new password. Pods with higher ordinals wait for more
+   * checks, so that the pods switch one at a time.
+   */
   readonly turn: number;
   readonly unansweredSince?: number;
-  /** Whether all peers accept the password in use, so that no more surveys are needed. */
+  /** Whether all peers accept the password in use, so that the agent can stop testing it. */
   readonly settled: boolean;
-  /** The peers that rejected the password in the last survey. */
+  /** The peers that rejected the password when it was last tested. */
   readonly refusedBy: readonly string[];
   /** Since when the local Sentinel has considered a peer down although all peers accept the password. */
   readonly seesDownSince?: number;
   readonly looks: number;
-  /** The start time of the last survey that was evaluated. */
+  /** The start time of the last password test (`PasswordSurvey`) that was evaluated. */
   readonly surveyedAt: number;
 }
 
@@ -86,8 +92,8 @@ const POLLS_PER_TURN = 2;
 const SURVEY_EVERY_POLLS = 10;
 const FIRST_SURVEY_POLL = 5;
 /**
- * How long the local Sentinel may consider a reachable peer down before it is reconnected. While pods start, that is
- * normal for a second or two.
+ * How long the local Sentinel may consider a reachable peer down before the agent resets the Sentinel's connections.
+ * While pods start, a wrong report is normal for a second or two.
  */
 const RECONNECT_AFTER_MS = 5000;
 
@@ -114,8 +120,9 @@ export function newPasswordMemory(): PasswordMemory {
  * | A peer does not reply | Wait, up to down-after plus 10 s |
  * | All peers accept the new password | Use it after two more polls per ordinal, and keep accepting the old one |
  *
- * Pods take turns because a Sentinel reconnects when its password changes, which could cause a failover if a majority
- * did so at once. The function is called once per second, with `isPollDue` set, and whenever a survey finishes.
+ * Pods take turns, because a Sentinel reconnects when its password changes. If a majority reconnected at once, that
+ * could cause a failover. The function is called once per second with `isPollDue` set, and whenever a survey finishes.
+ * A survey tries one password on all servers and Sentinels.
  *
  * A Sentinel keeps a connection on which authentication failed, so the agent also surveys the peers with the password
  * in use:
@@ -186,8 +193,8 @@ function accept(
 }
 
 function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: boolean): PasswordStep {
-  // If the Secret was reverted, the old password is still in use. A pod that started in between has rejected it,
-  // though.
+  // If the Secret was reverted, the old password is still in use. The Sentinel may still need to reconnect, because a
+  // pod that started in between has rejected that password.
   const isChangedBack = before.step === 'accept';
   const isUnchanged = observed.accepted === undefined || isChangedBack;
   const applied = isUnchanged ? { orders: [], log: [], memory: before } : applyStep(observed, before, 'use');
@@ -203,9 +210,9 @@ function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: b
 }
 
 /**
- * Reconnects the local Sentinel when peers start to accept its password. A Sentinel keeps a connection on which
- * authentication failed, and considers that peer down forever. Surveys therefore run for a while after the pod starts
- * and after each change, and for as long as a peer rejects the password.
+ * Resets the local Sentinel's connections when peers start to accept its password. A Sentinel keeps a connection on
+ * which authentication failed, and considers that peer down forever. The agent therefore tests the password on all
+ * peers for a while after the pod starts and after each change, and for as long as a peer rejects it.
  */
 function reconnectSentinel(
   observed: PasswordObservation,
@@ -250,8 +257,9 @@ function reconnectSentinel(
 }
 
 /**
- * Orders each process that has not applied `step` to apply it, and logs once when all have. A process that is not
- * running is retried, because it may be starting with the previous passwords.
+ * Orders the pod's server and Sentinel to apply the rotation step, unless they already have. Logs once when all have
+ * applied it. The order is repeated even for a process that is not running, because it may be starting with the
+ * previous passwords.
  */
 function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];

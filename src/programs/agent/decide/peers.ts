@@ -18,7 +18,9 @@ export interface ClassifiedPeers {
   readonly unknown: readonly MemberAddress[];
 }
 
-/** Classifies the other servers by their replies since `since`. A server that refuses connections is in no class. */
+/**
+ * Classifies the other servers by their replies since the time `since`. Servers that refuse connections are omitted.
+ */
 export function classifyPeers(observed: ObservedState, since: number): ClassifiedPeers {
   let master: MemberAddress | undefined;
   let promotable: MemberAddress | undefined;

@@ -1,6 +1,9 @@
 import type { DataPosition, ObservedState, ServerInfo } from './observed-state.js';
 
-/** The position of data whose epoch and offset are unknown. It ranks only above no data. */
+/**
+ * The `DataPosition` of a data file that records no epoch and offset. It ranks above an empty volume, and below every
+ * other file.
+ */
 export const UNKNOWN_POSITION: DataPosition = { epoch: 0, offset: 0, bytes: 1 };
 export const NO_DATA: DataPosition = { epoch: 0, offset: 0, bytes: 0 };
 
@@ -25,8 +28,9 @@ export function hasReplicated({ offset }: ServerInfo): boolean {
 }
 
 /**
- * Returns the position that a candidate may publish. With `promote-if-certain`, an outdated file has an unknown
- * position, because the server may have confirmed writes that the file lacks.
+ * Returns how up to date the server's data file is, for the election after a full outage. With `promote-if-certain`, a
+ * file that predates the last full sync gets `UNKNOWN_POSITION`, because the server may have confirmed writes that the
+ * file lacks.
  */
 export function provenPosition(observed: Pick<ObservedState, 'data' | 'plan'>): DataPosition {
   const { data, plan } = observed;

@@ -27,9 +27,9 @@ export interface SentinelCertificate {
 export interface RenewalObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
-  /** The ID of the certificate that is in force in this pod. */
+  /** The ID of the newest valid certificate in this pod. */
   readonly current: string;
-  /** When the certificates below were last polled. */
+  /** When the agent last asked the local server and the Sentinels which certificates they use. */
   readonly lookedAt: number;
   /** The ID of the certificate that the local server runs with. Undefined if it is not running or the ID is unknown. */
   readonly server?: string;
@@ -39,8 +39,8 @@ export interface RenewalObservation {
   /** The index of this pod's Sentinel in `sentinels`. Undefined if the pod has none. */
   readonly own?: number;
   /**
-   * Whether the local Sentinel reports a member by IP address although host names are required. It adopts that form
-   * from other Sentinels.
+   * Whether the local Sentinel reports a member by IP address although host names are required. A Sentinel can pick up
+   * IP addresses from other Sentinels.
    */
   readonly announcesAddresses: boolean;
 }
@@ -50,7 +50,10 @@ export interface RenewalMemory {
   readonly settled?: string;
   /** The time of the last poll that was evaluated. */
   readonly lookedAt: number;
-  /** Since when all other Sentinels have been healthy, and those with lower ordinals have had the new certificate. */
+  /**
+   * Since when it has been the local Sentinel's turn to restart. Its turn begins when all other Sentinels are healthy,
+   * and those with lower ordinals use the new certificate.
+   */
   readonly turnSince?: number;
   readonly endedAt?: number;
 }
@@ -73,7 +76,8 @@ export const CERTIFICATE_POLL_MS = 5000;
  */
 const HEALTHY_BEFORE_RESTART_MS = 10_000;
 /**
- * The wait instead of `HEALTHY_BEFORE_RESTART_MS` if an unhealthy Sentinel is ignored. A restart or a failover has finished by then.
+ * How long to wait before restarting the local Sentinel despite another Sentinel being unhealthy. A restart or a
+ * failover has finished by then.
  */
 const UNHEALTHY_WAIT_MS = 30_000;
 /** The minimum interval between two restarts of the local Sentinel. Kubernetes may delay its container. */
@@ -170,7 +174,10 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
   return before && `waiting for its turn, after ${before.address}`;
 }
 
-/** An untrusted Sentinel counts as healthy, because only its own restart can repair it. */
+/**
+ * Whether a Sentinel is healthy enough for others to restart. One with an untrusted certificate counts as healthy,
+ * because only its own restart can repair it.
+ */
 function isHealthy({ healthy, untrusted }: SentinelCertificate): boolean {
   return healthy || untrusted === true;
 }

@@ -1,7 +1,10 @@
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { freshInfo, isSilent } from './views.js';
 
-/** A replica that does not reply within this time counts as slow, and loses a tie. */
+/**
+ * A replica that does not reply within this time counts as slow. Among replicas with equal offsets, a slow one is
+ * promoted last.
+ */
 const SLOW_REPLY_MS = 400;
 /**
  * The maximum age of an INFO that is used to choose a replica. After a failed attempt, a replica may have exited or
@@ -22,23 +25,24 @@ export interface SelectionCriteria {
   /** Only replies to requests sent at or after this time count. */
   readonly since: number;
   /**
-   * Whether a replica counts while its link to the old master is up. The link to a dead process closes after its last
-   * byte is read, and only then is the offset final. The link to a lost node stays up.
+   * Whether a replica may be chosen while its link to the old master is up. Use false after a crash: the link closes
+   * once the last byte is read, and only then is the offset final. Use true after a node loss, because the link stays
+   * up.
    */
   readonly linked: boolean;
   readonly slow: readonly MemberAddress[];
   /**
-   * How long after `since` a silent replica may be skipped because the nearest Sentinel considers it down, in
-   * milliseconds. After this pod was isolated, its Sentinel briefly still reports all others as down.
+   * How long to wait for a silent replica that the nearest Sentinel considers down, in milliseconds from `since`. The
+   * wait is needed after this pod was isolated, because its Sentinel briefly still reports all others as down.
    * @default 0
    */
   readonly downAfterMs?: number;
 }
 
 /**
- * Chooses the promotable replica with the highest offset. A silent server may be the only one that confirmed a write,
- * so the choice waits until it replies, refuses connections, or has been considered down by a Sentinel after
- * down-after.
+ * Chooses the promotable replica with the highest offset. A silent replica may be the only one that has confirmed a
+ * write. The choice therefore waits until that replica replies, refuses connections, or is considered down by a
+ * Sentinel.
  */
 export function selectBestReplica(
   observed: ObservedState,

@@ -2,7 +2,7 @@ import { type AgentEvent, event } from '../events.js';
 import type { Memory, WaitingMemory } from './memory.js';
 import type { Order, PollNeeds, Step } from './orders.js';
 
-/** The combined result of one round of decisions. */
+/** The combined result of running each of the agent's decision functions once. */
 export interface Decision {
   readonly memory: Memory;
   readonly orders: readonly Order[];
@@ -24,7 +24,7 @@ const LOG_WAITING_AFTER_MS = 1000;
 const LOG_REPEAT_INTERVAL_MS = 30_000;
 const MAX_LOGGED_REASONS = 8;
 
-/** Collects the steps of one round of decisions. */
+/** Collects the orders, log events and polling needs of all decision functions while each of them runs once. */
 export class Round {
   private readonly orders: Order[] = [];
   private readonly log: AgentEvent[] = [];
@@ -86,7 +86,7 @@ export class Round {
   }
 }
 
-/** The reasons are rarely needed, so they are only collected on request. */
+/** A `Decision` that builds its `why` object only on access, because it is rarely needed. */
 class RoundResult implements Decision {
   constructor(
     readonly memory: Memory,
@@ -104,7 +104,7 @@ class RoundResult implements Decision {
   }
 }
 
-/** Creates needs with every key present, so that all instances have the same shape for V8. */
+/** Creates an empty `PollNeeds` with every key present, so that all instances have the same shape for V8. */
 function newNeeds(): PollNeeds {
   return {
     own: undefined,

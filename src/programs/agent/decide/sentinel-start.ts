@@ -4,11 +4,11 @@ import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { PollNeeds, Step } from './orders.js';
 import { freshView, isOpaque, isSilent, reportedMaster } from './views.js';
 
-/** The time that an order to start or kill the Sentinel is given before it is repeated, ms. */
+/** How long the agent waits before it repeats an order to start or kill the Sentinel. */
 export const SENTINEL_ORDER_RETRY_MS = 5000;
-/** The maximum duration of an election, regardless of failover-timeout, ms. */
+/** The maximum duration of a Sentinel election, regardless of `failover-timeout`. */
 const MAX_ELECTION_MS = 10_000;
-/** The interval at which the other Sentinels are polled while the start is delayed, ms. */
+/** How often the other Sentinels are polled while the local Sentinel waits for a possible election to finish. */
 const DELAYED_POLL_MS = 500;
 
 export interface SentinelSupervision {
@@ -31,7 +31,10 @@ export function startSentinel(observed: ObservedState, memory: SentinelSupervisi
   return adopt(observed, remember(memory, { adoptingSince, startedAt: undefined }), adoptingSince);
 }
 
-/** Asks the other Sentinels for the master. Delays the start while an election may be running. */
+/**
+ * Starts the local Sentinel with the master that the other Sentinels report. Delays the start while an election may be
+ * running.
+ */
 function adopt(observed: ObservedState, memory: SentinelSupervision, adoptingSince: number): Step<SentinelSupervision> {
   const { now, plan } = observed;
   const { heldUntil } = memory.sentinel;

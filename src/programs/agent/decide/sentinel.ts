@@ -10,8 +10,8 @@ import { freshView } from './views.js';
 /** The down-after of a newly started Sentinel until it has reached the master. */
 const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
- * How long a new Sentinel keeps the raised down-after if the topology has had data. A replica may be up while the
- * master is not.
+ * How long a newly started Sentinel keeps `STARTUP_DOWN_AFTER_MS` if the master is unreachable and the topology has had
+ * data. After that a failover must be possible, because a replica may be up while the master is not.
  */
 export const STARTUP_GRACE_MS = 10_000;
 /**
@@ -26,7 +26,8 @@ const FIRST_FAILOVER_EPOCH = 2;
 const STUCK_LINK_MS = 3000;
 
 /**
- * Starts and supervises the local Sentinel. It always starts with all its peers configured, and never loses an epoch.
+ * Starts and supervises the local Sentinel. The Sentinel always starts with all its peers configured, and with the
+ * epochs that it has saved.
  *
  * Its configuration file is generated again at each start. The file that Sentinel wrote may contain stale addresses, or
  * duplicates that keep it from starting. Only the master and the epochs are carried over.
@@ -77,7 +78,7 @@ function killSentinel(observed: ObservedState, memory: SentinelSupervision): Ste
 
 type View = NonNullable<ObservedSentinel['view']>;
 
-/** The step for a running Sentinel, which the functions below build up in turn. */
+/** The result of supervising a running Sentinel. It is mutable, so that several functions can add to it. */
 interface StepBuilder {
   sentinel: SentinelMemory;
   durable: DurableMemory;
@@ -119,7 +120,9 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
   return { memory: next, orders: draft.orders, needs, why: draft.why, log: draft.log };
 }
 
-/** Keeps down-after high until the Sentinel has reached the master, or the grace period has expired. */
+/**
+ * Keeps a newly started Sentinel's down-after high until it has reached the master, or `STARTUP_GRACE_MS` has passed.
+ */
 function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean, draft: StepBuilder): void {
   const { now, plan } = observed;
   const { patientSince, answersSince } = draft.sentinel;

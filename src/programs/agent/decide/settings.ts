@@ -5,7 +5,7 @@ import type { PodConfig } from './observed-state.js';
 /** Values of settings, by name. */
 export type SettingValues = ReadonlyMap<string, string>;
 
-/** The server settings that guarantees depend on, each with the value that applies if redis.conf omits it. */
+/** The server settings that the topology's guarantees depend on, each with its default if redis.conf omits it. */
 const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
   'min-replicas-to-write': '0',
   'min-replicas-max-lag': '10',
@@ -21,7 +21,7 @@ const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
 
 export const DOWN_AFTER = 'down-after-milliseconds';
 
-/** The values that the guarded settings of a server must have. */
+/** Returns the values from `redisConf` that the server must keep, because the topology's guarantees depend on them. */
 export function expectedServerSettings(
   redisConf: string,
   { detectNodeLoss }: Pick<PodConfig, 'detectNodeLoss'>,
@@ -52,8 +52,8 @@ export function changedSettings(expected: SettingValues, actual: SettingValues):
 }
 
 /**
- * Whether an agent may have changed this Sentinel's down-after on purpose. Agents do so before the Sentinel has reached the
- * master, while the master is down, and while the master runs a long script.
+ * Whether an agent may have changed this Sentinel's down-after on purpose. Agents do so before the Sentinel has reached
+ * the master, while the master is down, and while the master runs a long script.
  */
 export function mayAdjustDownAfter(master: SettingValues, plan: Pick<PodConfig, 'downAfter'>): boolean {
   const isHealthy = master.get('flags') === 'master' && master.get('runid') !== '';

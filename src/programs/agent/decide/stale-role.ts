@@ -2,16 +2,20 @@ import { event } from '../events.js';
 import { type ObservedState, REPORTED_MASTER } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 
-/** The polling interval during a fence. It is much shorter than the time that the others need to promote a replica. */
+/**
+ * How often a fenced master's agent polls its Sentinel's list of replicas. It is much shorter than the time that the
+ * other members need to promote a replica.
+ */
 const FENCED_POLL_MS = 200;
 
 export interface StaleRoleMemory {
-  /** Whether the Sentinel was already restarted during this fence. */
+  /** Whether the Sentinel has already been restarted since the master was fenced. */
   readonly hasEnded?: boolean;
 }
 
 /**
- * Restarts the Sentinel of a fenced master if it remembers an unreachable replica in the master role.
+ * Restarts the Sentinel in a fenced master's pod if that Sentinel last saw a now unreachable replica in the master
+ * role.
  *
  * A Sentinel demotes a server that has wrongly reported the master role for 8 s. The delay is meant to let news of a
  * failover arrive first, but it keeps running while the server is unreachable. Suppose the Sentinel last saw a server

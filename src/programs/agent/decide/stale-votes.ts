@@ -1,7 +1,7 @@
 import { event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
-/** The input of the decision about stale down votes. */
+/** The input of `decideStaleVotes`, which detects a Sentinel that still counts old `master_down` votes. */
 export interface StaleVotesObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
@@ -14,7 +14,7 @@ export interface StaleVotesObservation {
 }
 
 export interface StaleVotesMemory {
-  /** Since when the local Sentinel has counted a stale vote. */
+  /** Since when the local Sentinel has counted another Sentinel's `master_down` vote although the master is up. */
   readonly since?: number;
   readonly endedAt?: number;
 }
@@ -24,9 +24,12 @@ export type StaleVotesOrder = { readonly do: 'end-sentinel' };
 
 export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 
-/** The interval between checks for stale votes. */
+/** How often the agent checks whether its Sentinel still counts old `master_down` votes. */
 export const STALE_VOTES_POLL_MS = 10_000;
-/** How long a stale vote must persist before the Sentinel is restarted. Redis discards such a vote after 5 s. */
+/**
+ * How long the Sentinel may count an old `master_down` vote before it is restarted. Redis discards such a vote after 5
+ * s.
+ */
 const STALE_VOTE_TIMEOUT_MS = 30_000;
 /**
  * Each pod waits this much longer than the previous one before it restarts its Sentinel, so Sentinels restart one at a

@@ -42,7 +42,10 @@ export function startMaster(
   };
 }
 
-/** An empty master begins a new incarnation, so that its backups are never taken for those of the lost data. */
+/**
+ * Returns the order that creates a new data set ID if the master starts empty. Its backups then cannot be mistaken for
+ * backups of the lost data.
+ */
 function newIncarnation(observed: ObservedState): Order[] {
   const { incarnation } = observed;
   if (!incarnation || hasData(observed)) return [];
@@ -50,7 +53,10 @@ function newIncarnation(observed: ObservedState): Order[] {
   return [{ do: 'save-incarnation', record: { phase: 'active', id, site: record?.site } }];
 }
 
-/** Starts the server as a candidate, which serves no clients and publishes its position for the election. */
+/**
+ * Starts the server as a candidate for master after a full outage. A candidate serves no clients, and publishes how up
+ * to date its data is.
+ */
 export function startCandidate(
   { observed, reported }: StartContext,
   master: string,
@@ -58,7 +64,7 @@ export function startCandidate(
 ): Step<StartMemory> {
   const { data } = observed;
   const position = provenPosition(observed);
-  // A replica sends its password to its master and accepts any data from it, so it never starts with a non-member.
+  // Never replicate from a non-member, because a replica sends its password to its master and accepts any data from it.
   const followed = observed.plan.servers.includes(master) ? master : observed.plan.me;
   return {
     memory: { startedAt: observed.now },

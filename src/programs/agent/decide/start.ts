@@ -15,9 +15,12 @@ import {
 } from './start-orders.js';
 import { freshInfo, majority, reportedMaster } from './views.js';
 
-/** How long a master waits for a silent server that may be promotable. A busy server replies within this time. */
+/**
+ * How long a former master delays its start for a server that does not reply, because that server may be promotable.
+ * Even a busy server replies within this time.
+ */
 const SILENT_PEER_WAIT_MS = 5000;
-/** The time that the other servers need to elect a master after they become candidates at `whenAbandonedAfter`. */
+/** The time that the other servers get to elect a master after a full outage, once `whenAbandonedAfter` has passed. */
 const PEER_ELECTION_MS = 20_000;
 /** If the server has not started this long after the order, the decision is made again. */
 const START_TIMEOUT_MS = 5000;
@@ -28,12 +31,12 @@ export interface StartState {
 }
 
 /**
- * The guard: decides whether the waiting server may start, and in which role. It prevents the worst failure, in which a
- * master restarts empty and its replicas sync the empty data set.
+ * Decides whether the local server may start, and in which role. This check (the guard) prevents the worst failure: a
+ * master restarts empty, and its replicas sync the empty data set.
  *
- * The server that the Sentinels report as master does not listen until another master is reported, or until no other
- * server can take its place. While it does not listen, the Sentinels consider it down and a replica with the data is
- * promoted. In doubt the server waits, and the decision is made again with each reply.
+ * If the Sentinels report this server as master, it stays down until they report another master, or until it is clear
+ * that no other server can take its place. While it is down, a replica with the data is promoted. In doubt the server
+ * waits, and the decision is made again with each reply.
  *
  * The first matching row applies.
  *
@@ -62,7 +65,10 @@ export function decideStart(observed: ObservedState, memory: StartState, nextNum
   return withMemory(step, { start: step.memory, durable: resetDurableOnStart(memory.durable, step.orders) });
 }
 
-/** Resets the durable state of the previous server process if the orders start a new one. */
+/**
+ * Returns `durable` without the state of the previous server process if `orders` start a new server. Otherwise returns
+ * it unchanged.
+ */
 export function resetDurableOnStart(durable: DurableMemory, orders: readonly Order[]): DurableMemory {
   for (const order of orders) {
     if (order.do !== 'start-server') continue;

@@ -2,16 +2,16 @@ import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.
 import type { PollNeeds } from './orders.js';
 import { receivesFromMaster } from './views.js';
 
-/** Polling intervals of at least this length count as the steady state. */
+/** The agent counts as idle (in the steady state) if its decisions request no polls at shorter intervals than this. */
 const STEADY_STATE_POLL_MS = 1000;
 /** The maximum lag of a replica that is on time. Replicas acknowledge every second, and INFO reports whole seconds. */
 const MAX_ON_TIME_LAG_MS = 1000;
 
 /**
- * Whether the decisions are in the steady state, in which they only monitor. A reply that reports no change then
- * triggers no extra round, which would take most of an idle agent's CPU time.
+ * Whether the agent is only monitoring a topology in which nothing changes. In this steady state, an unchanged reply
+ * does not cause the decisions to run again. Those extra runs would take most of an idle agent's CPU time.
  *
- * @param again the time until the next scheduled round, in milliseconds
+ * @param again the time until the decisions are next scheduled to run, in milliseconds
  */
 export function isSteadyState(needs: PollNeeds, again: number): boolean {
   if (again < STEADY_STATE_POLL_MS) return false;
@@ -23,7 +23,7 @@ export function isSteadyState(needs: PollNeeds, again: number): boolean {
   return true;
 }
 
-/** Whether two INFO replies are equivalent for the decisions in the steady state. Offsets and counters are ignored. */
+/** Whether two INFO replies are the same for the purposes of an idle agent. Offsets and counters are ignored. */
 export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefined): boolean {
   return (
     before !== undefined &&

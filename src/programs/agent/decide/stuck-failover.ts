@@ -7,10 +7,12 @@ import { STARTUP_GRACE_MS } from './sentinel.js';
 import { freshView, runningInfo } from './views.js';
 
 /**
- * Unblocks a failover that keeps failing although this replica is promotable. A Sentinel skips a replica whose link has
- * been down for longer than the Sentinel has seen the master down, plus ten times down-after. A Sentinel that noticed
- * late, because it stalled or restarted, therefore logs `-failover-abort-no-good-slave` forever. A down-after above a
- * tenth of the link's downtime makes the replica eligible again.
+ * Unblocks a failover that keeps failing although the local replica is promotable.
+ *
+ * A Sentinel measures how long it has seen the master down, and adds ten times down-after. It skips any replica whose
+ * link has been down for longer than that. If the Sentinel noticed the outage late, because it stalled or restarted, it
+ * logs `-failover-abort-no-good-slave` forever. Raising down-after above a tenth of the link's downtime makes the
+ * replica eligible again.
  *
  * | Condition | Action |
  * |---|---|

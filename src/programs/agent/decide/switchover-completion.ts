@@ -152,9 +152,13 @@ export function awaitSentinelFailover(
 }
 
 /**
- * Whether the agent may still announce its promotion after a stall, during which another failover could have overtaken
- * it. None has if the pause has held, the replying majority of the Sentinels still has an older epoch and runs no
- * failover, and no third server is master. A Sentinel failover would then only prolong the pause.
+ * Whether the agent may still announce the replica that it promoted before it stalled. It may if no other failover can
+ * have happened:
+ * - Writes are still paused.
+ * - A majority of the Sentinels replies, all with an older epoch, and none runs a failover.
+ * - No third server is master.
+ *
+ * Falling back to a Sentinel failover would then only prolong the pause.
  */
 function mayStillAnnounce(
   observed: ObservedState,
@@ -198,8 +202,8 @@ function isLocalDemotion(order: Order, me: MemberAddress): boolean {
 }
 
 /**
- * Demotes the local server before the other servers are reconfigured, so that its clients start to look for the new
- * master.
+ * Reorders `orders` so that the local server is demoted before the other servers are reconfigured. Its clients then
+ * start to look for the new master sooner.
  */
 function demoteFirst(orders: readonly Order[], me: MemberAddress): Order[] {
   const [announcement, ...rest] = orders.filter((order) => !isLocalDemotion(order, me));

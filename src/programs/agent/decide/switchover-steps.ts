@@ -28,10 +28,11 @@ const REPLICA_REPLY_TIMEOUT_MS = 500;
 /** The timeout for a reply from the local server. */
 const LOCAL_REPLY_TIMEOUT_MS = 2000;
 /**
- * The part of the termination grace period that is reserved for the server's shutdown. It is also the shortest pause.
+ * The part of the termination grace period that is reserved for the server's shutdown. It is also the minimum timeout
+ * of a switchover's CLIENT PAUSE.
  */
 const SHUTDOWN_RESERVE_MS = 10_000;
-/** No replica is promoted if less than this remains of the pause. */
+/** A switchover promotes no replica if its pause of writes expires within this time. */
 const MIN_REMAINING_PAUSE_MS = 3000;
 
 /**
@@ -76,7 +77,7 @@ export function decidePlannedStop(
   return stepSwitchover(observed, memory, nextNumber);
 }
 
-/** Advances a switchover by one step, whether a planned stop or a request has started it. */
+/** Advances a switchover by one step. It serves both the preStop hook and `cdkrs switchover`. */
 export function stepSwitchover(
   observed: ObservedState,
   memory: SwitchoverPhase,
@@ -151,7 +152,10 @@ function begin(observed: ObservedState, memory: SwitchoverBegun): Step<Switchove
   return startElection(observed, memory, candidates);
 }
 
-/** Starts the election. It comes before the pause of writes, because a Sentinel that is down delays it. */
+/**
+ * Starts the election in which the Sentinels authorize the switchover. It runs before writes are paused, because an
+ * unreachable Sentinel delays it.
+ */
 export function startElection(
   observed: ObservedState,
   { lastMs }: SwitchoverPhase,

@@ -15,12 +15,15 @@ import {
 } from './views.js';
 
 const MAX_OBSERVATION_AGE_MS = 1000;
-/** The delay before the next attempt. A Sentinel's failover, if one is running, finishes sooner. */
+/** The delay before the agent retries a failover. If a Sentinel is running a failover, that finishes sooner. */
 const TAKEOVER_RETRY_MS = 1000;
-/** How long the agent of the most up-to-date replica has to act before another agent acts for it. */
+/**
+ * How long an agent leaves the failover to the agent of the most up-to-date replica, before it leads the failover
+ * itself.
+ */
 const BEST_REPLICA_AGENT_WAIT_MS = 1000;
 /**
- * How long to wait for a silent replica before the nearest Sentinel's report that it is down counts. After a partition,
+ * How long a failover waits for a silent replica that the nearest Sentinel considers down. After a partition, the
  * connections to live servers are back by then.
  */
 const SILENT_REPLICA_WAIT_MS = 3000;

@@ -16,7 +16,7 @@ export function majority(count: number): number {
 
 /** The master according to the Sentinels. */
 export interface ReportedMaster {
-  /** The number of Sentinels with a fresh view. */
+  /** The number of Sentinels that have recently replied to SENTINEL MASTER. */
   readonly answered: number;
   /** The highest configuration epoch reported, or -1 if no Sentinel replied. */
   readonly epoch: number;
@@ -28,9 +28,12 @@ export interface ReportedMaster {
 }
 
 /**
- * Combines the Sentinels' views since `since`, ignoring the Sentinel `except`. The highest epoch wins, and two masters
- * in that epoch give no result. A Sentinel in a failover reports the new epoch before the new master, for a long time
- * if the promoted replica is gone. Its master therefore counts only if no settled Sentinel has that epoch.
+ * Returns the master that the Sentinels have reported since the time `since`, ignoring the Sentinel `except`. The
+ * highest epoch wins. If two masters are reported in that epoch, `master` is undefined.
+ *
+ * A Sentinel that runs a failover reports the new epoch while it still reports the old master. This lasts long if the
+ * promoted replica is gone. The master that it reports is therefore ignored if another Sentinel has the same epoch and
+ * runs no failover.
  */
 export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
   let answered = 0;
@@ -77,7 +80,8 @@ export function isSentinelElected(observed: ObservedState, since: number): boole
 }
 
 /**
- * Returns the server's INFO if it was requested at or after `since` and the server has not refused a connection since.
+ * Returns the server's INFO if it was requested at or after `since`. Returns undefined if it is older, or if the server
+ * now refuses connections.
  */
 export function freshInfo(seen: ObservedServer | undefined, since: number): ServerInfo | undefined {
   return seen?.info && seen.infoAt >= since && seen.contact !== 'refused' ? seen.info : undefined;
@@ -94,8 +98,8 @@ export function receivesFromMaster(info: ServerInfo): boolean {
 }
 
 /**
- * Whether the last request timed out, or a request has been pending for `timeoutMs` milliseconds. Silence never proves
- * that a peer is down. A silent peer stays silent while it is polled again.
+ * Whether the last request to a server or Sentinel timed out, or a request has been pending for `timeoutMs`
+ * milliseconds. The result stays true while the peer is polled again. It never proves that the peer is down.
  */
 export function isSilent(
   seen: ObservedServer | ObservedSentinel | undefined,
@@ -117,8 +121,8 @@ export function localServer(observed: ObservedState): ObservedServer | undefined
 }
 
 /**
- * Whether the server was detached from its master for an election (see failover.ts). It is a replica of itself until it
- * gets a new master.
+ * Whether a failover has disconnected the replica from its master (see failover.ts). The server is then a replica of
+ * itself until it gets a new master.
  */
 export function isDetached({ role, master }: ServerInfo, me: MemberAddress): boolean {
   return role === 'replica' && master === me;

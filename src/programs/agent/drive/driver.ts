@@ -12,7 +12,7 @@ import { Scheduler } from './scheduler.js';
 import type { Transport } from './transport.js';
 
 export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
-/** The orders that a host executes. The driver executes the others itself. */
+/** The orders that the `DriverHost` (the pod or the simulator) executes. `Driver` executes the others itself. */
 export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
 export type Decide = (observed: ObservedState, memory: Memory) => Decision;
 
@@ -30,7 +30,7 @@ type DriverFields =
   | 'incarnation'
   | 'results';
 
-/** The environment of the driver: a real pod or the simulation. */
+/** The interface through which the agent's main loop uses its environment: a real pod or the simulator. */
 export interface DriverHost {
   readonly clock: Clock;
   /** Calls `run` after the events that are already queued. */
@@ -47,7 +47,7 @@ export interface DriverHost {
   persist(durable: DurableMemory, observed: ObservedState): void;
   /** Logs an event. */
   log(event: AgentEvent): void;
-  /** Called after each round of decisions, once its orders have been issued. */
+  /** Called each time the decision functions have run and their orders have been issued. */
   decided(): void;
 }
 
@@ -55,11 +55,14 @@ export interface DriverProps<Query> {
   readonly host: DriverHost;
   readonly plan: PodConfig;
   readonly transport: Transport<Query>;
-  /** The initial values of the host's part of the observed state. */
+  /** The initial values of the observed fields that `host` keeps up to date. */
   readonly observed: Omit<ObservedState, DriverFields>;
   /** The durable state that the previous agent process saved. */
   readonly savedMemory: Partial<DurableMemory>;
-  /** @default - the topology counts as active, and has no incarnation ID */
+  /**
+   * Stores the topology's phase and data set (incarnation) ID, and fetches those of the other members.
+   * @default - the topology counts as active, and has no incarnation ID
+   */
   readonly incarnation?: IncarnationHost;
   /**
    * Replaces the decision function, for tests.
@@ -110,20 +113,20 @@ export class Driver<Query> {
     this.memory = newMemory(savedMemory);
   }
 
-  /** Schedules a round of decisions. Several changes in a row cause one round. */
+  /** Schedules a run of the decision functions. Several calls in a row cause only one run. */
   changed(): void {
     if (this.isDue) return;
     this.isDue = true;
     this.props.host.defer(() => this.runOnce());
   }
 
-  /** Handles a reply that reports no change. In the steady state, it causes no round. */
+  /** Handles a reply that reports no change. If the agent is only monitoring, the decisions do not run again. */
   unchanged(): void {
     if (!this.scheduler.isSteadyState) this.changed();
     else if (!this.isDue) this.sleep(this.props.host.clock.now());
   }
 
-  /** Records a renewal of the master's lease. A renewal that arrives on time causes no round. */
+  /** Records a renewal of the master's lease. The decisions run again only if the renewal was late or unexpected. */
   leaseRenewed(): void {
     const now = this.props.host.clock.now();
     const isInTime = this.leases.isAwaited(now);
@@ -132,7 +135,7 @@ export class Driver<Query> {
     else if (!this.isDue) this.sleep(now);
   }
 
-  /** Runs one round: observe, decide and act. */
+  /** Runs one pass of the main loop: updates the observed state, runs the decisions, and executes their orders. */
   runOnce(): void {
     this.isDue = false;
     const { host, decide = realDecide } = this.props;
@@ -181,7 +184,7 @@ export class Driver<Query> {
     host.sleep(due - now, () => this.wake());
   }
 
-  /** Sends the polls that are due, or runs a full round if one is needed. */
+  /** Handles the timer: sends the polls that are due, or runs the whole main loop if the decisions are due too. */
   private wake(): void {
     this.wakesAt = undefined;
     const now = this.props.host.clock.now();

@@ -10,24 +10,31 @@ import { isAttached } from '../decide/receiving/chain.js';
 import { otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
-/** The pause after a request that failed, or whose reply cannot be long-polled. */
+/** The delay before the next request to another agent, if the last one failed or returned no nonce for long polling. */
 const REQUEST_RETRY_MS = 250;
 
-/** The volume, the network and the source of randomness: real in a pod, modeled in the simulator. */
+/**
+ * The access to the volume, the network and random IDs that `IncarnationDriver` needs. It is real in a pod, and modeled
+ * in the simulator.
+ */
 export interface IncarnationHost {
   readonly mayReceive: boolean;
   /** @default false */
   readonly isSite?: boolean;
   /** @default false */
   readonly isFormerSite?: boolean;
-  /** The record that was on the volume when the agent started. */
+  /** The phase and data set ID that were stored on the volume when the agent started. */
   readonly stored?: IncarnationRecord;
   randomId(): string;
-  /** Calls `done` once the record is durable, or once writing it has failed. Records are written in order. */
+  /**
+   * Writes the record to the volume, and calls `done` once it is on disk or writing has failed. Records are written in
+   * order.
+   */
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void;
   /**
    * Requests the status of another member's agent. Calls `done` without a status if the request fails or times out.
-   * @param after the agent delays its reply for up to 2 s while its nonce equals this value
+   * @param after the nonce from the previous reply. The other agent delays its reply for up to 2 s, until its nonce
+   *   changes.
    */
   fetch(member: MemberAddress, after: string | undefined, done: (status?: IncarnationStatus) => void): void;
 }
@@ -38,7 +45,10 @@ interface Watch {
   nonce?: string;
 }
 
-/** Tracks this agent's incarnation record, the records of its peers, and the order that a feeder is waiting on. */
+/**
+ * Tracks the phase and data set (incarnation) ID of this pod and of its peers. It also holds the pending order from the
+ * process that imports data.
+ */
 export class IncarnationDriver {
   readonly observed: { -readonly [K in keyof ObservedIncarnation]: ObservedIncarnation[K] };
   private readonly peers = new Map<MemberAddress, PeerReport>();
@@ -47,7 +57,7 @@ export class IncarnationDriver {
   private openSaves = 0;
   private replyToFeeder?: (reply: OrderReply) => void;
 
-  /** @param changed called when the decisions must be taken again */
+  /** @param changed called when the state has changed, so that the decisions run again */
   constructor(
     private readonly host: IncarnationHost,
     private readonly observedState: () => ObservedState,
@@ -67,7 +77,10 @@ export class IncarnationDriver {
     };
   }
 
-  /** Only reports what is durable. Undefined until the volume has a record. */
+  /**
+   * The status that `GET /incarnation` returns. It contains only a record that is already on disk, and is undefined
+   * until the volume has one.
+   */
   get status(): IncarnationStatus | undefined {
     const { record } = this.observed;
     if (!record) return undefined;
@@ -77,14 +90,17 @@ export class IncarnationDriver {
     return { version: 1, ...record, ...(record.phase === 'receiving' && chain), nonce: this.nonce };
   }
 
-  /** Accepts an order whose signature is valid. The caller must have checked that there is a status. */
+  /**
+   * Queues an order for the decision loop. The caller must have verified its signature, and checked that `status` is
+   * defined.
+   */
   submit(order: ReceiveOrder, reply: (reply: OrderReply) => void): void {
     if (this.observed.pending) {
       reply({ ...(this.status as IncarnationStatus), refusal: 'Another order is being executed.' });
       return;
     }
     const hasCurrentNonce = order.nonce === this.nonce;
-    // A replayed order leaves the nonce unchanged, so it cannot invalidate the next order of the real feeder.
+    // A replayed order leaves the nonce unchanged, so it cannot invalidate the next order of the legitimate sender.
     if (hasCurrentNonce) this.nonce = this.host.randomId();
     this.observed.pending = { order, receivedAt: this.now(), hasCurrentNonce };
     this.replyToFeeder = reply;
@@ -115,8 +131,9 @@ export class IncarnationDriver {
   }
 
   /**
-   * Keeps one request open to each other member, so that replies from one member cannot overtake each other.
-   * @param isNeeded if false, the replies are dropped: they would be stale by the time they are needed again
+   * Long-polls the status of each other member's agent. Only one request per member is open at a time, so that replies
+   * cannot arrive out of order.
+   * @param isNeeded if false, polling stops and the stored replies are dropped, because they would become stale
    * @returns when to call this again
    */
   watchPeers(isNeeded: boolean, now: number): number {

@@ -1,6 +1,9 @@
 import type { ObservedState } from '../decide/observed-state.js';
 
-/** Renewals are due every 250 ms. After a gap longer than this, they no longer count as steady. */
+/**
+ * The longest gap between two renewals of the master's lease that still counts as uninterrupted. Renewals are due every
+ * 250 ms.
+ */
 const MAX_RENEWAL_GAP_MS = 600;
 
 /** Tracks the master's lease renewals as a replica receives them. */
@@ -17,7 +20,10 @@ export class LeaseTracker {
     return this.within !== undefined && now < this.lateAt;
   }
 
-  /** Sets the maximum age of the last renewal. It has no effect if that renewal is already older. */
+  /**
+   * Expects the next lease renewal within `ms` milliseconds of the last one. If that time has already passed, or `ms`
+   * is undefined, no renewal is expected.
+   */
   expectWithin(ms: number | undefined, now: number): void {
     this.within = this.lease && ms !== undefined && now < this.lease.heardAt + ms ? ms : undefined;
   }

@@ -15,7 +15,10 @@ import { Periodic } from './periodic.js';
 
 /** The interval at which the password decision runs. */
 const DECISION_INTERVAL_MS = 1000;
-/** The maximum number of consecutive runs. One decision can lead directly to the next, as from `accept` to `use`. */
+/**
+ * The maximum number of times that the password decision runs in a row. One rotation step can lead directly to the
+ * next, such as from `accept` to `use`.
+ */
 const MAX_STEPS = 4;
 
 /** One peer's response to a password. */
@@ -27,7 +30,7 @@ export interface PasswordReply {
   readonly isMaster: boolean;
 }
 
-/** The environment of the password rotation: a real pod or the simulation. */
+/** The interface through which the password rotation uses its environment: a real pod or the simulator. */
 export interface PasswordHost {
   readonly plan: Pick<PodConfig, 'ordinal' | 'downAfter'>;
   /** The processes in this pod that accept or use this password. */
@@ -39,7 +42,7 @@ export interface PasswordHost {
   now(): number;
   /** Saves the passwords and starts to use them. Returns false if they could not be saved. */
   activate(used: string, accepted: string): boolean;
-  /** Applies a phase of the rotation to a process. */
+  /** Applies a rotation step to the pod's server or Sentinel. */
   apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void;
   /** Makes the local Sentinel open new connections. */
   reconnectSentinel(): void;

@@ -1,7 +1,7 @@
 import type { Contact } from '../decide/observed-state.js';
 
 /**
- * How a request ended. Besides the other kinds of `Contact`:
+ * The outcome of a request to a server or Sentinel. It is a value of `Contact`, or one of these:
  * - `answered`: the reply reports a change.
  * - `same`: the reply reports no change.
  * - `again`: another request is needed before the reply can be interpreted.

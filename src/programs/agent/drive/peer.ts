@@ -6,7 +6,7 @@ import { isDue } from './periodic.js';
 const REQUEST_TIMEOUT_MS = 5000;
 /** The default interval between connection attempts. */
 export const RECONNECT_MS = 200;
-/** The minimum interval between two requests of one kind. */
+/** The default minimum interval between two identical queries to a server or Sentinel. */
 const MIN_RECONNECT_DELAY_MS = 3;
 
 /** The part of a peer's observed state that `PeerPoller` updates. */
@@ -23,14 +23,17 @@ interface PollEntry<Query> {
   readonly query: Query;
   attemptAt: number;
   inFlight: boolean;
-  /** When the next request is due. A reply that arrives later triggers a round of decisions. */
+  /**
+   * When the next request is due. If the reply to the previous request arrives after this time, the decisions run
+   * again.
+   */
   dueAt: number;
 }
 
 export interface PeerPollerProps<Query> {
   readonly connection: (events: PeerConnectionEvents) => PeerConnection<Query>;
   readonly seen: MutablePollState;
-  /** The requests, by kind. */
+  /** The queries that can be sent to the peer, by name, such as `info`. */
   readonly queries: Readonly<Record<string, Query>>;
   /** The agent's clock, in milliseconds. */
   now(): number;
@@ -39,17 +42,17 @@ export interface PeerPollerProps<Query> {
   /** Called when a reply reports no change. */
   unchanged(): void;
   /**
-   * Counts silence only on an established connection, or after connecting has failed for `REQUEST_TIMEOUT_MS`. Without this
-   * option, the time spent connecting counts too.
+   * If true, the peer counts as unresponsive only on an established connection, or after connecting has failed for
+   * `REQUEST_TIMEOUT_MS`. Otherwise the time spent connecting counts as waiting for a reply.
    */
   readonly connectedOnly?: boolean;
   /**
-   * True if the peer is in another pod. A service mesh's proxy accepts and closes connections while such a peer is down or
-   * unreachable, so a closed connection counts as silence instead of a sign of life.
+   * Whether the peer is in another pod. If so, a closed connection counts as no reply instead of a sign of life. A
+   * service mesh's proxy accepts and closes connections even while the peer is down or unreachable.
    */
   readonly isRemote?: boolean;
   /**
-   * The minimum interval between two requests of one kind, in milliseconds.
+   * The minimum interval between two identical queries, in milliseconds.
    * @default 3
    */
   readonly minPause?: number;
@@ -71,7 +74,7 @@ export class PeerPoller<Query> {
   private readonly polls = new Map<string, PollEntry<Query>>();
   /** The send times of the pending requests, oldest first. */
   private readonly open: number[] = [];
-  /** When the peer's silence began. It persists across new connections until the peer responds. */
+  /** Since when the peer has not replied. A new connection does not reset it, only a response does. */
   private silentSince?: number;
   private connectingSince?: number;
 
@@ -98,8 +101,8 @@ export class PeerPoller<Query> {
   }
 
   /**
-   * Sends a request of this kind, unless one is pending or was sent within about `age` milliseconds. Returns when to
-   * call it again. A kind that this peer does not have is never due.
+   * Sends the query named `kind`, unless it is pending or was sent within about `age` milliseconds. Returns when to
+   * call this method again, or Infinity if this peer has no such query.
    */
   want(kind: string, age: number, now: number): number {
     const asking = this.polls.get(kind);
@@ -118,7 +121,7 @@ export class PeerPoller<Query> {
     return asking.dueAt > now ? asking.dueAt : Number.POSITIVE_INFINITY;
   }
 
-  /** Makes the next request of this kind due at once. */
+  /** Makes the query named `kind` due at once. */
   expire(kind: string): void {
     const asking = this.polls.get(kind);
     if (asking) asking.attemptAt = -Infinity;

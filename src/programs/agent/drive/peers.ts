@@ -10,7 +10,7 @@ import {
 import { LOCAL_MIN_DELAY_MS, LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
 import type { ConfirmationResult, Transport } from './transport.js';
 
-/** The interval at which the local server's disconnected clients are checked. */
+/** How often the agent polls the number of clients that the local server has disconnected for exceeding a limit. */
 const CLIENT_STATS_POLL_MS = 15_000;
 
 export interface PeerPollersProps<Query> {
@@ -28,7 +28,7 @@ export interface PeerPollersProps<Query> {
 export class PeerPollers<Query> {
   readonly servers = new Map<MemberAddress, MutableServerState>();
   readonly sentinels = new Map<MemberAddress, MutableSentinelState>();
-  /** The result of the latest confirmation check. */
+  /** The result of the latest WAIT, which checks how many replicas confirm the local master's writes. */
   confirmed?: ConfirmationResult;
   /** All polled connections. */
   readonly all: readonly PeerPoller<Query>[];
@@ -57,14 +57,14 @@ export class PeerPollers<Query> {
     this.all = [...this.serverPollers, ...this.sentinelPollers, ...(this.confirm ? [this.confirm] : [])];
   }
 
-  /** When the pending confirmation request was sent. */
+  /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   get confirmPendingSince(): number | undefined {
     return this.confirmSeen.pendingSince;
   }
 
   /**
-   * Since when the local server has run a script. Of its two connections, the newer one decides whether it is still
-   * busy, and the earlier start time is used.
+   * Since when the local server has been running a script, or undefined if it is not. The agent polls the server on two
+   * connections. The more recent request decides whether the script still runs, and the earlier start time is returned.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;
@@ -91,12 +91,12 @@ export class PeerPollers<Query> {
     this.ownProcess = { state, since };
   }
 
-  /** Makes a server's INFO due at once. */
+  /** Makes the next INFO poll of this server due at once. */
   expireServer(address: MemberAddress): void {
     this.serverPollers[this.props.plan.servers.indexOf(address)]?.expire('info');
   }
 
-  /** Makes the nearest Sentinel's view due at once, and schedules a round. */
+  /** Makes the next SENTINEL MASTER poll of the nearest Sentinel due at once, and schedules a run of the decisions. */
   expireNearest(): void {
     this.nearest?.expire('view');
     this.props.changed();

@@ -1,6 +1,6 @@
 /**
- * Batches periodic work. An idle agent's cost is its wake-ups, about 0.5 ms of CPU time each. Tasks that are due soon
- * therefore run with those that are due now, and all tasks that run once per second converge on one wake-up.
+ * Batches periodic work. Each wake-up of an idle agent costs about 0.5 ms of CPU time. Tasks that are due soon
+ * therefore run together with those that are due now, so all tasks that run once per second end up sharing one wake-up.
  */
 
 /** The most by which a task may run early. A master's agent wakes up at this interval anyway. */
@@ -12,9 +12,9 @@ const MAX_EARLY_MS = 250;
 const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
- * The longest sleep while a reply from the local server is pending. It lets the agent detect its own stall and exclude
- * it from the server's silence. It is no shorter than a master's polling interval, because even a timer that is reset
- * before it fires wakes the process.
+ * The longest time that the agent sleeps while a reply from the local server is pending. Waking up lets the agent
+ * detect its own stall, so that it does not blame the delay on the server. A shorter value than a master's polling
+ * interval would cost CPU time, because even a timer that is reset before it fires wakes the process.
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
 

@@ -11,14 +11,14 @@ export const LOCAL_MIN_DELAY_MS = 10;
 export const LOCAL_SENTINEL_DELAY_MS = 50;
 
 /**
- * The intervals between attempts to connect to the local server. They are short so that its exit and its return are
- * noticed at once.
+ * The intervals between attempts to connect to the local server, by the state of the server. They are short, so that
+ * the agent notices at once when the server exits or returns.
  */
 const DELAY_AFTER_START_MS = 10;
 const DELAY_AFTER_EXIT_MS = 50;
 const DELAY_WHILE_DOWN_MS = 200;
 const DELAY_WHILE_WAITING_MS = 500;
-/** How long a server counts as just started, or as just gone. */
+/** How long after its start the server counts as just started. `RECENT_EXIT_MS` is the equivalent after an exit. */
 const RECENT_START_MS = 2000;
 const RECENT_EXIT_MS = 1000;
 

@@ -9,7 +9,7 @@ import {
 import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
-/** The environment of the certificate renewal: a real pod or the simulation. */
+/** The interface through which the certificate renewal uses its environment: a real pod or the simulator. */
 export interface RenewalHost {
   readonly plan: Pick<PodConfig, 'hasServer' | 'hasSentinel' | 'sentinels' | 'nearest'>;
   readonly sentinelRuns: boolean;
@@ -17,7 +17,10 @@ export interface RenewalHost {
   readonly announcesAddresses: boolean;
   /** The agent's clock, in milliseconds. */
   now(): number;
-  /** Reads the mounted certificate and puts it in force if it is valid. Returns the ID of the certificate in force. */
+  /**
+   * Reads the mounted certificate and makes it the current one if it is valid. Returns the ID of the current
+   * certificate.
+   */
   refresh(now: number): string;
   /** Makes the local server reload its certificate files. */
   loadCertificate(): void;

@@ -28,7 +28,8 @@ export class OrderResults {
   }
 
   /**
-   * Returns a callback that combines `count` results into one. It is `done` only if all are, and `failed` if any is.
+   * Returns a callback that collects `count` results, and then stores one combined result for the order `number`. The
+   * combined result is `done` if all are `done`, `failed` if any is `failed`, and otherwise `refused`.
    */
   ofSeveral(number: number | undefined, count: number): (result: OrderResult) => void {
     let open = count;

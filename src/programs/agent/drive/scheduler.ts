@@ -4,23 +4,26 @@ import { isSteadyState } from '../decide/steady-state.js';
 import { FILE_CHECK_INTERVAL_MS, isDue, MAX_SLEEP_WHILE_PENDING_MS } from './periodic.js';
 
 /**
- * Schedules the rounds of decisions and the agent's sleep. In the steady state, the agent only polls, until a reply
- * reports a change or a second has passed. Times are in milliseconds on the agent's clock.
+ * Determines when the agent next wakes up and when it next runs its decisions. While nothing changes, the agent only
+ * polls, until a reply reports a change or a second has passed. Times are in milliseconds on the agent's clock.
  */
 export class Scheduler {
-  /** The observations that the last round requested. */
+  /** The polls that the decisions requested when they last ran. */
   needs: PollNeeds = {};
   private steady = false;
   private decideAt = Number.NEGATIVE_INFINITY;
 
-  /** Records a round. `due` is when the host or a peer next needs one. */
+  /**
+   * Records that the decisions have run. `due` is the time of the next periodic task or connection timeout, at which
+   * they must run again.
+   */
   decided({ needs, again }: Pick<Decision, 'needs' | 'again'>, now: number, due: number): void {
     this.needs = needs;
     this.steady = isSteadyState(needs, again);
     this.decideAt = Math.min(due, now + again);
   }
 
-  /** Whether the decisions are in the steady state. */
+  /** Whether the agent is only monitoring, so that an unchanged reply need not run the decisions again. */
   get isSteadyState(): boolean {
     return this.steady;
   }

@@ -8,7 +8,9 @@ import {
 import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
-/** The environment of the check for stale votes: a real pod or the simulation. */
+/**
+ * The interface through which the check for old `master_down` votes uses its environment: a real pod or the simulator.
+ */
 export interface StaleVotesHost {
   readonly plan: Pick<PodConfig, 'sentinels' | 'nearest'>;
   readonly sentinelRuns: boolean;
@@ -20,7 +22,7 @@ export interface StaleVotesHost {
   log(event: AgentEvent): void;
 }
 
-/** Runs the decision about stale votes at a fixed interval and executes its orders. */
+/** Checks at a fixed interval whether the local Sentinel counts old `master_down` votes, and restarts it if needed. */
 export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */
   why = 'not checked yet';

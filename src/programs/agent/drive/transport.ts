@@ -5,25 +5,31 @@ import type { MutableSentinelState, MutableServerState } from './peer-state.js';
 export type ConfirmationResult = NonNullable<ObservedState['confirmed']>;
 
 /**
- * The use of a connection to a server. `watch` polls the local server and `peer` polls another. `confirm` checks that
- * replicas confirm, and is separate because a pause of writes blocks it.
+ * What a connection to a server is used for.
+ * - `watch` polls the local server.
+ * - `peer` polls another server.
+ * - `confirm` checks with WAIT that replicas confirm writes. It is separate because a pause of writes blocks it.
  */
 export type ConnectionPurpose = 'watch' | 'confirm' | 'peer';
 
-/** Creates the driver's connections and requests, which are real in a pod and virtual in the simulation. */
+/**
+ * Creates the agent's connections and queries to servers and Sentinels. They are real in a pod, and virtual in the
+ * simulator.
+ */
 export interface Transport<Query> {
   toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): PeerConnection<Query>;
   toSentinel(address: MemberAddress, events: PeerConnectionEvents): PeerConnection<Query>;
   /**
-   * Returns the requests for a server, which store their replies in `seen`. `clients`, the clients that it has
-   * disconnected, exists only for the local server.
+   * Returns the queries for a server, which store their replies in `seen`. Only the local server has the `clients`
+   * query, which counts the clients that it has disconnected.
    */
   serverQueries(
     address: MemberAddress,
     seen: MutableServerState,
   ): Readonly<Record<'info' | 'position', Query>> & { readonly clients?: Query };
   /**
-   * Returns the PUBLISH and WAIT request. `confirmed` receives each result, and returns true if nothing has changed.
+   * Returns the query (PUBLISH, then WAIT) that counts the replicas that confirm writes. The callback `confirmed`
+   * receives each result, and must return true if nothing has changed.
    */
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query;
   /**

@@ -10,19 +10,28 @@ import {
 } from '../../../contract/receiving.js';
 import { SITE_ROLES, type SiteRecord } from '../../../contract/site.js';
 
-/** IDs become parts of file names and of marks. */
+/** The pattern of a valid ID. It is restrictive because IDs become part of file names and of values in the AOF. */
 const ID = /^[\w-]{1,64}$/;
 const HOST = /^[\w.:-]{1,253}$/;
 const DUMP_FILE = /^diverged-\w{1,32}\.rdb$/;
 const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
-/** The Sentinels' epochs are derived from the term, and must stay within 15 digits. */
+/**
+ * The highest term (the counter of a site's promotions) that is accepted. The Sentinels' epochs are derived from the
+ * term, and must stay within 15 digits.
+ */
 const MAX_TERM = 100_000_000;
-/** A status holds the records of two orders, and a few short fields. */
+/**
+ * The size limit of a JSON message. The largest message is a status, which holds the contents of two orders and a few
+ * short fields.
+ */
 const MAX_MESSAGE_BYTES = 2 * MAX_ORDER_BYTES + 1024;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** @throws Error if the body is too large or is not JSON */
+/**
+ * Reads a request or response body, and returns its text and its parsed value.
+ * @throws Error if the body is too large or is not JSON
+ */
 export async function readJson(body: Readable): Promise<{ readonly text: string; readonly value: unknown }> {
   let bytes = Buffer.alloc(0);
   for await (const chunk of body) {
@@ -33,7 +42,10 @@ export async function readJson(body: Readable): Promise<{ readonly text: string;
   return { text, value: JSON.parse(text) };
 }
 
-/** @throws Error that names the invalid field */
+/**
+ * Validates the JSON body of a `POST /incarnation` request.
+ * @throws Error that names the invalid field
+ */
 export function parseOrder(value: unknown): ReceiveOrder {
   const fields = object(value);
   const common = { id: text(fields, 'id', ID), nonce: text(fields, 'nonce') };
@@ -56,7 +68,10 @@ export function parseOrder(value: unknown): ReceiveOrder {
   return { ...common, order, ...feeder, source: text(fields, 'source'), discard: fields.discard === true };
 }
 
-/** @throws Error that names the invalid field */
+/**
+ * Validates the JSON record of a topology's phase and data set ID.
+ * @throws Error that names the invalid field
+ */
 export function parseRecord(value: unknown): IncarnationRecord {
   const fields = object(value);
   return {
@@ -70,7 +85,10 @@ export function parseRecord(value: unknown): IncarnationRecord {
   };
 }
 
-/** @throws Error that names the invalid field */
+/**
+ * Validates another agent's JSON reply to `GET /incarnation`.
+ * @throws Error that names the invalid field
+ */
 export function parseStatus(value: unknown): IncarnationStatus {
   return { ...parseRecord(value), version: 1, nonce: text(object(value), 'nonce', ID) };
 }

@@ -12,7 +12,7 @@ import type { LongPolls } from './long-polls.js';
 /** A long poll is answered after this time even if nothing has changed, so that a dead agent is noticed. */
 const LONG_POLL_MS = 2000;
 
-/** The running agent's side of the endpoint. */
+/** The parts of the running agent that the `/incarnation` HTTP handler needs. */
 export interface IncarnationEndpoint {
   readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
   readonly passwords: ActivePasswords;
@@ -59,7 +59,10 @@ async function takeOrder(request: IncomingMessage, { driver, passwords }: Incarn
   }
 }
 
-/** During a password change, the feeder's pod may have either password. */
+/**
+ * Whether the signature was made with a valid password. During a password rotation, the sender may have either the old
+ * or the new one.
+ */
 function isSigned(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
   const passwords = [used, accepted].filter((password) => password !== undefined);
   const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);

@@ -10,14 +10,14 @@ export type ProxyState =
   | 'down';
 
 /**
- * The longest time that a health check is held, in milliseconds. It is short, so that the proxy notices a dead agent
- * quickly.
+ * The longest time that the agent delays its reply to a proxy's health check (long polling). It is short, so that the
+ * proxy notices a dead agent quickly.
  */
 export const HOLD_MS = 250;
 
 /**
- * The hold time, in milliseconds, for health checks that tolerate an unresponsive agent (`unsure=404`). A longer hold
- * means fewer requests. It must stay below the HTTP server's idle timeout of 5 s.
+ * The longest time that the agent delays its reply to a health check with `unsure=404`, whose proxy tolerates an
+ * unresponsive agent. A longer delay means fewer requests. It must stay below the HTTP server's idle timeout of 5 s.
  */
 export const LONG_HOLD_MS = 4000;
 
@@ -40,8 +40,9 @@ export function parseProxyState(header: string | readonly string[] | undefined):
 }
 
 /**
- * Returns the HTTP status for HAProxy's health check, or undefined to hold the request. A request is held while
- * HAProxy's view is correct, so that HAProxy learns of a change immediately instead of at its next check.
+ * Returns the HTTP status for HAProxy's health check, or undefined to hold the request (delay the reply). A request is
+ * held while HAProxy's view of the server is correct, so that HAProxy learns of a change immediately instead of at its
+ * next check.
  *
  * | HAProxy's view | ready | definitely not ready | readiness unknown |
  * |---|---|---|---|
@@ -75,7 +76,7 @@ export class LongPolls {
   }
 
   /**
-   * Holds a request. Returns a function that releases it without a reply.
+   * Delays the reply to a request. Returns a function that drops the request without a reply.
    * @param answer called on every `recheck()`; returns true once it has replied
    * @param otherwise called if there was no reply within `forMs`
    */

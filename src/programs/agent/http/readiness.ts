@@ -34,7 +34,11 @@ export function whyNotReady(
   return of === 'master' ? master(observed, memory, now) : replica(observed, now);
 }
 
-/** The pods are ready, so that their Services have endpoints before the cutover. Proxies only route reads to a standby. */
+/**
+ * Returns why the pod is not ready while the topology imports data, or undefined if it is ready. The pods count as
+ * ready, so that their Services have endpoints before the cutover. Proxies get no master, and may route reads only to a
+ * standby site.
+ */
 function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
   const { plan, servers } = observed;
   if (of === 'sentinel' || (of === 'replica' && servesAsStandby(observed))) return undefined;
@@ -43,14 +47,20 @@ function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | 
   return contact === 'answered' ? undefined : uncertain(`the server does not reply (${contact})`);
 }
 
-/** A standby serves reads without a link too, because it is needed most when the other site is down. */
+/**
+ * Whether the local server belongs to a standby site and can serve reads. Its replication link may be down, because a
+ * standby is needed most when the other site is down.
+ */
 function servesAsStandby(observed: ObservedState): boolean {
   const { contact, info } = observed.servers.get(observed.plan.me) ?? {};
   if (observed.incarnation?.record?.site?.syncedAt === undefined || contact !== 'answered' || !info) return false;
   return !info.loading && (hasReplicated(info) || hasData(observed));
 }
 
-/** A server is ready if it replies, has loaded its data, and is a master or a replica in sync. */
+/**
+ * Returns why the server is not ready, or undefined if it is. A ready server replies, has loaded its data, and is a
+ * master or a replica in sync.
+ */
 function redis({ plan, servers }: ObservedState, now: number): string | undefined {
   if (!plan.hasServer) return 'there is no server in this pod';
   const seen = servers.get(plan.me);
@@ -65,8 +75,8 @@ function redis({ plan, servers }: ObservedState, now: number): string | undefine
 }
 
 /**
- * A Sentinel is ready if it reports a master. `CKQUORUM` is not used, because it would take the remaining Sentinels
- * away from clients during an outage.
+ * Returns why the Sentinel is not ready, or undefined if it is. A ready Sentinel reports a master. `CKQUORUM` is not
+ * used, because it would take the remaining Sentinels away from clients during an outage.
  */
 function sentinel({ plan, sentinels }: ObservedState, now: number): string | undefined {
   if (!plan.hasSentinel) return 'there is no Sentinel in this pod';
@@ -77,7 +87,10 @@ function sentinel({ plan, sentinels }: ObservedState, now: number): string | und
   return seen.view.master === '' ? 'the Sentinel reports no master' : undefined;
 }
 
-/** Ready if the server is a master that accepts writes, and a majority of the Sentinels report it as the master. */
+/**
+ * Returns why the server is not ready as a master, or undefined if it is. A ready master accepts writes, and a majority
+ * of the Sentinels reports it as the master.
+ */
 function master(observed: ObservedState, memory: Memory, now: number): NotReady | undefined {
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
@@ -94,8 +107,8 @@ function master(observed: ObservedState, memory: Memory, now: number): NotReady 
 }
 
 /**
- * Ready if the server replicates from the master that the Sentinels report. A replica of a former master would never
- * catch up.
+ * Returns why the server is not ready as a replica, or undefined if it is. A ready replica replicates from the master
+ * that the Sentinels report. A replica of a former master would never catch up.
  */
 function replica(observed: ObservedState, now: number): NotReady | undefined {
   const { plan } = observed;

@@ -23,7 +23,7 @@ export interface AgentEndpoints {
   readyz(of: ReadinessKind): NotReady | undefined;
   /** Called for each health check from a proxy. */
   onProxyCheck(of: ReadinessKind): void;
-  /** Undefined until the agent has started. */
+  /** Returns what the `/incarnation` handler needs, or undefined until the agent has started. */
   incarnation(): IncarnationEndpoint | undefined;
   metrics(): string;
   status(): AgentStatus;
@@ -61,7 +61,10 @@ export function serveEndpoints({ port, bind, endpoints, longPolls: held }: HttpP
   });
 }
 
-/** Replies to the kubelet at once. A proxy's health check is held until its result changes or the hold expires. */
+/**
+ * Handles `/readyz`. The kubelet gets its reply at once. The reply to a proxy's health check is delayed until the
+ * result changes or a timeout expires.
+ */
 function readyz(
   { query, request, response }: HttpExchange,
   endpoints: AgentEndpoints,

@@ -5,13 +5,16 @@ import { type AddressMap, decideAddressChange, type PendingChange } from '../dec
 import { readText, remove, replaceFile, writePrivate } from '../files.js';
 import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
 
-/** Two lookups confirm a change. With DNS caches of 30 s, that leaves 20 s of a minute for the repair. */
+/**
+ * How often the members' names are resolved to detect a new ClusterIP. A change is confirmed after two lookups. If DNS
+ * caches for 30 s, that leaves 20 s to finish the repair within a minute.
+ */
 const LOOKUP_INTERVAL_MS = 5000;
 
 const FORMER_FILE = 'former-addresses.json';
 const OUTDATED_FILE = 'sentinel.outdated';
 
-/** The DNS name of a member, by each address that it has had earlier in this pod's life. */
+/** Maps each ClusterIP that was replaced during this pod's lifetime to the DNS name of its Service. */
 export type FormerAddresses = Readonly<Record<string, string>>;
 
 export function readFormerAddresses(runDir: string): FormerAddresses {
@@ -32,7 +35,8 @@ export function markSentinelCurrent(runDir: string): void {
 }
 
 /**
- * Resolves the members' names until a Service has a new ClusterIP. Saves the new addresses for the next start of the agent.
+ * Resolves the members' names until a Service has a new ClusterIP. Saves the new addresses for the next start of the
+ * agent.
  * @returns the new addresses, by DNS name
  */
 export async function awaitAddressChange(
@@ -61,7 +65,10 @@ export async function awaitAddressChange(
   }
 }
 
-/** The current addresses are written last, so an agent that is killed halfway detects the same change again. */
+/**
+ * Saves the former and the current addresses. The current ones are written last, so an agent that is killed halfway
+ * detects the same change again.
+ */
 function save(settings: DnsProps['settings'], before: AddressMap, changed: AddressMap): void {
   const { runDir } = settings;
   const current = { ...before, ...changed };

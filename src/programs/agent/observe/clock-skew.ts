@@ -6,7 +6,7 @@ import { event } from '../events.js';
 import type { ServerConnections } from './servers.js';
 
 const SKEW_CHECK_INTERVAL_MS = 60_000;
-/** The polling interval until a measurement has succeeded. */
+/** The interval between clock comparisons until the first one has succeeded. */
 const FIRST_CHECK_DELAY_MS = 5000;
 const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
@@ -35,7 +35,7 @@ export class ClockSkewMonitor {
     private readonly servers: ServerConnections,
   ) {}
 
-  /** Returns the time of the next run. */
+  /** Compares the clocks if a check is due, and returns the time of the next check. */
   tick(now: number): number {
     if (isDue(this.dueAt, FIRST_CHECK_DELAY_MS, now)) {
       this.dueAt = now + (this.aheadMs === undefined ? FIRST_CHECK_DELAY_MS : SKEW_CHECK_INTERVAL_MS);

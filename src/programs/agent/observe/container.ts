@@ -5,30 +5,33 @@ import { readText } from '../files.js';
 
 export type EngineContainerName = 'redis' | 'sentinel';
 
-/** One run of a container. The token is unique to that run. */
+/** One run of a container, from its start until it exits. `token` is a unique ID of that run. */
 export interface ContainerRun {
   readonly token: string;
   /** The engine's `--version` line. */
   readonly version: string;
 }
 
-/** The exit status of a run. */
+/** The exit status of a container's server or Sentinel. `token` identifies the run of the container. */
 export interface ContainerExit {
   readonly token: string;
   readonly status: number;
 }
 
 /**
- * The agent's interface to the server or Sentinel container. `launch.sh` reports the container's state in files on the
- * pod's memory volume, and reads orders from a named pipe. The container counts as waiting only after `prepare` has
- * inspected its volume.
+ * The agent's interface to the server or Sentinel container. The container's script, `launch.sh`, reports its state in
+ * files on the pod's memory volume, and reads orders from a named pipe. The container counts as waiting to start only
+ * after the `prepare` callback has inspected its volume.
  */
 export class EngineContainer {
   readonly process: { -readonly [K in keyof EngineProcess]: EngineProcess[K] };
   private readonly at: string;
   private waiting?: ContainerRun;
   private running?: string;
-  /** The token of the run for which `prepare` was last called. `prepared` is set when that call has finished. */
+  /**
+   * The token of the container run for which `prepare` was last called. `prepared` gets the same token when that call
+   * has finished.
+   */
   private preparing?: string;
   private prepared?: string;
   private stamp = '';
@@ -50,7 +53,7 @@ export class EngineContainer {
     return this.process.state === 'waiting' ? this.waiting : undefined;
   }
 
-  /** The token of the current run, if the engine is running. */
+  /** The unique ID (token) of the container's current run, if Redis or Sentinel is running in it. */
   get runs(): string | undefined {
     return this.process.state === 'running' ? this.running : undefined;
   }
@@ -60,7 +63,7 @@ export class EngineContainer {
     return match ? { token: match[1] as string, status: Number(match[2]) } : undefined;
   }
 
-  /** Updates the state from the files. */
+  /** Updates the container's state from the files that `launch.sh` writes. */
   poll(now: number): void {
     // Detect changes without reading the files. A file that launch.sh renames keeps its inode, and a new file has a
     // different one.
@@ -79,8 +82,8 @@ export class EngineContainer {
   }
 
   /**
-   * Sends an order to `launch.sh`. It applies only to the run with this token. Never blocks, even if no process reads
-   * the pipe.
+   * Sends an order to the container's script, `launch.sh`. The order is ignored if the container has restarted and no
+   * longer has this `token`. Never blocks, even if no process reads the pipe.
    */
   order(what: 'start' | 'kill' | 'limit', token: string): void {
     const pipe = openSync(`${this.at}.orders`, constants.O_RDWR | constants.O_NONBLOCK);

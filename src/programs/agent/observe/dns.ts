@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { replaceFile } from '../files.js';
 
-/** The addresses of the members' Services, by ordinal. They outlive the pods. */
+/** The addresses of the members' Services, by ordinal. They stay the same when pods are replaced. */
 export interface MemberAddresses {
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];

@@ -3,7 +3,7 @@ import type { Outcome, Reply } from '../../../redis/outcome.js';
 import { LIMITS, type ParserLimits } from '../../../redis/parser.js';
 import type { EndpointResolver } from '../tls/tls-store.js';
 
-/** The credentials of a link. They are read again for each new connection. */
+/** The credentials for connecting to a server or Sentinel. They are read again for each new connection. */
 export interface LinkCredentials {
   /**
    * The ACL user to log in as.
@@ -29,7 +29,7 @@ export interface LinkProps {
   /** Commands that are sent first on each new connection. A function is called again for each connection. */
   readonly setup?: LinkSetup | (() => LinkSetup);
   onReady?(): void;
-  /** @param stood whether the connection had been established */
+  /** Called when the connection closes. `stood` is true if it had been established. */
   onClosed?(stood: boolean): void;
   onPush?(push: readonly Reply[]): void;
 }
@@ -46,8 +46,8 @@ export type OutcomeCallback = (outcome: Outcome) => void;
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
- * The agent's reply limits. The largest expected reply is `CLIENT LIST`, about 4 MiB with 10,000 clients. The agent has
- * a heap of only 48 MiB, and a peer may be hostile.
+ * The size limits for replies that the agent parses. The largest expected reply is `CLIENT LIST`, about 4 MiB with
+ * 10,000 clients. The agent has a heap of only 48 MiB, and a peer may be hostile.
  */
 export const AGENT_LIMITS: ParserLimits = { ...LIMITS, replyBytes: 6 * 1024 * 1024 };
 
@@ -60,7 +60,7 @@ interface SentCommand {
 interface LinkSession {
   readonly connection: Connection;
   readyAt?: number;
-  /** The link closed this connection because the peer did not reply. */
+  /** Whether the agent closed this connection because the peer did not reply. */
   gaveUp: boolean;
 }
 
@@ -70,7 +70,7 @@ interface LinkSession {
  */
 export class Link {
   private session?: LinkSession;
-  /** Log in with `accepted` instead of `used`. */
+  /** Whether to log in with the second password (`accepted`) instead of the first (`used`). */
   private second = false;
 
   constructor(private readonly props: LinkProps) {}

@@ -5,11 +5,14 @@ import type { DataPosition } from '../decide/observed-state.js';
 import { UNKNOWN_POSITION } from '../decide/position.js';
 import type { AppendOnlyFiles } from './append-only.js';
 
-/** A master's position in its replication stream, and the incarnation that wrote it. */
+/**
+ * A record of the master's epoch and replication offset, which the agent writes into the AOF. After a full outage, the
+ * last mark in each server's file shows which server is the most up to date.
+ */
 export interface Mark {
   readonly epoch: number;
   readonly offset: number;
-  /** Undefined if the master had not been given an ID when it wrote the mark. */
+  /** The ID of the data set (incarnation). Undefined if the master had no ID yet when the mark was written. */
   readonly id?: string;
 }
 
@@ -18,20 +21,27 @@ const MARK_VALUE = /^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/;
 const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 const [ARRAY, BULK, ANNOTATION, CR, ZERO] = [0x2a, 0x24, 0x23, 0x0d, 0x30];
 const CHUNK_BYTES = 2 ** 20;
-/** Longer than a mark and than any header line, so that neither is ever split between two chunks. */
+/**
+ * How far two consecutive chunks of the AOF overlap. It exceeds the length of a `Mark` command and of any RESP header
+ * line, so that neither is ever split between two chunks.
+ */
 const LOOKAHEAD_BYTES = 256;
 
-/** The transaction that writes a mark. It deletes the key again, so the mark is in the files but never in the data. */
+/**
+ * Returns the transaction that writes the master's epoch and offset into the AOFs. It sets a key and deletes it again,
+ * so the values are in the files but never in the data set.
+ */
 export function markCommands({ epoch, offset, id }: Mark): readonly (readonly string[])[] {
   const text = id === undefined ? `${epoch}/${offset}` : `${epoch}/${offset}/${id}`;
   return [['MULTI'], ['SET', MARK_KEY, text], ['DEL', MARK_KEY], ['EXEC']];
 }
 
 /**
- * Finds the last mark of the incarnation `id` in a server's files, and counts the bytes after it.
+ * Returns how up to date a server's AOF is. It finds the last mark (the epoch and offset that an agent wrote) with the
+ * data set ID `id`, and counts the bytes after it.
  *
- * The files are parsed from their start. A search from the end could not tell a mark from the same bytes inside a value.
- * Marks of other incarnations arrive with migrated or restored data, and count as ordinary writes.
+ * The files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside
+ * a value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
  */
 export async function readPosition(
   folder: string,
@@ -50,10 +60,13 @@ export async function readPosition(
   return mark ? { epoch: mark.epoch, offset: mark.offset, bytes } : UNKNOWN_POSITION;
 }
 
-/** The server waits for this scan before it starts, so the scan skips values and allocates nothing per command. */
+/**
+ * Scans an AOF for the last `Mark`, which records the master's epoch and offset. The server's start waits for the scan,
+ * so it skips values and allocates nothing per command.
+ */
 class MarkScanner {
   mark?: Mark;
-  /** The size of the complete commands after the mark. */
+  /** The total size of the complete commands after `mark`. */
   bytes = 0;
   private argumentsLeft = 0;
   private commandStart = 0;
@@ -78,7 +91,11 @@ class MarkScanner {
     }
   }
 
-  /** @returns the distance to the next line to parse, which may be beyond the chunk */
+  /**
+   * Parses the commands in one chunk of the file.
+   * @returns the offset of the next line to parse, counted from the start of the chunk. It may be beyond the chunk's
+   *   end.
+   */
   private scanChunk(chunk: Buffer, position: number, size: number): number {
     const limit = chunk.length < CHUNK_BYTES ? chunk.length : chunk.length - LOOKAHEAD_BYTES;
     let at = 0;

@@ -11,11 +11,14 @@ const LIMIT_CHECK_INTERVAL_MS = 60_000;
 const MAX_PAGE_BYTES = 65_536;
 
 /**
- * Compares the cgroup memory limit of the server's container with the planned memory. An autoscaler can lower the limit
- * while the server runs. `maxmemory` then stays the same, and the next fork can get the server killed.
+ * Reports if the cgroup memory limit of the server's container is below the configured memory. An autoscaler can lower
+ * the limit while the server runs. `maxmemory` then stays the same, and the next fork can get the server killed.
  */
 export class MemoryLimitMonitor {
-  /** Undefined if the container has no limit, or does not report it (gVisor, cgroup v1). */
+  /**
+   * The container's actual and configured memory limits. Undefined if the container has no limit, or does not report it
+   * (gVisor, cgroup v1).
+   */
   status?: MemoryLimitStatus;
   private isLow = false;
   private readonly schedule = new Periodic(LIMIT_CHECK_INTERVAL_MS);
@@ -26,13 +29,13 @@ export class MemoryLimitMonitor {
     private readonly redis: EngineContainer,
   ) {}
 
-  /** Returns the time of the next run. */
+  /** Checks the limit if a check is due, and returns the time of the next check. */
   tick(now: number): number {
     if (this.schedule.isUp(now)) this.check();
     return this.schedule.due;
   }
 
-  /** Reads the last reported limit and requests a new report. */
+  /** Reads the memory limit that the server's container last reported, and asks the container to report it again. */
   private check(): void {
     const { settings, log } = this.context;
     const text = readText(join(settings.runDir, 'redis.limit')) ?? '';

@@ -13,7 +13,7 @@ export const HEADER_BYTES = 512;
 
 const AUXILIARY = 0xfa;
 
-/** Returns undefined if the bytes are not the start of an RDB file. */
+/** Parses the start of an RDB file. Returns undefined if the bytes have no RDB signature. */
 export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
   const match = /^(?:REDIS0?|VALKEY)(\d{3})/.exec(bytes.toString('latin1', 0, 9));
   if (!match) return undefined;
@@ -62,7 +62,7 @@ export function parseEngineVersion(line: string): EngineVersion | undefined {
 }
 
 /**
- * The first version of Valkey's own RDB format. Versions from 12 up to this one belong to Redis, and Valkey rejects
+ * The first version number of Valkey's own RDB format. The numbers from 12 to 79 belong to Redis, and Valkey rejects
  * them.
  */
 const VALKEY_FORMAT = 80;
@@ -87,7 +87,10 @@ function newestReadableVersion({ engine, major, minor }: EngineVersion): number 
   return minor >= 2 ? 11 : 10;
 }
 
-/** Returns an error message if the engine is known not to read the file's format, and otherwise undefined. */
+/**
+ * Returns an error message if this Redis or Valkey version certainly cannot read the file's format. Otherwise returns
+ * undefined.
+ */
 export function whyUnreadable(file: string, header: RdbHeader, version: EngineVersion): string | undefined {
   if (canRead(header, version)) return undefined;
   const writer = header.writer ?? 'another engine';

@@ -180,8 +180,8 @@ export function runningCertificate(dataDir: string): string | undefined {
 }
 
 /**
- * The ID of a Sentinel's certificate, from the name of its agent's connection in `CLIENT LIST`. Any client can choose
- * such a name, so the connections of listed users are ignored.
+ * Extracts the ID of a Sentinel's certificate from its `CLIENT LIST` reply. The Sentinel's agent publishes the ID in
+ * its connection name. Any client can choose such a name, so only connections of the users `agent` and `default` count.
  */
 export function announcedCertificate(clientList: string): string | undefined {
   const own = clientList.split('\n').filter((connection) => / user=(agent|default) /.test(connection));

@@ -14,7 +14,10 @@ import { clientsDisconnected } from './clients-disconnected.js';
 import type { Link, LinkProps } from './link.js';
 import { RespConnection, type RespQuery } from './resp-connection.js';
 
-/** An otherwise unused setting in which a server publishes the position of its data to other agents. */
+/**
+ * An otherwise unused Redis setting, in which a server publishes how up to date its data is. The other agents read it
+ * to elect a master after a full outage.
+ */
 export const POSITION_SETTING = 'cluster-announce-hostname';
 /** The timeout of each `WAIT`. A healthy replica acknowledges within one or two milliseconds. */
 const WAIT_TIMEOUT_MS = 100;

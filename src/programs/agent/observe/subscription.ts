@@ -40,7 +40,7 @@ export class Subscription {
     this.link = new Link({ ...props, setup: [...before, ['SUBSCRIBE', ...channels]], onPush });
   }
 
-  /** Returns the time of the next run. */
+  /** Reconnects or sends a PING if either is due. Returns when to call this method again. */
   tick(now: number): number {
     const pause = this.link.connectedSince === undefined ? RECONNECT_MS : PING_INTERVAL_MS;
     if (now < this.attemptAt + pause) return this.attemptAt + pause;
@@ -79,8 +79,8 @@ export function leaseEvents(context: AgentContext, notify: () => void): Subscrip
 }
 
 /**
- * Whether a message is a member's lease renewal. The channel must be checked, because any client can send messages to this
- * connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
+ * Whether a message is a member's lease renewal. The channel must be checked, because any client can send messages to
+ * this connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
  */
 export function isLeaseRenewal(push: readonly Reply[], servers: readonly MemberAddress[], names: MemberNames): boolean {
   const [, channel, sender] = push;

@@ -23,12 +23,15 @@ export interface LoadFailure {
   readonly fingerprint?: string;
 }
 
-/** The free space that a server's first file may need. A test file of this size is written before each start. */
+/**
+ * The free space that a server may need to create its first data file. A test file of this size is written before each
+ * start.
+ */
 const MIN_FREE_BYTES = 65_536;
 const SNAPSHOT = 'dump.rdb';
 /**
- * Temporary files of an AOF rewrite or full sync that was killed. Each can be as large as the dataset, and the engine
- * never removes them.
+ * Matches the temporary files of an interrupted AOF rewrite or full sync. Each can be as large as the dataset, and the
+ * engine never removes them.
  */
 const LEFTOVER = /^temp-.*\.(rdb|aof|manifest)$/;
 /** An RDB file ends with this byte, followed by an 8-byte checksum. */
@@ -57,8 +60,9 @@ export class DataDirectory {
   }
 
   /**
+   * Removes leftover temporary files, and checks whether the data files are complete, readable and up to date.
    * @param version the engine's `--version` line
-   * @param incarnationId only marks with this ID determine the position
+   * @param incarnationId the ID of the data set. Offsets that were written into the AOF with another ID are ignored.
    */
   async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
     const removed = await this.removeLeftovers();
@@ -70,8 +74,8 @@ export class DataDirectory {
     const hasFiles = this.persistent && (await hasContent(folder, names));
     if (!hasFiles) return { data: { there: false, firstStart, position: NO_DATA }, fingerprint, removed };
     const files = await readManifest(folder, names).catch(() => undefined);
-    // The marker names the base file that a full sync was about to replace. A different base file means that the sync
-    // was written.
+    // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is different
+    // now, the synced data has been written.
     const copiedOver = await readFile(factPath(this.dataDir, 'outdated'), 'utf8').catch(() => undefined);
     const outdated = copiedOver !== undefined && copiedOver === (files?.base ?? '');
     const isWritten = copiedOver !== undefined && !outdated;
@@ -86,8 +90,8 @@ export class DataDirectory {
   }
 
   /**
-   * Inspects a volume that uses RDB snapshots. A snapshot records no position, so all snapshots rank equally, and above
-   * an empty volume.
+   * Inspects a volume that uses RDB snapshots. The agent cannot tell how up to date a snapshot is, so all snapshots
+   * rank equally, and above an empty volume.
    */
   private async inspectSnapshot(
     version: string,
@@ -98,7 +102,8 @@ export class DataDirectory {
     const firstStart = await exists(join(this.dataDir, 'redis.first-start'));
     if (!(await hasContent(this.dir, names)))
       return { data: { there: false, firstStart, position: NO_DATA }, fingerprint };
-    // A full sync that the engine could not load leaves its dump behind, and the server would exit on it at every start.
+    // A full sync that the engine could not load leaves its dump behind, and the server would exit on it at every
+    // start.
     const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
     const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
     const fault = await faultOf(this.dir, file, version, isOf(failure, fingerprint) ? failure : undefined);
@@ -122,8 +127,9 @@ export class DataDirectory {
   }
 
   /**
-   * Undoes `setAside()` and returns the restored path. Returns undefined if nothing was set aside, or if the server has
-   * since written files other than a copy of its master's data.
+   * Moves back the files that `setAside()` has renamed, and returns their path. Returns undefined if there are none, or
+   * if the server has since written new data files. New files from an unfinished first sync do not count, and are
+   * deleted.
    */
   async restoreSetAside(): Promise<string | undefined> {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);
@@ -153,7 +159,10 @@ export class DataDirectory {
   }
 }
 
-/** @throws Error if the directory cannot be created or written */
+/**
+ * Creates the directory if needed, and writes a test file to it.
+ * @throws Error if the directory cannot be created or written
+ */
 export async function assertWritable(dir: string): Promise<void> {
   const diskUsage = join(dir, '.room');
   try {

@@ -9,9 +9,9 @@ export interface ActivePasswords {
 }
 
 /**
- * The configuration lines that set the passwords of the `default` user. With two passwords, the user must keep all
- * permissions. Otherwise the server silently drops transactions from its own AOF at the next start.
- * @param rules ACL rules that remove permissions, but none that an AOF needs
+ * Returns the configuration lines that set the passwords of the `default` user. With two passwords, the line must grant
+ * all permissions. Otherwise the server silently drops transactions from its own AOF at the next start.
+ * @param rules ACL rules that remove permissions. They must not remove any that are needed to load an AOF.
  */
 export function authDirectives({ used, accepted }: ActivePasswords, rules: readonly string[] = []): string[] {
   const user = (...passwords: string[]) => ['user default on', ...passwords, '~* &* +@all', ...rules].join(' ');

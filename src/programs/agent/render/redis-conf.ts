@@ -5,8 +5,9 @@ import { listenDirectives } from './listen-directives.js';
 import { quoted } from './quoted.js';
 
 /**
- * The port that a replica follows to have no master. It must not reach itself: with TLS it would block for 5 s in the
- * replication handshake, waiting for its own reply.
+ * A port on which nothing listens. `REPLICAOF` with the server's own address and this port makes it a replica without a
+ * master. Its real port would not work: with TLS, the server would block for 5 s in the replication handshake, waiting
+ * for its own reply.
  */
 export const CLOSED_PORT = 1;
 
@@ -31,7 +32,10 @@ export interface RedisConfInput {
   readonly tls?: TlsConfig;
   /** The master to replicate from. If undefined, the server starts as a master. */
   readonly master?: MemberAddress;
-  /** @default - the same as `port` */
+  /**
+   * The port of `master`.
+   * @default - the same as `port`
+   */
   readonly masterPort?: number;
   readonly position?: DataPosition;
 }
@@ -76,9 +80,9 @@ export function redisConf(input: RedisConfInput): string {
 }
 
 /**
- * Encodes a candidate's position for `cluster-announce-hostname`, where other agents can read it. That setting has no
- * effect outside Redis Cluster, and is one of the few free-text settings that can change at runtime. It allows letters,
- * digits, dots and dashes.
+ * Encodes how up to date a server's data is as a value for `cluster-announce-hostname`, where other agents can read it.
+ * That setting has no effect outside Redis Cluster, and is one of the few free-text settings that can change at
+ * runtime. It allows letters, digits, dots and dashes.
  */
 export function encodePosition({ epoch, offset, bytes }: DataPosition): string {
   return `position.${epoch}.${offset}.${bytes}`;

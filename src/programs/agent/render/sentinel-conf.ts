@@ -38,8 +38,8 @@ export interface SentinelConfInput {
 
 /**
  * Renders a complete `sentinel.conf`, with all replicas and Sentinels, for every start. The file that Sentinel rewrites
- * is not reused, because it can contain stale addresses, and duplicates that prevent a start. The ID is a hash and the
- * announced address is the Service's, so a restarted Sentinel does not count as an additional voter.
+ * is not reused, because it can contain stale addresses, and duplicates that prevent a start. The Sentinel keeps its ID
+ * and announces its Service's address, so after a restart it does not count as an additional voter.
  */
 export function sentinelConf(input: SentinelConfInput): string {
   const { masterName: name, port, redisPort, me, master, serverLogin, sentinelLogin } = input;

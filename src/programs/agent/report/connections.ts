@@ -14,16 +14,18 @@ import { readCertificate } from '../tls/certificate.js';
 import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
 
 /**
- * Opens a new connection through the Service of each member, to the master that each Sentinel returns, and through each of
- * the given Services. The agent's own connections cannot show these faults, because they outlive a Service or a NetworkPolicy.
+ * Tests new connections to each member's Service, to the master that each Sentinel returns, and to each of `services`.
+ * The agent's existing connections cannot replace this test, because they keep working after a Service or a
+ * NetworkPolicy has changed.
  *
  * Only the Sentinels receive a password. For all others, `NOAUTH` is proof enough that a server replied.
- * @param services as `NAME:PORT`, in this pod's namespace
+ * @param services more Services to test, each as `NAME:PORT` in this pod's namespace
  * @throws Error if the mounted certificate is invalid
  */
 export async function testConnections(settings: AgentSettings, services: readonly string[]): Promise<ConnectionTest[]> {
   const { servers, sentinels, redisPort, masterName } = settings;
-  // In the durable profile, this is the gateway's port and not the one that the agent itself uses.
+  // Use the port that clients use. In the durable profile it belongs to the gateway, and the agent normally uses
+  // another.
   const sentinelPort = SENTINEL_PORT;
   const tls = tlsOptions(settings);
   const send = (endpoint: Endpoint, ...command: string[]) =>
@@ -39,7 +41,7 @@ export async function testConnections(settings: AgentSettings, services: readonl
   const domain = servers[0]?.replace(/^[^.]*/, '') ?? '';
   return Promise.all([
     ...servers.map((host) => ping(host, redisPort)),
-    // This port replies on a master and on a replica, but only if the relay can confirm the reply.
+    // The gateway's read port replies on a master and on a replica, but only if the gateway can confirm the reply.
     ...(settings.gatewayPort === undefined ? [] : servers.map((host) => ping(host, RELAY_READ_PORT))),
     ...sentinels.map(askSentinel),
     ...services.map((service) => service.split(':')).map(([name, port]) => ping(`${name}${domain}`, Number(port))),
@@ -57,7 +59,10 @@ function sentinelPassword({ keptDir, sentinelPassword: source }: AgentSettings):
   return Passwords.load(keptDir, {}, source === 'same' ? 'passwords' : 'sentinel-passwords')?.used;
 }
 
-/** Verifies the CA but not the name, because a user's certificate need not have the full name of every Service. */
+/**
+ * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a user's
+ * certificate need not include the full name of every Service.
+ */
 function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
   if (!settings.tls || !dialsTls(settings)) return undefined;
   const { value, fault } = readCertificate(settings.tls.dir, certificateRequirements(settings, settings.tls));

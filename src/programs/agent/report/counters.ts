@@ -8,8 +8,8 @@ import type { AgentEvent } from '../events.js';
 const UNRESPONSIVE_MS = 500;
 
 /**
- * The events that count as a failover: one run by an agent, or a Sentinel's promotion that was announced to all
- * members. Switchovers do not count.
+ * The log events that count as a failover: an agent has promoted a replica, or has announced a promotion by another
+ * process. Switchovers do not count.
  */
 const FAILOVERS: readonly EventName[] = ['switched', 'proclaimed'];
 

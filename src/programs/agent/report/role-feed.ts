@@ -21,7 +21,10 @@ const HEARTBEAT_INTERVAL_MS = 5000;
 const MAX_LISTENERS = 2000;
 /** A client is disconnected if more than this many bytes are waiting to be sent to it. */
 const MAX_UNREAD_BYTES = 1024;
-/** A client sends only newlines: a greeting for service meshes, and one for each role. Several can arrive together. */
+/**
+ * Matches the only input that a client may send: newlines. A client sends one on connect, for service meshes, and one
+ * for each role that it receives. Several can arrive together.
+ */
 const KEEPALIVE = /^\n{1,64}$/;
 
 /**

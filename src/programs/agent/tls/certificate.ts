@@ -63,7 +63,10 @@ export function readCertificate(dir: string, requirements: CertificateRequiremen
   }
 }
 
-/** @throws Error if the certificate cannot be used */
+/**
+ * Validates the certificate's key, chain, validity period, host name and key usage.
+ * @throws Error if the certificate cannot be used
+ */
 function checked(
   files: Pick<ValidatedCertificate, 'cert' | 'key' | 'ca'>,
   { host, asClient, now }: CertificateRequirements,

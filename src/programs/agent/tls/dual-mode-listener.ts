@@ -1,7 +1,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { type AgentEvent, event } from '../events.js';
 
-/** The engine's internal address and ports. */
+/** The address and ports on which the server or Sentinel listens inside the pod, behind `DualModeListener`. */
 export interface InternalEndpoint {
   readonly host: string;
   readonly plain: number;
@@ -15,11 +15,11 @@ export interface DualModeListenerProps {
   readonly bind: string;
   readonly inside: InternalEndpoint;
   /**
-   * After a stall of the agent this long, in milliseconds, another master may have been elected, so all connections are
-   * closed.
+   * How long the agent may stall before all connections are closed, in milliseconds. After a longer stall, another
+   * master may have been elected.
    */
   readonly staleMs: number;
-  /** Called when such a stall is detected, before any more data is forwarded. */
+  /** Called when the agent has stalled for longer than `staleMs`, before any more data is forwarded. */
   stalled(): void;
   /** Whether clients may be connected to the engine now. */
   mayOpen(): boolean;
@@ -57,16 +57,20 @@ const LIMITS: ListenerLimits = {
 
 /** The first byte of a TLS handshake. No RESP command starts with it. */
 const TLS_HANDSHAKE = 0x16;
-/** Matches the default `tcp-keepalive` of Redis. The engine's own keepalive only covers the loopback connection. */
+/**
+ * The TCP keepalive delay for client connections, equal to Redis's default `tcp-keepalive`. The engine's own keepalive
+ * covers only its loopback connection to the agent.
+ */
 const KEEP_ALIVE_MS = 300_000;
 /** The number of stall checks per `staleMs`. */
 const STALL_CHECKS = 4;
-/** Matches the default `tcp-backlog` of Redis. */
+/** The listen backlog, equal to Redis's default `tcp-backlog`. */
 const BACKLOG = 511;
 
 /**
- * A listener that accepts both plaintext and TLS on one port during a TLS transition. The engine has a loopback port
- * for each, and the first byte of a connection selects the port. Nothing is decrypted.
+ * A listener that accepts both plaintext and TLS on one port while TLS is being turned on or off. It forwards each
+ * connection to the engine (the server or the Sentinel), which has one loopback port for plaintext and one for TLS. The
+ * first byte of a connection selects the port. Nothing is decrypted.
  *
  * Other members use this port to assess the engine's health, so it must behave like the engine:
  * - It listens only while the engine does. If the engine closes a connection and is no longer listening, the port is
@@ -213,7 +217,8 @@ export class DualModeListener {
 }
 
 /**
- * Only a refused or reset connection shows that the engine is not listening. A timeout can also mean a full backlog.
+ * Whether the server or Sentinel listens on its plaintext port. Only a refused or reset connection returns false,
+ * because a timeout can also mean a full backlog.
  */
 function listens({ host, plain }: InternalEndpoint): Promise<boolean> {
   return new Promise((resolve) => {

@@ -9,15 +9,21 @@ import { type MemberAddresses, withoutDot } from '../observe/dns.js';
  * without it. During a TLS transition, servers and Sentinels report both forms.
  */
 export interface MemberNames {
-  /** Converts a reported address to the form used in the plan. An unknown address is returned unchanged. */
+  /**
+   * Converts an address that a server or Sentinel reported to the form that `PodConfig` uses. An unknown address is
+   * returned unchanged.
+   */
   canonical(reported: MemberAddress): MemberAddress;
-  /** Returns the member's hostname if `reported` is a hostname, and otherwise its address in the plan. */
+  /** Returns the hostname of `member` if `reported` is a hostname. Otherwise returns `member` unchanged. */
   like(reported: string | undefined, member: MemberAddress): MemberAddress;
-  /** Whether this was a member's address before its Service got a new ClusterIP. `canonical` translates it too. */
+  /**
+   * Whether `address` belonged to a member before its Service got a new ClusterIP. `canonical` translates such an
+   * address to the current one.
+   */
   isFormer(address: MemberAddress): boolean;
 }
 
-/** Leaves all addresses unchanged. */
+/** A `MemberNames` that leaves all addresses unchanged. */
 export const IDENTITY_NAMES: MemberNames = {
   canonical: (reported) => reported,
   like: (_told, member) => member,
@@ -25,8 +31,9 @@ export const IDENTITY_NAMES: MemberNames = {
 };
 
 /**
+ * Creates the translator between the members' hostnames, current IP addresses and former IP addresses.
  * @param located the members' IP addresses
- * @param planned the members' addresses in the form used in the plan
+ * @param planned the members' addresses in the form that `PodConfig` uses
  */
 export function memberNamesOf(
   settings: Pick<AgentSettings, 'servers' | 'sentinels'>,

@@ -52,7 +52,7 @@ export class CertificateRenewal implements RenewalHost {
     };
   }
 
-  /** Returns the time of the next run. */
+  /** Checks for a renewed certificate if a check is due, and returns the time of the next check. */
   tick(now: number): number {
     return this.driver.tick(now);
   }
@@ -160,8 +160,8 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   /**
-   * Whether other members accept the certificate of this pod's Sentinel. The agent's own connection skips verification
-   * (see `tls-store.ts`).
+   * Whether other members accept the certificate of this pod's Sentinel. It tests a new connection, because the agent's
+   * usual connection to that Sentinel skips verification (see `tls-store.ts`).
    */
   private async isOwnAccepted(): Promise<boolean> {
     const { plan, settings, endpointOf } = this.context;

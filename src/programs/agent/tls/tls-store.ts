@@ -73,8 +73,8 @@ export class TlsStore {
       const name = address === this.settings.local ? ownName : address;
       // SNI does not allow an IP address. Without a server name, the certificate is verified against the host.
       const servername = isIP(name) === 0 ? name : undefined;
-      // Skip verification inside the pod, where no other process listens. The agent must reach a server with an expired
-      // certificate or a replaced CA to make it load the new one.
+      // Skip verification inside the pod, because no other process listens there. The agent must be able to reach a
+      // server that has an expired certificate or an old CA, in order to make it load the new one.
       const isOwn = address === this.settings.local;
       const tls = {
         secureContext: this.context,
@@ -106,7 +106,8 @@ export class TlsStore {
   }
 
   /**
-   * Removes the copies of all other certificates. The previous one is kept, because a running engine may still use it.
+   * Removes the stored copies of all certificates except `ids`. The caller keeps the previous certificate too, because
+   * a running server or Sentinel may still use it.
    */
   private removeAllExcept(...ids: readonly string[]): void {
     for (const name of readdirSync(this.settings.runDir)) {

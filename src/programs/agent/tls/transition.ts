@@ -3,14 +3,15 @@ import type { MemberAddresses } from '../observe/dns.js';
 import type { InternalEndpoint } from './dual-mode-listener.js';
 import { addressesByName, dialsTls, type EndpointResolver, ownName, type TlsStore } from './tls-store.js';
 
-/** The ports on which an engine listens inside the pod during a TLS transition. */
+/** The ports on which the server or Sentinel listens inside the pod while TLS is being turned on or off. */
 export interface InnerPorts {
   readonly plain: number;
   readonly tls: number;
 }
 
 /**
- * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see `dual-mode-listener.ts`).
+ * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see
+ * `dual-mode-listener.ts`).
  * - `accept`: outgoing connections use plaintext, and IP addresses are announced.
  * - `prefer`: outgoing connections use TLS, and hostnames are announced.
  */
@@ -21,8 +22,8 @@ export interface TlsTransitionSettings {
 }
 
 /**
- * The engines' `bind` directive. During a TLS transition, they listen only on the pod-local address, behind the agent's
- * listener.
+ * Returns the `bind` directive for the server and the Sentinel. While TLS is being turned on or off, they listen only
+ * on the pod-local address, behind the agent's listener.
  */
 export function bindOf({ tls, bind, local }: Pick<AgentSettings, 'tls' | 'bind' | 'local'>): string {
   return tls?.transition ? local : bind;
@@ -37,8 +38,8 @@ export function internalEndpointOf(
 }
 
 /**
- * Returns how this agent connects to members, or undefined without TLS. During a transition, it reaches its own engines
- * on their internal plaintext ports.
+ * Returns how this agent connects to members, or undefined without TLS. While TLS is being turned on or off, the agent
+ * reaches its own server and Sentinel on their internal plaintext ports.
  */
 export function endpointResolver(
   settings: AgentSettings,

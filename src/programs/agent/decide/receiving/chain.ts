@@ -6,24 +6,31 @@ import { setAside } from '../start-orders.js';
 import { freshInfo, infoAt, runningInfo } from '../views.js';
 import { headOf, isHead, type ReceivingState, unconfirmedMembers } from './state.js';
 
-/** An order to start or to follow is not repeated sooner. */
+/** The minimum interval between two attempts to start the server or to send it REPLICAOF. */
 const REPEAT_ORDER_MS = 5000;
-/** Kubernetes gives the address of a deleted pod to other pods, so the head must not dial a lost feeder forever. */
+/**
+ * How long server 0 keeps trying to reconnect to the process that imports data. It must give up eventually, because
+ * Kubernetes gives the address of a deleted pod to other pods.
+ */
 const FEEDER_TIMEOUT_MS = 30_000;
-/** An order that stops the writes of a site is repeated after this time. */
+/** How often the agent repeats REPLICAOF on the master of a site that must become read-only. */
 const REPEAT_STOP_MS = 200;
 
 export interface ChainMemory {
   readonly orderedAt?: number;
   /** When the master of a demoted or fenced site was ordered to stop accepting writes. */
   readonly stoppedAt?: number;
-  /** Since when the server has been a master, has followed the wrong server, or has had no link to its feeder. */
+  /**
+   * Since when the server has been a master, has replicated from the wrong server, or has had no link to the process
+   * that imports data.
+   */
   readonly faultySince?: number;
 }
 
 /**
- * Keeps the server of a receiving topology a replica. The head follows the feeder, or a closed port while no feeder is
- * attached. The other servers follow the head.
+ * Keeps the local server a replica while the topology receives data from a feeder (the mover, the restore Job or the
+ * bridge). The servers form a chain: server 0, the head, replicates from the feeder, and the other servers replicate
+ * from the head. While no feeder is attached, the head is a replica of a closed port.
  *
  * | server                                   | condition                                  | result                    |
  * |------------------------------------------|--------------------------------------------|---------------------------|
@@ -64,7 +71,10 @@ export function decideChain(observed: ReceivingState, memory: ChainMemory): Step
   };
 }
 
-/** A master that becomes a replica keeps its replicas connected, so they still receive its last writes. */
+/**
+ * Stops the writes on a demoted or fenced site by making its master a replica of a closed port. Its own replicas stay
+ * connected, so they still receive its last writes.
+ */
 function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: string): Step<ChainMemory> {
   const { stoppedAt = Number.NEGATIVE_INFINITY } = memory;
   const step = { ...idle(memory, 'stopping writes', { own: 20 }), again: 20 };
@@ -78,8 +88,9 @@ function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: st
 }
 
 /**
- * Whether it is too early to rejoin the chain after a demotion. A replica first needs all writes of its old master, and a
- * head that still replicates from a member could overwrite that member with a full sync.
+ * Whether a server must wait after its site's demotion before it replicates from server 0. It first needs all writes of
+ * its old master. Server 0 must also have stopped replicating from other members, or it could overwrite one of them
+ * with a full sync.
  */
 function isDraining(observed: ReceivingState, info: ServerInfo, since: number): boolean {
   const { plan, servers } = observed;
@@ -90,7 +101,10 @@ function isDraining(observed: ReceivingState, info: ServerInfo, since: number): 
   return !head || head.role === 'master' || (head.master !== headOf(plan) && plan.servers.includes(head.master));
 }
 
-/** Whether the server is the head and dials a feeder. A detached head follows its own address. */
+/**
+ * Whether the local server is server 0 and is a replica of the process that imports data. Without such a process,
+ * server 0 is a replica of its own address.
+ */
 export function isAttached({ plan }: Pick<ReceivingState, 'plan'>, info: ServerInfo | undefined): boolean {
   return isHead(plan) && info?.role === 'replica' && !plan.servers.includes(info.master);
 }

@@ -18,12 +18,17 @@ import { save } from './phase.js';
 import { executeSiteOrder, isSiteOrder } from './site-orders.js';
 import { isHead, isPastReceiving, type ReceivingState } from './state.js';
 
-/** A promotion that takes longer gets the reply `promoting`, and the feeder repeats its order. */
+/**
+ * The longest time until the agent replies to an order from the process that imports data. If a promotion takes longer,
+ * the reply is `promoting`, and the sender repeats its order.
+ */
 const REPLY_TIMEOUT_MS = 4000;
 const NO_FEEDER = 'Server 0 has no link to the feeder.';
 
 /**
- * Executes or refuses a feeder's order. For the orders that only a bridge sends, see `executeSiteOrder`.
+ * Executes or refuses an order from the feeder, which is the process that imports data: the mover, the restore Job or
+ * the bridge. In the table, the head is server 0, the load is the imported data, and the incarnation is the topology's
+ * data set. For the orders that only a bridge sends, see `executeSiteOrder`.
  *
  * | order     | condition                                                        | result                            |
  * |-----------|------------------------------------------------------------------|-----------------------------------|
@@ -150,7 +155,10 @@ function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
   return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'ordered-by-the-feeder'), memory };
 }
 
-/** Every server must hold the whole load, because any of them may be elected if the head fails during the promotion. */
+/**
+ * Returns why a server has not reached `offset`, or undefined if all have. Every server must hold all imported data,
+ * because any of them may be elected if server 0 fails during the promotion.
+ */
 function whyBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): string | undefined {
   const { plan } = observed;
   if (head.loading || head.offset < offset) return `Server 0 has not reached offset ${offset}.`;

@@ -3,12 +3,12 @@ import { event } from '../../events.js';
 import type { Order, PollNeeds, Step } from '../orders.js';
 import type { ReceivingState } from './state.js';
 
-/** An order is refused if its preconditions do not hold by then. */
+/** How long an order waits for its preconditions to be met before it is refused. */
 const PRECONDITION_TIMEOUT_MS = 2000;
 const POLL_NEEDS: PollNeeds = { own: 0, servers: 0 };
 
 export interface FeederOrderMemory {
-  /** The command that the pending order has sent to the server or to the volume. */
+  /** The command that the agent has issued to execute the pending order: its number, and when it was sent. */
   readonly command?: { readonly number: number; readonly sentAt: number };
 }
 

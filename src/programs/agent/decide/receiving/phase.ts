@@ -13,7 +13,9 @@ import {
 } from './state.js';
 
 /**
- * Determines the phase of a volume that is not active, from its contents and from the records of the other members.
+ * Decides whether this pod waits for imported data (the phase `receiving`) or runs normally (`active`). The decision
+ * uses the contents of its volume and the phases of the other members. In the table, the head is server 0, the ID
+ * identifies the data set, and the load is the state of the import.
  *
  * | own phase      | volume and peers                                         | result                             |
  * |----------------|----------------------------------------------------------|------------------------------------|
@@ -39,8 +41,9 @@ export function decidePhase(observed: ReceivingState): Step<undefined> {
 }
 
 /**
- * Whether an empty volume must learn the phase before it starts anything. Peers count too, so that removing
- * `migrateFrom` or `restore` from the file does not end the receiving phase.
+ * Whether the topology may be waiting for imported data. A pod with an empty volume must then learn the phase from its
+ * peers before it starts anything. The peers' phases count as well as the pod's settings, so that removing
+ * `migrateFrom` or `restore` from the topology file does not end the import.
  */
 export function expectsToReceive({ incarnation }: ReceivingState): boolean {
   const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];
@@ -63,7 +66,8 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
   if (!isHead(plan))
     return joinHead(observed, record) ?? wait('the agent of server 0 has not proposed an incarnation ID');
   if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
-  // A member that repeats the new ID can no longer receive a delayed promotion from the head's previous volume.
+  // Wait until all members have adopted the new ID. They then ignore a delayed promotion that server 0 made with its
+  // previous volume.
   const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
   if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the incarnation ID`);
   const loads = peers.map(({ load }) => load);
@@ -75,8 +79,8 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
 function whileReceiving(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
   const { plan, incarnation } = observed;
   const promoted = [...incarnation.peers.values()].map((report) => report.record).filter(isPastReceiving);
-  // A volume that is left over from another incarnation must not promote this one. But the ID may have changed
-  // since the promotion, so all other members together count too.
+  // A peer's promotion counts only if the peer has the same ID, because its volume may be left over from another data
+  // set. But the ID may have changed since the promotion, so it also counts if all other members are promoted.
   const isUnanimous = promoted.length === otherMembers(plan).length;
   const witness = promoted.find(({ id }) => id === record.id || isUnanimous);
   if (witness) {
@@ -106,7 +110,7 @@ function wait(why: string): Step<undefined> {
   return idle(undefined, why, WATCH_PEERS);
 }
 
-/** The step that writes a record to the volume and logs the reason. */
+/** Returns a step that writes `record` to the volume and logs the reason. */
 export function save(record: IncarnationRecord, reason: string): Step<undefined> {
   return {
     memory: undefined,

@@ -9,14 +9,25 @@ import { save } from './phase.js';
 import { asPromoting } from './site-orders.js';
 import { headOf, isHead, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
 
-/** Epochs 0 and 1 would allow server 0 to start empty, so a promotion counts as the first failover. */
+/**
+ * The Sentinels' epoch when a topology becomes writable after a data import. It equals the epoch of a first failover,
+ * because epochs 0 and 1 would allow server 0 to start empty.
+ */
 const PROMOTION_EPOCH = 2;
-/** Each term of a site gets its own range of epochs, so a promotion outranks every failover of an earlier term. */
+/**
+ * The number of Sentinel epochs that are reserved for each term. The term increases with each promotion of a disaster
+ * recovery site, so a promotion gets a higher epoch than every failover before it.
+ */
 const EPOCHS_PER_TERM = 1_000_000;
-/** An older reply rules out neither a failover nor a server that hangs. */
+/**
+ * The maximum age of a reply from a Sentinel or from the local server. An older reply could miss a failover or a hang.
+ */
 const VIEW_MAX_AGE_MS = 500;
 const REPEAT_ORDER_MS = 1000;
-/** Clients are paused during a cutover, so the Sentinels are polled quickly while they start. */
+/**
+ * The polling intervals during a promotion, in milliseconds. They are short because a migration's clients are paused
+ * until the Sentinels have started.
+ */
 const POLL_NEEDS: PollNeeds = { ...WATCH_PEERS, own: 0, sentinels: 10, reconnect: 10 };
 
 export interface PromotionMemory {
@@ -24,8 +35,9 @@ export interface PromotionMemory {
 }
 
 /**
- * Completes a promotion that the head has recorded. The other members become `active` and start their Sentinels as soon
- * as they see that record. The head's server is never started in this phase, because a restart may have lost data.
+ * Makes server 0 (the head) the master after a data import, once it has recorded the promotion on its volume. The other
+ * members become `active` and start their Sentinels as soon as they see that record. If server 0 has exited, it is not
+ * restarted in this phase, because it may have lost data.
  *
  * | members that recorded it | the head's server              | the Sentinels                          | result            |
  * |--------------------------|--------------------------------|----------------------------------------|-------------------|
@@ -37,7 +49,7 @@ export interface PromotionMemory {
  * | a majority               | is a replica                   | no majority names it yet               | waits             |
  * | a majority               | is a replica                   | a majority names it                    | `REPLICAOF NO ONE` |
  *
- * @param hasSynced the running server has been in sync with a feeder
+ * @param hasSynced whether the running server has been in sync with the process that imported the data
  */
 export function decidePromotion(
   observed: ReceivingState,
@@ -55,11 +67,11 @@ export function decidePromotion(
     return { ...wait(why), memory: { last: { order: order.do, at: now } }, orders: [order], log };
   };
   const activate = (reason: string) => ({ ...save({ ...record, phase: 'active' }, reason), memory });
-  // Once the topology is active, the same file would mean that data may be lost.
+  // Clear an operator's `promote` request. Once the topology is active, it would be taken as consent to lose data.
   if (observed.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
   if (observed.incarnation.isSaving) return wait('writing the phase to the volume');
   const info = runningInfo(observed);
-  // A master needs the usual decisions at once, above all if it has just been cut off from its peers.
+  // Become active at once, because a master needs the normal decisions, especially if it has just been isolated.
   if (info?.role === 'master') return activate('promoted');
   if (!isRecordedByMajority(observed)) {
     return idle(memory, 'a majority of the members must record the promotion', WATCH_PEERS);
@@ -80,7 +92,7 @@ export function decidePromotion(
   return give({ do: 'follow', server: plan.me }, 'promoting');
 }
 
-/** For a head that has not been in sync since it started, or since it was master. */
+/** Whether server 0 holds the newest data. Used only if it has not been in sync since it started or was last master. */
 function holdsNewestData(observed: ReceivingState, info: ServerInfo): boolean {
   if (observed.incarnation.record?.site) {
     if (isBehindReplica(observed, info)) return false;
@@ -95,8 +107,9 @@ function isBehindReplica(observed: ReceivingState, head: ServerInfo): boolean {
 }
 
 /**
- * Whether a majority of the servers, or of all members, has recorded the promotion. Separate Sentinels count, so that
- * one of two servers can finish a promotion without the other. The caller has recorded it itself.
+ * Whether a majority of the servers, or a majority of all members, has recorded that the data import is over. The
+ * calling pod counts as having recorded it. Members include Sentinels in separate pods, so that one of two servers can
+ * finish a promotion without the other.
  */
 export function isRecordedByMajority(observed: ReceivingState): boolean {
   const isActive = (address: MemberAddress) => observed.incarnation.peers.get(address)?.record.phase === 'active';
@@ -106,8 +119,8 @@ export function isRecordedByMajority(observed: ReceivingState): boolean {
 }
 
 /**
- * A person's `promote` ends the receiving phase with the data that the servers hold. It is refused while a feeder is
- * connected, because the source may still accept writes.
+ * Handles an operator's `promote` during a data import: the topology becomes writable with the data that it has. The
+ * request is refused while the importing process is connected, because the source may still accept writes.
  */
 export function decideManualPromotion(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
   const { plan, incarnation, now } = observed;

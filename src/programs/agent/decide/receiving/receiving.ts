@@ -16,8 +16,9 @@ import { decideSite, withoutOutdatedPeers } from './site.js';
 import type { ReceivingState } from './state.js';
 
 /**
- * All decisions of an agent whose topology is not active yet.
- * @returns undefined if the usual decisions apply; `round` may then hold orders about the incarnation already
+ * Runs the agent's decisions while the topology is not writable yet, because it waits for data from a migration, a
+ * restore or another site.
+ * @returns undefined if the normal decisions apply. This function may still have added orders to `round`.
  */
 export function decideReceiving(input: ObservedState, before: Memory, round: Round): Decision | undefined {
   if (!input.incarnation) return undefined;
@@ -25,7 +26,7 @@ export function decideReceiving(input: ObservedState, before: Memory, round: Rou
   const isActive = record?.phase === 'active';
   if (isActive && !isSite && !pending) return undefined;
   const observed = withoutOutdatedPeers(input as ReceivingState);
-  // Two records that are derived from the same old one must not overwrite each other.
+  // Allow one write of the record per round. A second one would be based on the old record, and undo the first.
   const current = () => (round.hasOrdered('save-incarnation') ? whileSaving(observed) : observed);
   if (isSite || record?.site) round.add('site', decideSite(observed));
   if (isActive) {
@@ -56,7 +57,10 @@ export function decideReceiving(input: ObservedState, before: Memory, round: Rou
   return round.finish({ ...memory, feederOrder, waiting, numbers: round.numbers, isReceiving: true });
 }
 
-/** Forgets the failovers and fences of the active phase, which must not resume after the next promotion. */
+/**
+ * Resets the agent's memory after its site was demoted, so that old failovers and fences do not resume after the next
+ * promotion.
+ */
 function afterDemotion({ durable, care, lease }: Memory): Memory {
   return { ...newMemory({ seenAsMaster: durable.seenAsMaster, linked: durable.linked }), care, lease };
 }
@@ -66,7 +70,7 @@ function whileSaving(observed: ReceivingState): ReceivingState {
 }
 
 function whileReceiving(observed: ReceivingState, memory: Memory, round: Round): Memory {
-  // An agent whose environment does not expect data starts its Sentinel before it has heard from its peers.
+  // If the pod's settings expect no import, the agent may have started its Sentinel before its peers reported one.
   if (observed.sentinel.state === 'running') {
     round.add('sentinel', {
       ...idle(undefined, 'no Sentinel runs while receiving'),
@@ -76,18 +80,21 @@ function whileReceiving(observed: ReceivingState, memory: Memory, round: Round):
   if (!observed.plan.hasServer) return memory;
   const step = decideChain(observed, memory.chain);
   const chain = round.add('chain', step);
-  // The master of a demoted site still has a lease, which would later refuse the writes of the next term.
+  // End the lease of a demoted site's master. Otherwise it would block writes after the site's next promotion.
   const { lease } = round.add('lease', decideLease(observed, memory.lease, memory.fence, false, round.nextNumber));
   return { ...memory, chain, lease, durable: resetDurableOnStart(memory.durable, step.orders) };
 }
 
-/** These decisions need no Sentinel. They leave each replica's priority and volume ready for a failover. */
+/**
+ * Runs the decisions that need no Sentinel: routine maintenance, hang detection and the preStop hook. They keep each
+ * replica's priority and volume ready for a failover.
+ */
 function superviseServer(observed: ObservedState, memory: Memory, round: Round): Memory {
   const maintenance = round.add(
     'care',
     decideMaintenance(observed, { care: memory.care, durable: memory.durable }, false),
   );
-  // A head that hangs may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
+  // If server 0 hangs during a promotion, it may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
   const mayBecomeMaster = observed.incarnation?.record?.phase === 'promoting';
   const hang = round.add('hang', decideHang(observed, memory.hang, mayBecomeMaster));
   const handOver = round.add('hand-over', decidePlannedStop(observed, memory.handOver, round.nextNumber));

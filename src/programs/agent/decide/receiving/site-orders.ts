@@ -12,7 +12,8 @@ export function isSiteOrder(order: ReceiveOrder): order is SiteOrder {
 }
 
 /**
- * Executes or refuses an order of the bridge.
+ * Executes or refuses an order from the bridge, which is the pod that connects two disaster recovery sites. In the
+ * table, the head is server 0.
  *
  * | order         | condition                                                   | result                                  |
  * |---------------|-------------------------------------------------------------|-----------------------------------------|
@@ -51,7 +52,10 @@ function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
   return { ...store({ ...record, site }), ...(site.role === record.site?.role && { log: [] }) };
 }
 
-/** @returns undefined once the head is detached, so that no full sync can start during the promotion */
+/**
+ * Disconnects server 0 from the bridge to the other site, so that no full sync can start during the promotion.
+ * @returns undefined once server 0 is disconnected
+ */
 function detach(context: OrderContext, order: SiteOrder): OrderStep | undefined {
   const { observed, memory, receivedAt } = context;
   const { me } = observed.plan;
@@ -71,12 +75,18 @@ function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep
   return reply(order, result === 'done' ? undefined : "The dump could not be kept. See the agent's log.");
 }
 
-/** The record of a member whose site has stopped accepting writes. It drops what an earlier load or migration has left. */
+/**
+ * Returns the record to store when this pod's site stops accepting writes. It drops the state of any earlier data
+ * import or migration.
+ */
 export function asReadOnly({ id }: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   return { phase: 'receiving', id, hasReceived: true, site };
 }
 
-/** The record of a head whose site is being promoted. `load` keeps an empty head from becoming master of a site with data. */
+/**
+ * Returns the record that server 0 stores when its site is promoted. If the site has held data, the record gets a
+ * complete `load`, which keeps an empty server 0 from becoming master.
+ */
 export function asPromoting(record: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   const hasData = record.site?.syncedAt !== undefined || record.site?.role === 'fenced';
   return { ...record, phase: 'promoting', site, ...(hasData && { load: { source: 'site', state: 'complete' } }) };

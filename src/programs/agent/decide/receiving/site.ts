@@ -6,14 +6,15 @@ import { save } from './phase.js';
 import { asReadOnly } from './site-orders.js';
 import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
 
-/** After a full outage, the bridge's pod gets this long to start and to reach the other site. */
+/** How long a server's start waits after a full outage for the bridge pod to start and to check the other site. */
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =
   "this volume belongs to a site, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
 
 /**
- * Spreads the newest site record, and with it the phase, to all members of a site.
+ * Adopts the newest site record of any other member, and changes this pod's phase to match it. The record holds the
+ * topology's role in a pair of disaster recovery sites. In the table, the head is server 0.
  *
  * | a peer has a newer record | own phase                | result                                          |
  * |---------------------------|--------------------------|-------------------------------------------------|
@@ -42,7 +43,10 @@ function relatedPeers({ incarnation }: ReceivingState, { id, site }: Incarnation
   return records.filter((peer) => peer.id === id || (site?.pair !== undefined && peer.site?.pair === site.pair));
 }
 
-/** Treats members that have missed a demotion as if they did not reply, so that their phase cannot undo it. */
+/**
+ * Returns `observed` without the peers that have missed the site's demotion. They still report that the site is active,
+ * which could otherwise undo the demotion.
+ */
 export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
   const { record, peers } = observed.incarnation;
   const newest = newestSite([record, ...[...peers.values()].map((peer) => peer.record)]);

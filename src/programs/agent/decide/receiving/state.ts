@@ -3,10 +3,10 @@ import type { SiteRecord } from '../../../../contract/site.js';
 import type { MemberAddress, ObservedIncarnation, ObservedState, PodConfig } from '../observed-state.js';
 import type { PollNeeds } from '../orders.js';
 
-/** The observed state of an agent that tracks its incarnation. */
+/** An `ObservedState` in which `incarnation` (the data set ID and the state of any import) is always set. */
 export type ReceivingState = ObservedState & { readonly incarnation: ObservedIncarnation };
 
-/** Keeps a request open to every other member, so that changes of their records arrive at once. */
+/** Long-polls the agents of all other members, so that changes to their phase or data set ID arrive at once. */
 export const WATCH_PEERS: PollNeeds = { agents: 2000 };
 
 export function headOf(plan: PodConfig): MemberAddress {
@@ -22,12 +22,15 @@ export function otherMembers({ servers, sentinels, me }: PodConfig): MemberAddre
   return [...new Set([...servers, ...sentinels])].filter((address) => address !== me);
 }
 
-/** Whether the member has recorded the promotion, or has never received data. */
+/** Whether the member is `promoting` or `active`, which means that it accepts no imported data. */
 export function isPastReceiving({ phase }: IncarnationRecord): boolean {
   return phase === 'promoting' || phase === 'active';
 }
 
-/** The members that have not confirmed, in reply to a request since `since`, that there was no promotion. */
+/**
+ * Returns the other members that may have recorded a promotion. A member is ruled out only if it has reported `new` or
+ * `receiving` in reply to a request that was sent at or after `since`.
+ */
 export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGATIVE_INFINITY): MemberAddress[] {
   return otherMembers(observed.plan).filter((address) => {
     const report = observed.incarnation.peers.get(address);
@@ -35,7 +38,7 @@ export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGA
   });
 }
 
-/** The site record with the highest version. The first one wins a tie. */
+/** Returns the site record with the highest version among `records`. The first one wins a tie. */
 export function newestSite(records: readonly (IncarnationRecord | undefined)[]): SiteRecord | undefined {
   const sites = records.flatMap((record) => record?.site ?? []);
   return sites.find(({ version }) => sites.every((other) => other.version <= version));

@@ -5,7 +5,7 @@ import type { ReceivedSwitchover } from '../observed-state.js';
 export interface SwitchoverMemory {
   /** The request that is in progress. */
   readonly request?: ReceivedSwitchover;
-  /** Undefined once the preflight checks have passed. */
+  /** The progress of the preflight checks. Undefined once they have passed. */
   readonly preflight?: Preflight;
   /** The results of the latest requests, newest first. */
   readonly results?: readonly SwitchoverResult[];
@@ -23,6 +23,6 @@ export interface ResumeMemory {
   readonly election?: Election;
   /** The earliest time for the next election. */
   readonly notBefore?: number;
-  /** The announcement that this server is still the master. */
+  /** After an aborted switchover, the announcement to the Sentinels that this server is still the master. */
   readonly announced?: CompletedPromotion;
 }

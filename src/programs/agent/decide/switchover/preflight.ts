@@ -3,9 +3,11 @@ import type { MemberAddress, ObservedState, ReceivedSwitchover } from '../observ
 import { freshInfo, localServer, majority, otherServers, reportedMaster } from '../views.js';
 import type { Preflight } from './memory.js';
 
-/** How long to wait for replies, and for a replica to catch up. Writes continue in the meantime. */
+/** How long the preflight checks wait for replies, and for a replica to catch up. Writes continue in the meantime. */
 const PREFLIGHT_TIMEOUT_MS = 3000;
-/** A replica that is further behind would make the pause of writes longer than this. */
+/**
+ * The maximum replication lag of a replica that a switchover may promote. More lag would lengthen the pause of writes.
+ */
 const MAX_LAG_MS = 100;
 
 export type PreflightStep =

@@ -12,10 +12,11 @@ const RESUME_POLL_MS = 50;
 export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
 
 /**
- * Ends the pause of writes that a switchover on request has left, also after a restart of the agent.
+ * Resumes writes after a manually requested switchover has paused them, even if the agent has restarted since.
  *
- * An aborted switchover may have promoted its replica, whose agent could still announce that promotion. So the old master is
- * fenced, and is first confirmed in a newer epoch. The Sentinels then ignore the older announcement.
+ * An aborted switchover may already have promoted a replica, whose agent could still announce that promotion. The old
+ * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. They then ignore the
+ * older announcement.
  *
  * | the server that paused writes | then |
  * |---|---|

@@ -9,15 +9,19 @@ import { reportedMaster } from '../views.js';
 import type { Preflight } from './memory.js';
 import { stepPreflight } from './preflight.js';
 
-/** The preflight checks found the replica in sync, so a longer wait with writes paused means that it has failed. */
+/**
+ * How long a requested switchover waits for the replica to catch up while writes are paused. The replica was in sync
+ * during the preflight checks, so a longer delay means that it has failed.
+ */
 const CATCH_UP_TIMEOUT_MS = 1000;
 const MAX_RESULTS = 4;
 
 export type SwitchoverState = Pick<Memory, 'switchover' | 'handOver' | 'durable'>;
 
 /**
- * A switchover on request takes the same steps as the one before a planned stop. But the server keeps running, so there is no
- * hurry: any problem ends the switchover instead of falling back to a Sentinel failover. `decideResume` then ends the pause.
+ * Runs a switchover that was requested with `cdkrs switchover`. It takes the same steps as the switchover before a pod
+ * stops. But the server keeps running, so any problem ends the switchover instead of causing a Sentinel failover.
+ * `decideResume` then resumes writes.
  *
  * | the request | the topology | then |
  * |---|---|---|
@@ -96,7 +100,10 @@ function proceed(
   return withMemory(step, { ...state, handOver: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
 }
 
-/** Returns a result only if a majority of the Sentinels reports the promoted replica as master. */
+/**
+ * Returns the result of a successful switchover, or undefined unless a majority of the Sentinels reports the promoted
+ * replica as master.
+ */
 function resultOf(observed: ObservedState, id: string, last: SwitchoverPhase): SwitchoverResult | undefined {
   if (last.phase !== 'agree') return undefined;
   const { servers, sentinels } = observed.plan;
