@@ -1,8 +1,13 @@
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 
-/** Identifies this pool's threads, because a test runner may also load the simulator in a worker thread. */
+/**
+ * The `workerData` that identifies this pool's threads. A test runner may also load the simulator in a worker thread.
+ */
 const WORKER_MARK = 'simulator';
-/** A simulation allocates mostly short-lived objects. A larger young generation saves about 10 % of its CPU time. */
+/**
+ * The V8 heap limits of each thread. A simulation allocates mostly short-lived objects, so a larger young generation
+ * saves about 10 % of its CPU time.
+ */
 const RESOURCE_LIMITS = { maxYoungGenerationSizeMb: 128 };
 
 /**

@@ -4,7 +4,9 @@ export interface SeedRange {
   readonly last: number;
 }
 
-/** Small enough for all threads to finish at about the same time. */
+/**
+ * The number of seeds in one task for a thread. It is small enough for all threads to finish at about the same time.
+ */
 const BATCH_SIZE = 20;
 
 /** Splits a range into the lists of seeds that a thread runs at a time. */

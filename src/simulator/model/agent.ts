@@ -33,14 +33,15 @@ import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps
 import type { Differences, World } from './world.js';
 
 /**
- * How long the agent collects changes before it decides, in milliseconds. It waits longer while the world is quiet, to
+ * How long the agent collects changes before it decides, in milliseconds. It waits longer while no fault is active, to
  * speed up the simulation.
  */
 const COALESCE_MS = 0.5;
 const COALESCE_QUIET_MS = 5;
 
 /**
- * One run of a pod's agent. It hosts the real `Driver` and `Clock`, and simulates their sockets, files and timers.
+ * A simulated agent process, from its start to its exit. It runs the real `Driver` and `Clock`, and simulates their
+ * sockets, files and timers.
  *
  * Not modelled: the Sentinel's CPU usage.
  */
@@ -48,14 +49,14 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   readonly plan: PodConfig;
   readonly clock: Clock;
   readonly driver: Driver<SimulatedQuery>;
-  /** Undefined unless the topology receives data. */
+  /** The agent's record of the data that is loaded into the topology. Undefined unless `Setting.receives` is set. */
   readonly incarnation?: SimulatedIncarnation;
   dead = false;
-  /** The driver's connections by address. Orders are sent over them too. */
+  /** The agent's connections to the servers, by address. They carry both its queries and its commands. */
   private readonly toServers = new Map<MemberAddress, SimulatedConnection>();
   private readonly toSentinels = new Map<MemberAddress, SimulatedConnection>();
   private readonly connections: SimulatedConnection[] = [];
-  /** The drivers for password rotation, certificate renewal and stale votes. */
+  /** The periodic tasks that rotate passwords, renew certificates and clear a Sentinel's stale "master down" votes. */
   private readonly steps: readonly { tick(now: number): number }[];
   private timer?: ScheduledEvent;
   private stops = 0;
@@ -103,7 +104,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     return `agent-${this.pod.name}`;
   }
 
-  /** The reasons that the rules gave for the agent's latest decision. */
+  /** The reason that each decision rule gave in the agent's latest decision, by rule name. */
   get why(): Readonly<Record<string, string>> {
     return this.driver.decision?.why ?? {};
   }
@@ -139,12 +140,12 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     return sentinelQueries(sentinel, seen, sentinel === this.pod.sentinel);
   }
 
-  /** Returns the driver's connection to the given address. */
+  /** Returns the agent's connection to the server at `address`. */
   serverConnection(address: MemberAddress): SimulatedConnection {
     return this.toServers.get(address) as SimulatedConnection;
   }
 
-  /** Returns the driver's connection to the given address. */
+  /** Returns the agent's connection to the Sentinel at `address`. */
   sentinelConnection(address: MemberAddress): SimulatedConnection {
     return this.toSentinels.get(address) as SimulatedConnection;
   }
@@ -179,7 +180,9 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     from.send(this.host, () => this.take(run), since);
   }
 
-  /** Runs input in this agent: later if it is stopped, and never if it is dead. */
+  /**
+   * Runs a callback in this agent. The callback is queued while the agent is suspended, and dropped if it has exited.
+   */
   take(run: () => void): void {
     if (this.dead) return;
     if (this.stops > 0) this.inbox.push(run);
@@ -215,14 +218,14 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
 
   // Incoming notifications.
 
-  /** Handles the closing of the connections to one run (`life`) of a process. */
+  /** Handles closed connections to `process`. `life` identifies the start of the process that they belonged to. */
   closed(process: Process, life: number): void {
     this.take(() => {
       for (const line of this.connections) line.closed(process, life);
     });
   }
 
-  /** Handles an event published by the nearest Sentinel. */
+  /** Handles an event from the Sentinel that this agent subscribes to (`plan.nearest`). */
   onSentinelEvent(): void {
     this.take(() => this.driver.peers.expireNearest());
   }
@@ -248,8 +251,8 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
       observed.switchover = { ...switchover, madeAt: observed.realNow - (this.world.events.now - switchover.madeAt) };
       pod.run.switchover = undefined;
     }
-    // The steps are due once per second. To speed up the simulation, they wait for the next pass instead of triggering
-    // one.
+    // The periodic tasks are due once per second. To speed up the simulation, they have no timer of their own, and run
+    // whenever the agent next observes its pod.
     for (const step of this.steps) step.tick(now);
     return now + FILE_CHECK_INTERVAL_MS;
   }

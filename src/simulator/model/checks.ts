@@ -41,7 +41,7 @@ const FAULT_AFTERMATH_MS = 12_000;
 /** The time within which a pod that resumes after a stall has replied to its queued requests, in milliseconds. */
 const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
-/** The time within which an unhindered Sentinel promotes a replica after its election, in milliseconds. */
+/** The time that a Sentinel normally needs at most from its election to the promotion of a replica, in milliseconds. */
 const PROMPT_PROMOTION_MS = 2000;
 /** A server counts as healthy if it has been unresponsive for less than this many milliseconds. */
 const MAX_UNRESPONSIVE_MS = 1000;
@@ -52,15 +52,15 @@ const MAX_UNRESPONSIVE_MS = 1000;
  */
 export class Checks {
   readonly violations: InvariantViolation[] = [];
-  /** The number of masters after the first. */
+  /** The number of times that a server became master, not counting the first master. */
   failovers = 0;
   private newest = 0;
   private readonly masters = new Map<number, SimulatedServer>();
   private readonly currentTerms: MasterTerm[] = [];
-  /** When each pod's last fault ended, by host. */
+  /** When each pod's last fault ended, by pod index. */
   private readonly disturbedAt: number[];
   private readonly disturbances: number[];
-  /** When each frozen pod last resumed, by host. */
+  /** When each frozen pod last resumed, by pod index. */
   private readonly thawedAt = new Map<number, number>();
   /** Writes accepted up to this time may be lost without a violation. */
   excusedUntil = Number.NEGATIVE_INFINITY;
@@ -99,7 +99,10 @@ export class Checks {
     this.disturbedAt[host] = this.now;
   }
 
-  /** A switchover justifies a new master. Unlike a fault, it does not count towards the pods that may be broken at once. */
+  /**
+   * Records a requested switchover, so that the new master is not reported as an unnecessary failover. Unlike a fault,
+   * it does not count towards the limit on broken pods.
+   */
   plannedSwitchover(host: number): void {
     this.disturbedAt[host] = this.now;
   }
@@ -116,7 +119,7 @@ export class Checks {
     this.checkEmpty(server);
     this.checkPresence(server);
     if (term > 1) this.failovers++;
-    // Check only the direct predecessor. An older master that is unaware of its replacement did not cause this
+    // Check only the most recent previous master. An even older master may still be running, but did not cause this
     // failover.
     for (const other of this.currentTerms) {
       if (other.server !== server && other.number === term - 1 && !this.lateOrder)
@@ -132,8 +135,8 @@ export class Checks {
   }
 
   /**
-   * Excuses the loss of earlier writes if a server is promoted while a majority of the servers is unavailable, because
-   * only those may have the writes. Applies only at severity `beyond`.
+   * Allows earlier writes to be lost if `heir` is promoted while a majority of the servers is unavailable. Those writes
+   * may exist only on the unavailable servers. Applies only at severity `beyond`.
    */
   private checkPresence(heir: SimulatedServer): void {
     const { servers, setting } = this.world;
@@ -153,7 +156,7 @@ export class Checks {
   }
 
   /**
-   * Records that a Sentinel's promotion command has reached the selected replica. Two cases are excused:
+   * Records that a Sentinel's promotion command has reached the selected replica. Two cases do not count as violations:
    *
    * - A command that was delayed, for example by a partition, cannot be recalled. It promotes the replica even if
    *   another one has been elected since.
@@ -214,8 +217,8 @@ export class Checks {
   }
 
   /**
-   * Handles a server that resumes after a stall. The guarantees apply only if its agent was running throughout, and so
-   * could have killed it.
+   * Handles a server that resumes after a stall. The guarantees apply only if its agent ran during the whole stall, and
+   * so could have killed the server.
    */
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
@@ -232,17 +235,18 @@ export class Checks {
   }
 
   /**
-   * Records that a whole pod has stalled, which is outside the guarantees. It excuses split brain, and for a short time
-   * the loss of confirmed writes.
+   * Records that a whole pod has stalled, which the guarantees do not cover. From then on, split brain is not a
+   * violation. For a short time, neither is the loss of confirmed writes.
    */
   notPromised(): void {
     this.stalled = true;
     this.excusedUntil = this.now + REPLY_WITHIN_MS;
   }
 
-  /** Checks that a server which the agent kills is not healthy. */
+  /** Called when an agent kills its server. Records a violation if the server was healthy. */
   ends(server: SimulatedServer): void {
-    // The head gives way to a replica if it is unfit for its promotion.
+    // While a newly loaded topology is promoted, the agent may kill a first server that is unfit, so that a replica
+    // takes over.
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
@@ -250,8 +254,8 @@ export class Checks {
   }
 
   /**
-   * Returns how long a stalled server has been unresponsive, in milliseconds, including two fsyncs before it can reply.
-   * Returns 0 if it is responsive.
+   * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The result
+   * includes the time for two fsyncs, which the server may need before it can reply.
    */
   private silence({ stoppedAt, stalled: stood, disk }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;
@@ -260,7 +264,10 @@ export class Checks {
     return since === undefined ? 0 : this.now - since + rounds;
   }
 
-  /** Checks that agents restart only one healthy Sentinel at a time, for a new certificate or stale votes. */
+  /**
+   * Called when an agent restarts its Sentinel to load a new certificate or clear stale votes. Records a violation if
+   * the previously restarted Sentinel is still down.
+   */
   restarts(sentinel: Sentinel): void {
     const other = this.restarted;
     this.restarted = sentinel;
@@ -286,9 +293,9 @@ export class Checks {
   }
 
   /**
-   * Records violations that remain long after all changes and failovers. An empty string means no finding.
+   * Records a violation for each problem that remains at the end of a run. An empty argument means no problem.
    * @param ofBefore Describes an outdated password or certificate that is still in use.
-   * @param counting The Sentinel that still counts stale votes.
+   * @param counting The name of a Sentinel that still counts stale "master down" votes.
    */
   changed(ofBefore: string, counting: string): void {
     if (ofBefore !== '') this.violated('an old password or certificate is in use', ofBefore);
@@ -305,8 +312,8 @@ export class Checks {
 }
 
 /**
- * Whether a server has data: in memory if it has synced with a master or been one, or on its volume if it is not
- * running.
+ * Whether a server has data. A running server must have been a master or have synced with one. For a server that is not
+ * running, the file on its volume counts.
  */
 function hasData(server: SimulatedServer, world: World): boolean {
   if (server.alive && server.filled && depthOf(server.place) > 0) return true;

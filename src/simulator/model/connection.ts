@@ -15,12 +15,12 @@ const CONNECT_TIMEOUT_MS = 1000;
  * for an error reply.
  */
 export type Respond = (take: (() => unknown) | false) => void;
-/** A request, which runs in the receiving process. */
+/** A simulated request: a function that runs in the server or Sentinel that receives it. */
 export type SimulatedQuery = (answer: Respond, askedAt: number) => void;
 
 /** One TCP connection. */
 interface TcpSession {
-  /** The run (`life`) of the process that accepted the connection, or 0 until one has. */
+  /** The start count (`life`) of the process when it accepted the connection. 0 until the connection is accepted. */
   process: number;
   /** When the first reply arrived, on the agent's clock. */
   readyAt?: number;
@@ -75,7 +75,10 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
     if (this.session) this.finish(this.session, 'silent');
   }
 
-  /** Handles a close by the other side, because run `life` of the process exited or disconnected its clients. */
+  /**
+   * Handles a close by the remote process, which has exited or disconnected its clients. `session` is that process's
+   * start count (`life`).
+   */
   closed(process: Process, session: number): void {
     if (this.session && process === this.process && this.session.process === session)
       this.finish(this.session, 'closed');
@@ -169,7 +172,10 @@ function takeOut<T>(all: T[], one: T): boolean {
   return index >= 0;
 }
 
-/** Classifies an order like src/programs/agent/act/result-of.ts. A `refused` order was certainly not executed. */
+/**
+ * Converts the way a request ended to a command's result, as src/programs/agent/act/result-of.ts does. `refused` means
+ * that the command was certainly not executed.
+ */
 function resultOf(end: RequestEnd): OrderResult {
   if (end === 'answered' || end === 'same') return 'done';
   return end === 'silent' || end === 'closed' ? 'failed' : 'refused';

@@ -1,6 +1,6 @@
 /** A scheduled callback that can be cancelled. */
 export class ScheduledEvent {
-  /** The next timer in the same slot of the wheel. */
+  /** The next timer in the same slot of the `EventQueue`'s timing wheel. */
   behind?: ScheduledEvent = undefined;
 
   constructor(

@@ -21,8 +21,8 @@ const ANNOUNCE_TIMEOUT_MS = 2000;
 const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
- * Executes an order against the simulated pod, like the real agent's `act/` modules. Commands have a timeout, and
- * numbered orders record their result.
+ * Executes an action that the agent has decided on, like the real agent's `act/` modules but in the simulated pod.
+ * Commands have a timeout. If the order has a `number`, its result is recorded under that number.
  */
 export function execute(agent: SimulatedAgent, order: HostOrder): void {
   const { pod, world } = agent;

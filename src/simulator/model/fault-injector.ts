@@ -12,7 +12,10 @@ export type ProcessKind = 'server' | 'sentinel' | 'agent';
 export type Direction = readonly [from: number, to: number];
 
 export interface RestartOptions {
-  /** How long the pod is absent, ms. @default - drawn from the times measured on a cluster */
+  /**
+   * How long the pod is absent, in milliseconds.
+   * @default - drawn from the times measured on a cluster
+   */
   readonly awayMs?: number;
   /** Whether the pod returns with an empty volume. @default false */
   readonly volumeLost?: boolean;
@@ -20,17 +23,20 @@ export interface RestartOptions {
   readonly recreated?: () => void;
 }
 
-/** Injects faults into processes, pods, links and disks. Random schedules and named scenarios are both built on it. */
+/** Injects faults into processes, pods, links and disks. It is the base class for both random and predefined faults. */
 export class FaultInjector {
-  /** The time at which the last fault ended, ms. Infinity while a fault is active. */
+  /** When the last fault ended, in milliseconds. Infinity while a fault is active. */
   overAt = 0;
-  /** The time of the latest action that `after()` has scheduled, ms. */
+  /** The time of the latest action that `after()` has scheduled, in milliseconds. */
   scheduledUntil = 0;
   protected readonly random: Random;
   private activeCount = 0;
   private readonly undoByKey = new Map<string, () => void>();
 
-  /** @param logsActions whether each action is written to the timeline */
+  /**
+   * Creates an injector for one simulation.
+   * @param logsActions whether each action is written to the simulation's log
+   */
   constructor(
     readonly world: World,
     private readonly logsActions: boolean,
@@ -42,14 +48,20 @@ export class FaultInjector {
     return this.world.events.now;
   }
 
-  /** @throws if the topology has no such pod */
+  /**
+   * Returns the pod with the index `host`.
+   * @throws if the topology has no such pod
+   */
   pod(host: number): SimulatedPod {
     const pod = this.world.pods[host];
     if (!pod) throw new Error(`there is no pod ${host}: the ${this.world.pods.length} pods are numbered from 0`);
     return pod;
   }
 
-  /** Schedules an action, and counts as an active fault until then. A delay of Infinity schedules nothing. */
+  /**
+   * Runs an action after `ms` milliseconds. Until then, a fault counts as active. A delay of Infinity schedules
+   * nothing.
+   */
   after(ms: number, run: () => void): void {
     if (ms === Number.POSITIVE_INFINITY) return;
     this.scheduledUntil = Math.max(this.scheduledUntil, this.now + ms);
@@ -60,7 +72,7 @@ export class FaultInjector {
     });
   }
 
-  /** Runs an action as soon as the condition holds, and counts as an active fault until then. */
+  /** Runs an action as soon as the condition holds. Until then, a fault counts as active. */
   when(holds: () => boolean, run: () => void): void {
     const end = this.begin();
     const poll = () => {
@@ -117,7 +129,10 @@ export class FaultInjector {
     pod.volume.losePower();
   }
 
-  /** Cuts links, and returns a function that heals them. Several cuts of one link are healed separately. */
+  /**
+   * Blocks the given network links, and returns a function that restores them. A link that is blocked several times
+   * must be restored as many times.
+   */
   cut(directions: readonly Direction[]): () => void {
     const { network } = this.world;
     for (const [from, to] of directions) network.cut(from, to);
@@ -165,7 +180,7 @@ export class FaultInjector {
     });
   }
 
-  /** Undoes a held fault. Returns false if there is no such fault. */
+  /** Undoes the fault that `hold()` registered under `key`. Returns false if there is no such fault. */
   protected release(key: string): boolean {
     const undo = this.undoByKey.get(key);
     undo?.();

@@ -3,9 +3,9 @@ import type { SimulatedServer } from './server.js';
 /** A server's state for one connected replica. */
 interface Slot {
   readonly replica: SimulatedServer;
-  /** The run of the replica's process that connected. */
+  /** The replica's start count (`life`) when it connected. */
   readonly life: number;
-  /** The replica's number for this connection. */
+  /** The sequence number that the replica gave to this connection. */
   readonly link: number;
   readonly since: number;
   state: 'waiting' | 'copying' | 'online';
@@ -37,7 +37,7 @@ export class Feed {
    * replica connects or disconnects.
    */
   good = 0;
-  /** `sync_full` in INFO. `continued` is `sync_partial_ok`. */
+  /** The number of full syncs (`sync_full` in INFO). `continued` counts the partial resyncs (`sync_partial_ok`). */
   copies = 0;
   continued = 0;
   private waits: Wait[] = [];
@@ -191,7 +191,7 @@ export class Feed {
     return count;
   }
 
-  /** Recounts the good replicas, comparing lag in whole seconds like the engine. */
+  /** Recounts the replicas that count towards `min-replicas-to-write`. Like Redis, it compares lag in whole seconds. */
   refresh(): void {
     const { maxLag } = this.server.world.engine;
     const seconds = Math.floor(this.server.now / 1000);
@@ -201,7 +201,7 @@ export class Feed {
     }
   }
 
-  /** Runs once per second. */
+  /** Disconnects replicas that have timed out, and recounts the good replicas. Runs once per second. */
   cron(): void {
     const { server } = this;
     const { replTimeout } = server.world.engine;

@@ -13,7 +13,10 @@ const WRITE_EVERY_MS = 100;
 const WRITE_BYTES = 60;
 const SOURCE = 'the-source';
 
-/** The master that the head replicates from. It takes no part in elections, and accepts any password. */
+/**
+ * The external master from which the topology's first server loads data. It takes no part in elections, and accepts any
+ * password.
+ */
 class FeedServer extends SimulatedServer {
   override get name(): string {
     return 'feeder';
@@ -32,21 +35,22 @@ class FeedServer extends SimulatedServer {
 }
 
 /**
- * A mover together with its source. It loads the topology, pauses the source and promotes.
+ * A simulated migration. It loads data from a source into the topology, pauses the source, and then orders the topology
+ * to become writable (`promote`).
  *
- * It is as hostile as a feeder with the right password can be: it leaves the check of the offsets to the agents, sends
- * old orders again, and keeps trying to load a topology that is promoted.
+ * It misbehaves as much as a client with the right password can. It does not check offsets before it sends `promote`,
+ * it replays old orders, and it keeps trying to load data after the promotion.
  */
 export class Feeder {
   readonly server: SimulatedServer;
-  /** Called whenever it sends a new `promote` order. */
+  /** Listeners that are called whenever the feeder sends a new `promote` order. */
   readonly onPromote: (() => void)[] = [];
   /** Called whenever a server requests data. */
   onSync?: (replica: SimulatedServer) => void;
   private readonly random: Random;
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
-  /** The nonce of the last reply. Any other nonce means that the load must be verified again. */
+  /** The nonce in the agent's last reply. If the agent reports a different nonce, the load must be verified again. */
   private nonce?: string;
   private isSourcePaused = false;
 
@@ -86,7 +90,8 @@ export class Feeder {
       this.sent.push(order);
       this.send(head, order, (reply) => {
         this.nonce = reply?.refusal === undefined ? reply?.nonce : undefined;
-        // Only an order that was accepted later proves that an earlier `promote` can no longer succeed.
+        // Resume the source only after a later order was accepted. Until then, an earlier `promote` could still
+        // succeed.
         if (reply?.phase === 'receiving' && reply.refusal === undefined) this.isSourcePaused = false;
         next();
       });
@@ -98,7 +103,7 @@ export class Feeder {
     if (phase !== 'receiving') return undefined;
     if (nonce !== this.nonce || !attached)
       return { id, nonce, order: 'attach', host: 'feeder', port: 1, source: SOURCE };
-    // Whether the append-only files are complete is the one check that the agents leave to the feeder.
+    // Wait until the append-only files are complete. This is the only check that the agents do not make themselves.
     if (servers.some(({ file, link }) => file.rewriting || link.state === 'loading')) return undefined;
     if (load?.state !== 'complete') return { id, nonce, order: 'record', load: { source: SOURCE, state: 'complete' } };
     return events.now < this.cutoverAt ? undefined : { id, nonce, order: 'promote', offset: this.server.offset };

@@ -2,8 +2,8 @@
  * A segment of write history under one replication ID. Branches form a tree: a new branch starts whenever a server is
  * promoted or starts from its file.
  *
- * A dataset is a `Dataset` in this tree. This makes it exact to test whether a server has a write, and a full sync only
- * has to copy a place.
+ * A server's data is a position in this tree (a `Dataset`). The simulator can therefore test exactly whether a server
+ * has a write, and a full sync only has to copy a position.
  */
 export class Branch {
   /** The replication offset at the end of each entry. */
@@ -48,7 +48,7 @@ interface Mark {
   readonly index: number;
   readonly epoch: number;
   readonly offset: number;
-  /** The number of the mark's own bytes that follow its value in the file. */
+  /** How many of this entry's bytes come after the recorded value in the append-only file. */
   readonly after: number;
 }
 
@@ -74,8 +74,8 @@ export function holds(place: Dataset, branch: Branch, index: number): boolean {
 }
 
 /**
- * Returns the last mark in a dataset and the number of bytes after it. The first `hidden` entries are in the base file,
- * where marks cannot be read.
+ * Returns the last epoch and offset that an agent recorded in a dataset, and the number of bytes after that record. The
+ * first `hidden` entries are in the AOF base file, in which such records cannot be read.
  */
 export function lastMark(place: Dataset, hidden: number): { epoch: number; offset: number; bytes: number } | undefined {
   const end = place.branch.bytesAt(place.count);

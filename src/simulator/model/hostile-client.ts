@@ -39,8 +39,8 @@ export class HostileClient {
   }
 
   /**
-   * Publishes a hello message on `target` that names the client's own server as master, in a later epoch.
-   * @param isListening whether that server accepts connections
+   * Publishes a forged Sentinel hello message on `target`. It names the attacker's server as master, in a later epoch.
+   * @param isListening whether the attacker's server accepts connections
    */
   forgeHello(target: SimulatedServer, isListening: boolean): void {
     const { world, server } = this;
@@ -57,7 +57,10 @@ export class HostileClient {
     return () => this.announcedTo.delete(target);
   }
 
-  /** The entries that this client adds to the replicas in a server's INFO. It never finishes its full sync. */
+  /**
+   * Returns the fake replica that this client adds to a server's INFO, if any. That replica never finishes its full
+   * sync.
+   */
   replicasOf(server: SimulatedServer): ServerInfo['replicas'] {
     return this.announcedTo.has(server) ? [{ address: 'false-replica', offset: 0, lagMs: 0, online: false }] : [];
   }

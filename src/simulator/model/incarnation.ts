@@ -5,7 +5,7 @@ import type { SimulatedAgent } from './agent.js';
 import type { SimulatedPod } from './pod.js';
 import type { World } from './world.js';
 
-/** These timeouts match those of the real agent. */
+/** The timeouts for HTTP requests between agents. They match those of the real agent. */
 const LONG_POLL_MS = 2000;
 const PEER_TIMEOUT_MS = 3000;
 
@@ -19,7 +19,10 @@ interface AgentRequest<Reply> {
   done(reply?: Reply): void;
 }
 
-/** An HTTP request to an agent. A request that a partition has delayed is still executed after the client gave up. */
+/**
+ * Simulates an HTTP request to an agent. If a partition delays the request, it is still executed after the client has
+ * given up.
+ */
 export function requestAgent<Reply>({ events, network }: World, request: AgentRequest<Reply>): void {
   const { from, to } = request;
   let isOver = false;
@@ -37,7 +40,9 @@ export function requestAgent<Reply>({ events, network }: World, request: AgentRe
   });
 }
 
-/** The incarnation record and the long polls of one simulated agent. */
+/**
+ * Simulates how one agent stores its `IncarnationRecord` on disk and exchanges it with other agents by long polling.
+ */
 export class SimulatedIncarnation implements IncarnationHost {
   readonly mayReceive = true;
   readonly stored?: IncarnationRecord;

@@ -12,7 +12,9 @@ import type { World } from './world.js';
 
 /** The pod's in-memory volume. It survives container restarts, but not the pod. */
 export interface RunDir {
-  /** The agent's saved state, with the change counters of both containers when it was saved. */
+  /**
+   * The agent's saved state. `server` and `sentinel` are the values of each container's `changes` counter at that time.
+   */
   remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
   handOverAsked: boolean;
   promoteOrdered: boolean;
@@ -23,7 +25,7 @@ export interface RunDir {
 export const NO_VOLUME_DATA: VolumeData = { there: false, firstStart: false, position: NO_DATA };
 export const NO_STATE: SavedSentinelState = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
-/** What lies on the volume, as the agent's driver reads it (src/programs/agent/observe/volume.ts). */
+/** Describes the data on a volume, as the real agent would read it (src/programs/agent/observe/volume.ts). */
 export function dataOn(volume: SimulatedVolume, plan: PodConfig): VolumeData {
   const firstStart = volume.facts.has('first-start');
   const { aof } = volume;
@@ -35,7 +37,9 @@ export function dataOn(volume: SimulatedVolume, plan: PodConfig): VolumeData {
   return { there, firstStart, position, ...(volume.copied === 'outdated' && { outdated: true }) };
 }
 
-/** What the Sentinel's file remembers (src/programs/agent/observe/sentinel-state.ts). */
+/**
+ * Returns the Sentinel's saved state, as the real agent would read it (src/programs/agent/observe/sentinel-state.ts).
+ */
 export function stateOn({ sentinel, facts }: SimulatedVolume, { servers }: World): SavedSentinelState {
   const hadData = facts.has('had-data');
   if (sentinel === undefined) return { ...NO_STATE, hadData };

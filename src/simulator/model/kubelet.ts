@@ -1,8 +1,8 @@
 import type { Random } from './random.js';
 
 /**
- * The kubelet checks for exited containers once per second, and then takes `RESTART_DELAY_MS` to restart one. The total
- * measured on a cluster is 1.2 to 2.2 s (docs/simulated-and-measured.md).
+ * The interval at which the kubelet checks for exited containers. A restart then takes `RESTART_DELAY_MS`. On a real
+ * cluster, both together took 1.2 to 2.2 s (docs/simulated-and-measured.md).
  */
 const EXIT_DETECTION_MS = 1000;
 const RESTART_DELAY_MS = [700, 1200] as const;

@@ -5,11 +5,12 @@ import { publish } from './server-commands.js';
 const RENEWAL_BYTES = 60;
 
 /**
- * The server's side of the master's lease (src/programs/agent/act/lease.ts).
+ * Simulates the master's lease, which makes the server refuse writes unless its agent keeps renewing the lease
+ * (src/programs/agent/act/lease.ts).
  *
- * The agent pipelines a `WAIT` that can only time out, a command that makes the server refuse writes, a second `WAIT`,
- * and a command that allows writes again. The pending commands are discarded when the agent's connection closes or the
- * server becomes a replica.
+ * The agent pipelines four commands: a `WAIT` that serves as a timer, a command that makes the server refuse writes, a
+ * second `WAIT`, and a command that allows writes again. The pending commands are discarded when the agent's connection
+ * closes or the server becomes a replica.
  */
 export class SimulatedLease {
   /** The number of renewals so far. Replicas receive it with the replication stream. */

@@ -9,7 +9,7 @@ import type { World } from './world.js';
  * grow.
  */
 class Entry {
-  /** The write's location in the history, together with `index`. */
+  /** The branch of the write history that contains the write. `index` is its position in that branch. */
   branch?: Branch = undefined;
   index = -1;
   acceptedAt = -1;
@@ -91,7 +91,8 @@ export class WriteLedger {
   }
 
   /**
-   * Returns the acknowledged writes that `place` lacks, and the confirmed ones among them whose loss is not excused.
+   * Returns the numbers of the acknowledged writes that the dataset `place` lacks. `confirmed` lists those that
+   * replicas had confirmed, except for losses that the guarantees do not cover.
    */
   missing(place: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];

@@ -16,7 +16,7 @@ export class MasterLink {
   downSince?: number;
   /** Whether the replica has a replication ID and offset with which to request a partial resync. */
   private resumable = false;
-  /** The number of the current connection. */
+  /** The sequence number of the current connection. Messages for an earlier connection are ignored. */
   private number = 0;
   private since = 0;
   private masterLife = 0;
@@ -27,7 +27,7 @@ export class MasterLink {
 
   constructor(private readonly server: SimulatedServer) {}
 
-  /** REPLICAOF. */
+  /** Handles `REPLICAOF`, or `REPLICAOF NO ONE` if `master` is undefined. */
   follow(master: SimulatedServer | undefined, wasMaster: boolean): void {
     const { server } = this;
     const old = this.master;
@@ -169,7 +169,7 @@ export class MasterLink {
     this.connect();
   }
 
-  /** Runs once per second. */
+  /** Connects to the master, detects a timeout, or acknowledges the stream. Runs once per second. */
   cron(): void {
     const { server, master } = this;
     if (master === undefined || this.state === 'none') return;
@@ -206,8 +206,8 @@ export class MasterLink {
 }
 
 /**
- * Returns the delay from the end of loading to the first once-per-second cron run, which connects to the master, in
- * milliseconds.
+ * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds. It
+ * connects in the next run of its once-per-second replication cron.
  *
  * Redis counts each started 100 ms of loading as a cron tick. The delay is therefore 0 with nothing to load, and 0.9 s
  * with a few entries. This was observed in the logs of restarted servers (docs/simulated-and-measured.md).

@@ -58,12 +58,13 @@ export class SimulatedNetwork {
   private readonly held = new Map<number, Held[]>();
   private sent = 0;
   /**
-   * A counter per host that increases when its pod disappears. It invalidates the old pod's pending retransmissions.
+   * A counter for each host, which increases when the host's pod disappears. The old pod's pending retransmissions are
+   * then discarded.
    */
   private readonly lives: Uint32Array;
   /** Whether each host's address still routes to a pod that no longer exists. */
   private readonly lost: Uint8Array;
-  /** The current impairments, by host. */
+  /** The packet loss and delay currently injected, by host. */
   readonly impairments = new Map<number, Impairment>();
 
   constructor(
@@ -97,8 +98,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Sends a message, and calls `run` when it arrives. `since` is when the connection was opened; by default it predates
-   * every partition.
+   * Sends a message, and calls `run` when it arrives. `since` is when the connection was opened. By default, the
+   * connection counts as older than every partition.
    */
   send(from: number, to: number, run: () => void, since = -1, channel: Channel = COMMANDS): void {
     const pair = from * this.hosts + to;
@@ -141,8 +142,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Returns the delay that an impairment adds to one packet, in milliseconds. `again` is the initial retransmission
-   * timeout.
+   * Returns the extra time that injected loss and delay add to one packet, in milliseconds. `again` is the initial
+   * retransmission timeout.
    */
   private impaired(from: number, to: number, again: number): number {
     const { impairments, random } = this;
@@ -194,7 +195,9 @@ export class SimulatedNetwork {
     }
   }
 
-  /** Retransmits a message at `at`, unless its sender is gone. A new partition holds it again. */
+  /**
+   * Retransmits a message at the time `at`, unless its sender is gone. If the link is blocked again, the message waits.
+   */
   private retransmitAt(at: number, pair: number, held: Held): void {
     const from = Math.floor(pair / this.hosts);
     const life = this.lives[from];
@@ -218,7 +221,9 @@ export class SimulatedNetwork {
     for (let other = 0; other < this.hosts; other++) if (other !== host) this.cut(other, host);
   }
 
-  /** Ends the state that `lose` started, and discards the messages sent to the address in the meantime. */
+  /**
+   * Stops dropping the packets to a host after `lose()`. Messages that were sent to it in the meantime are discarded.
+   */
   settle(host: number): void {
     if (this.lost[host] === 0) return;
     this.lost[host] = 0;
@@ -231,8 +236,8 @@ export class SimulatedNetwork {
 }
 
 /**
- * Returns the time of the first retransmission after `healed`, for a packet sent at `first`, with exponential backoff
- * from `interval`.
+ * Returns when a packet that was sent at `first` is next retransmitted, once the partition has ended at `healed`. The
+ * retransmission timeout starts at `interval` and doubles with each retry.
  */
 function retransmittedAt(first: number, healed: number, interval: number): number {
   for (let wait = interval; ; wait = 2 * wait + interval) if (first + wait >= healed) return first + wait;

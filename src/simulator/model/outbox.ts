@@ -12,7 +12,7 @@ interface Sending {
 
 /**
  * Holds the messages of one event loop iteration until its writes are on disk, under `appendfsync always`. There are
- * usually only one or two, so a linked list uses less memory than an array.
+ * usually only one or two messages, so a linked list uses less memory than an array.
  */
 export class Outbox {
   /** Whether this event loop iteration has written data. */

@@ -22,8 +22,8 @@ export interface ContainerState {
 }
 
 /**
- * The delay from pod creation to the first container's start, and from each container to the next, in milliseconds.
- * Observed on a cluster.
+ * The range of delays from pod creation to the start of the agent's container, in milliseconds. The next two ranges
+ * each count from the start of the previous container. All were observed on a cluster.
  */
 const AGENT_START_MS = [500, 1200] as const;
 const SENTINEL_START_MS = [800, 1400] as const;
@@ -42,8 +42,8 @@ const REACHABLE_AFTER_MS = [1000, 2000] as const;
 const SHUTDOWN_RESERVE_MS = 35_000;
 
 /**
- * A pod, including the kubelet, the launchers and the preStop hook. One object represents all successive pods with the
- * same name, and keeps their server, Sentinel and addresses.
+ * A simulated pod, including the kubelet, the containers' start scripts and the preStop hook. One object represents all
+ * successive pods with the same name, and keeps their server, Sentinel and addresses.
  *
  * Simplified: images are already pulled, containers start within a few hundred milliseconds, and probes have no effect.
  * A container's back-off resets only with a new pod, whose endpoint exists immediately.
@@ -52,8 +52,8 @@ export class SimulatedPod {
   run: RunDir = { handOverAsked: false, promoteOrdered: false };
   volume = new SimulatedVolume();
   /**
-   * The volume's contents when the server's container last started waiting. `sentinelState` is the equivalent for the
-   * Sentinel.
+   * The data on the volume, as read when the server's container last began to wait for the agent's start order.
+   * `sentinelState` is read in the same way for the Sentinel's container.
    */
   data: VolumeData = NO_VOLUME_DATA;
   sentinelState: SavedSentinelState = NO_STATE;
@@ -165,7 +165,10 @@ export class SimulatedPod {
     this.run.remembered = { durable, server: server.changes, sentinel: sentinel.changes };
   }
 
-  /** Returns the previous agent's saved state, limited to the parts whose processes are still running. */
+  /**
+   * Returns the state that the agent saved before it restarted. State about a server or Sentinel that has exited since
+   * then is left out.
+   */
   loadState(): Partial<DurableMemory> {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
     const { remembered } = this.run;

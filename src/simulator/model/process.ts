@@ -14,7 +14,7 @@ interface Waiting {
 /** The result of the TLS handshake and authentication. */
 export type HandshakeResult = 'in' | 'denied' | 'untrusted';
 
-/** A party that has connections to a process and is notified when the process exits. */
+/** A client or other process that is connected to a process, and is notified when that process exits. */
 export interface ProcessPeer {
   readonly host: number;
   /**
@@ -22,7 +22,9 @@ export interface ProcessPeer {
    * @default COMMANDS
    */
   readonly channel?: Channel;
-  /** Called when the connections to one run (`life`) of the process close. */
+  /**
+   * Called when the connections to `process` close. `life` identifies the start of the process that they belonged to.
+   */
   closed(process: Process, life: number): void;
 }
 
@@ -32,7 +34,7 @@ export interface ProcessPeer {
  */
 export abstract class Process {
   alive = false;
-  /** The number of the current run, which increases with each start. */
+  /** The number of times that the process has started. It identifies the current run of the process. */
   life = 0;
   startedAt = 0;
   /** When the current stall began. Undefined if the process is not stalled. */
@@ -96,7 +98,10 @@ export abstract class Process {
     this.peers.push(peer);
   }
 
-  /** Handles input now, or queues it if the process is stalled or busy. Calls `refused` if run `life` has exited. */
+  /**
+   * Handles input now, or queues it if the process is stalled or busy. Calls `refused` instead if the process has
+   * exited, or has restarted since its start count was `life`.
+   */
   receive(run: () => void, refused?: () => void, life = this.life, channel: Channel = COMMANDS): void {
     if (!this.alive || life !== this.life) refused?.();
     else if (this.stops > 0 || this.busyUntil > this.events.now || this.inbox.length > 0) {

@@ -50,7 +50,9 @@ export class Random {
   }
 }
 
-/** Returns a generator for a fault's details, seeded from the fault's own random number in [0, 1). */
+/**
+ * Returns a random number generator for the details of one fault. Its seed is `chance`, the fault's number in [0, 1).
+ */
 export function detailsOf(chance: number, label: string): Random {
   return new Random(Math.floor(chance * 2 ** 31), label);
 }

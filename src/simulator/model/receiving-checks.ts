@@ -4,11 +4,14 @@ import type { SimulatedPod } from './pod.js';
 import type { SimulatedServer } from './server.js';
 import type { World } from './world.js';
 
-/** The invariants of a topology that receives data. They inspect the models, and never the agents' decisions. */
+/**
+ * Checks the invariants of a topology that is loaded with data and then promoted. It inspects only the simulated
+ * servers, never the agents' decisions.
+ */
 export class ReceivingChecks {
-  /** When a server first became master, ms. It is reset when a majority of the volumes is lost. */
+  /** When a server first became master, in milliseconds. It is reset when a majority of the volumes is lost. */
   promotedAt?: number;
-  /** The feeder has sent a `promote` order. */
+  /** Whether the simulated migration has ordered the topology to become writable (`promote`). */
   isOrdered = false;
   private readonly wiped = new Set<SimulatedPod>();
 
@@ -34,14 +37,17 @@ export class ReceivingChecks {
     this.promotedAt ??= events.now;
   }
 
-  /** A promotion is only guaranteed to outlive the loss of a minority of the servers' volumes at a time. */
+  /**
+   * Records a lost volume. If a majority of the servers' volumes is lost at the same time, the promotion is no longer
+   * guaranteed to persist, so `promotedAt` is reset.
+   */
   volumeLost(pod: SimulatedPod): void {
     for (const other of this.wiped) if (other.volume.incarnation?.phase === 'active') this.wiped.delete(other);
     if (pod.server) this.wiped.add(pod);
     if (this.wiped.size > this.world.servers.length / 2) this.promotedAt = undefined;
   }
 
-  /** The final master must hold every write that the source accepted. */
+  /** Checks that the master at the end of the run has every write that the migration's source accepted. */
   checkLoad(master: SimulatedServer): void {
     const { branch, count } = this.feeder.server;
     if (holds(master.place, branch, count - 1)) return;

@@ -3,16 +3,18 @@ import type { SimulatedServer } from './server.js';
 import { infoOf, publish } from './server-commands.js';
 
 const PUBLISH_BYTES = 45;
-/** The time that the relay takes to start a confirmation. */
+/** The time until the relay starts to ask the replicas to confirm a write. */
 const RELAY_MS = 0.1;
-/** The share of replies that wait in the socket of a stalled relay, and the longest such stall. */
+/** The fraction of replies that are delayed because the relay stalls. `MAX_STALL_MS` is the longest such stall. */
 const STALL_SHARE = 0.002;
 const MAX_STALL_MS = 10_000;
 
 /**
- * The relay of the durable profile. It calls `release` if enough peers confirm in time, and otherwise drops the reply.
+ * Simulates the durable profile's relay, which holds back the reply to a write. Calls `release` if enough replicas
+ * confirm the write in time, and otherwise drops the reply.
  *
- * Simpler than the real relay: each reply has its own confirmation, and there is no drain before a switchover.
+ * Simpler than the real relay: each reply has its own confirmation, and pending replies are not drained before a
+ * switchover.
  */
 export function holdReply(server: SimulatedServer, release: () => void): void {
   const { world, life, clients, branch } = server;

@@ -36,7 +36,7 @@ export const MAX_MOUNT_DELAY_MS = 8000;
 export class SimulatedSecrets {
   password = 'password-1';
   certificate: CertificateModel = { id: 'certificate-1', expiresAt: Number.POSITIVE_INFINITY };
-  /** The time since which no running server has had an expired certificate. Infinity while one still has. */
+  /** When the last expired certificate stopped being used by a running server. Infinity while one is still in use. */
   private trustedSince = Number.NEGATIVE_INFINITY;
   private readonly random: Random;
   private changes = 1;

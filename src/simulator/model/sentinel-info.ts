@@ -3,7 +3,7 @@ import type { Instance } from './sentinel-instance.js';
 import type { SimulatedServer } from './server.js';
 import { slaveof } from './server-commands.js';
 
-/** The interval between a Sentinel's hello messages, ms. */
+/** The interval between a Sentinel's hello messages, in milliseconds. */
 export const PUBLISH_PERIOD = 2000;
 
 /**

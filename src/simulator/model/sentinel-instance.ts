@@ -35,7 +35,7 @@ export class Instance {
   disconnected = true;
   connected = false;
   connectedAt = 0;
-  /** The run of the target process that accepted the connection, or 0 if none has. */
+  /** The target process's start count (`life`) when it accepted the connection. 0 until the connection is accepted. */
   life = 0;
   triedAt = 0;
   /** When the oldest PING without a valid reply was sent, or 0 if there is none. */
@@ -127,7 +127,7 @@ export class Instance {
     }
     if (this.disconnected && sentinel.now - this.triedAt >= sentinel.pingPeriod) this.connect();
     if (!this.connected) return;
-    // The server need not be idle for this, because with a slow disk it may never be.
+    // Unblock the connection even if the server is busy, because a server with a slow disk may never be idle.
     if (this.held && process.alive && !process.stopped && !(this.target as SimulatedServer).isPaused) {
       this.held = false;
       const { queue } = this;
@@ -217,7 +217,7 @@ export class Instance {
     sentinel.network.send(sentinel.host, process.host, () => process.receive(run, undefined, life), this.connectedAt);
   }
 
-  /** Sends a PUBLISH. On a paused master, it blocks the connection. */
+  /** Sends a PUBLISH. If the target is a master whose writes are paused, the command blocks the connection. */
   publish(run: () => void): void {
     if (this.isDenied || !this.hasAnswered(this.sentinel.now - 500)) return;
     if (

@@ -3,7 +3,7 @@ import { REPORTED_MASTER } from '../../programs/agent/decide/observed-state.js';
 import type { Sentinel } from './sentinel.js';
 import { isMasterDown } from './sentinel-votes.js';
 
-/** SENTINEL MASTER */
+/** Returns the reply to `SENTINEL MASTER`, as an agent parses it. */
 export function viewOf(sentinel: Sentinel): MasterView {
   return {
     master: sentinel.helloMessage().master.address,
@@ -22,7 +22,7 @@ export function hasLinkedReplica(sentinel: Sentinel): boolean {
   return sentinel.replicas.some((instance) => instance.linkUp);
 }
 
-/** SENTINEL REPLICAS */
+/** Returns each replica's flags by address, as `SENTINEL REPLICAS` reports them. */
 export function flagsOfReplicas(sentinel: Sentinel): Map<MemberAddress, string> {
   const result = new Map<MemberAddress, string>();
   for (const instance of sentinel.replicas) {
@@ -46,7 +46,7 @@ export function isStable(sentinel: Sentinel): boolean {
   return isUp && !objectivelyDown && !failoverInProgress;
 }
 
-/** SENTINEL SENTINELS */
+/** Returns the flags of each other Sentinel, as `SENTINEL SENTINELS` reports them. */
 export function flagsOfOthers(sentinel: Sentinel): string[][] {
   return sentinel.others.map(({ subjectivelyDown, disconnected, reportsDown: saysDown }) => [
     'sentinel',

@@ -12,7 +12,7 @@ export function askOthers(sentinel: Sentinel, forced: boolean): void {
   const { now } = sentinel;
   const { askPeriod, keepsVotes } = sentinel.world.engine;
   if (keepsVotes && !sentinel.master.subjectivelyDown) return;
-  // The request is in a separate function for speed: inlined here, it would have a cost even when nothing is sent.
+  // `askWhetherDown` is a separate function for speed. Inlined here, it would slow this loop even if nothing is sent.
   for (const other of sentinel.others) {
     if (now - other.reportedDownAt > 5 * askPeriod) {
       other.reportsDown = false;
@@ -44,7 +44,7 @@ function askWhetherDown(sentinel: Sentinel, other: Instance): void {
   });
 }
 
-/** SENTINEL IS-MASTER-DOWN-BY-ADDR */
+/** Handles `SENTINEL IS-MASTER-DOWN-BY-ADDR`. If `candidate` is given, the command also requests a vote. */
 export function isMasterDown(
   sentinel: Sentinel,
   address: MemberAddress,

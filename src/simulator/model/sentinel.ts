@@ -280,7 +280,7 @@ export class Sentinel extends Process {
     };
   }
 
-  /** SENTINEL FAILOVER */
+  /** Handles `SENTINEL FAILOVER`. Returns false if a failover is in progress or no replica can be promoted. */
   failoverAsked(): boolean {
     if (this.failoverInProgress || selectReplica(this) === undefined) return false;
     this.startFailover();

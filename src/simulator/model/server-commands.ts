@@ -9,8 +9,8 @@ export type WriteReply =
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
 /**
- * A mark is a transaction that sets a key and deletes it. Readers of the append-only file count the bytes after the
- * key's value.
+ * The size of a mark: the transaction with which an agent records the epoch and offset in the append-only file. It sets
+ * a key and deletes it again. `AFTER_MARK_BYTES` of these bytes come after the key's value.
  */
 const MARK_BYTES = 140;
 const AFTER_MARK_BYTES = 59;
@@ -71,7 +71,10 @@ export function publish(server: SimulatedServer, bytes: number, run: () => void)
   run();
 }
 
-/** Writes an agent's mark. It is refused or paused like any other write. */
+/**
+ * Handles the write with which an agent records the epoch and offset in the append-only file. It is refused or paused
+ * like any other write.
+ */
 export function mark(server: SimulatedServer, epoch: number, offset: number, answer: (done: boolean) => void): void {
   if (refusalOf(server) !== undefined) {
     answer(false);
@@ -135,7 +138,7 @@ export function shutDown(server: SimulatedServer): void {
   check();
 }
 
-/** SLAVEOF as a Sentinel sends it, which also disconnects the clients. */
+/** Handles a Sentinel's `SLAVEOF`, which also disconnects the server's clients. */
 export function slaveof(server: SimulatedServer, master: SimulatedServer | undefined): void {
   if (server.follow(master)) server.dropClients();
 }

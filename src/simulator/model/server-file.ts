@@ -2,7 +2,10 @@ import { type Branch, type Dataset, depthOf } from './history.js';
 import type { SimulatedServer } from './server.js';
 import type { SimulatedVolume } from './volume.js';
 
-/** How long the engine postpones a write during a running fsync before it blocks, in milliseconds. */
+/**
+ * How long Redis postpones writing to the append-only file while a background fsync is running, in milliseconds. After
+ * that, the server blocks.
+ */
 const WAITS_FOR_FSYNC_MS = 2000;
 
 /**
@@ -13,7 +16,7 @@ const WAITS_FOR_FSYNC_MS = 2000;
 export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
   rewriting = false;
-  /** Whether the file tracks the data in memory. False from the loading of a full sync until the rewrite completes. */
+  /** Whether new writes are appended to the file. False from the loading of a full sync until the rewrite completes. */
   private follows = false;
   private unsynced = false;
   private syncEndsAt = 0;
@@ -41,7 +44,7 @@ export class ServerFile {
     if (this.follows && volume.aof === undefined) volume.aof = { written: place, synced: place, base: 0 };
   }
 
-  /** Runs once per second. */
+  /** Clears a write error if the disk has space again, and starts any due `everysec` fsync. Runs once per second. */
   cron(): void {
     if (!this.server.disk.full) this.failing = false;
     if (this.fsync === 'everysec' && this.unsynced && this.follows && this.syncEndsAt <= this.server.now) this.sync();
@@ -94,7 +97,7 @@ export class ServerFile {
     this.follows = false;
   }
 
-  /** Called on promotion. Starts a rewrite if needed, because a master's file must track its data. */
+  /** Called on promotion. Starts a rewrite if needed, because a master must append its writes to the file. */
   ensure(): void {
     if (!this.follows && !this.rewriting) this.rewrite();
   }

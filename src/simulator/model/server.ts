@@ -53,7 +53,10 @@ export class SimulatedServer extends Process {
    * @default - drawn from the seed
    */
   copyMs?: number;
-  /** The sequence number of this server's latest term as master, counted across all servers. */
+  /**
+   * Orders the masters of a run: 1 for the first server that became master, 2 for the next, and so on. It is updated
+   * each time this server becomes master.
+   */
   term = 0;
   volume!: SimulatedVolume;
   private backlogFrom = 0;
@@ -196,7 +199,7 @@ export class SimulatedServer extends Process {
     this.feed.stream();
   }
 
-  /** A master that cannot write its append-only file replies to PING with MISCONF. */
+  /** Whether PING gets a MISCONF error, as it does on a master that cannot write its append-only file. */
   override get refusesPing(): boolean {
     return this.role === 'master' && this.file.failing;
   }

@@ -9,7 +9,7 @@ export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
  *
  * - `few`: one or two faults in sequence. All guarantees must hold.
  * - `many`: several faults at once, affecting a minority of the pods.
- * - `beyond`: more faults than the guarantees cover. Only safety must hold.
+ * - `beyond`: more faults than the guarantees cover. Only the safety checks must hold, and recovery is not required.
  */
 export type FaultSeverity = 'few' | 'many' | 'beyond';
 
@@ -29,7 +29,8 @@ export interface SimulatedEngineSettings {
   readonly askPeriod: number;
   readonly pingPeriod: number;
   /**
-   * Whether a Sentinel keeps other Sentinels' "master down" votes until the next master is down, as Valkey 9 does.
+   * Whether a Sentinel keeps old "master down" votes from other Sentinels until it next considers a master down, as
+   * Valkey 9 does.
    * @default false
    */
   readonly keepsVotes?: boolean;
@@ -68,15 +69,21 @@ export interface Setting {
    * @default false
    */
   readonly isProxied?: boolean;
-  /** The topology starts in the receiving phase, and a feeder loads and promotes it. @default false */
+  /**
+   * Whether the topology starts read-only, and a simulated migration loads data into it and then promotes it.
+   * @default false
+   */
   readonly receives?: boolean;
   /** Whether a hostile client attacks the topology. */
   readonly hostile?: boolean;
-  /** Switchovers are requested around the faults. @default false */
+  /** Whether switchovers are requested just before or after the faults. @default false */
   readonly switchovers?: boolean;
 }
 
-/** `repl-timeout`, `shutdown-timeout` and failover settings as redis.conf and sentinel.conf have them (src/constructs/topology). */
+/**
+ * The values of `repl-timeout`, `shutdown-timeout` and `failover-timeout`, in milliseconds. They match the
+ * configuration that src/constructs/topology generates.
+ */
 const REPL_TIMEOUT = 20_000;
 const SHUTDOWN_TIMEOUT = 20_000;
 const FAILOVER_TIMEOUT = 10_000;
@@ -101,16 +108,16 @@ export interface SettingOptions {
   /** The number of servers, each with a Sentinel in its pod. */
   readonly servers?: number;
   /**
-   * Enables `detectNodeLoss`. Only topologies that support it are drawn, and the faults include those that could
-   * mislead it.
+   * Enables `detectNodeLoss`. The run then uses only topologies that support this option, and adds faults that can make
+   * a running node look lost.
    * @default false
    */
   readonly detectNodeLoss?: boolean;
-  /** See `Setting.receives`. @default false */
+  /** Whether a simulated migration loads data into the topology and then promotes it. @default false */
   readonly receives?: boolean;
-  /** See `Setting.hostile`. @default false */
+  /** Whether a hostile client attacks the topology. @default false */
   readonly hostile?: boolean;
-  /** Switchovers are requested around the faults. @default false */
+  /** Whether switchovers are requested just before or after the faults. @default false */
   readonly switchovers?: boolean;
 }
 
@@ -203,8 +210,8 @@ export function addressesOf({ servers, separateSentinels }: Setting): Addresses 
 }
 
 /**
- * Returns the plan for one pod's agent.
- * @param addresses Shared by all pods, because the strings are compared very often.
+ * Returns the configuration of one pod's agent.
+ * @param addresses The members' addresses. All pods share the same strings, which speeds up their frequent comparison.
  */
 export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: number, hasServer: boolean): PodConfig {
   const { separateSentinels, engine } = setting;

@@ -16,7 +16,10 @@ import { flagsOfOthers, isStable, seesDown } from './sentinel-replies.js';
 const REQUEST_TIMEOUT_MS = 1000;
 const FILE_SIGNAL_DELAY_MS = 2;
 
-/** The common base of the simulated hosts for password rotation, certificate renewal and stale votes. */
+/**
+ * The base class of the simulated I/O for an agent's periodic tasks: rotating passwords, renewing certificates and
+ * clearing stale Sentinel votes.
+ */
 abstract class StepHost {
   constructor(protected readonly agent: SimulatedAgent) {}
 
@@ -50,8 +53,8 @@ abstract class StepHost {
 }
 
 /**
- * The simulated host for the real password rotation driver. Simplified: servers and Sentinels share one Secret, and
- * there are no ACL users.
+ * The simulated I/O for the agent's real password rotation code. Simplified: servers and Sentinels share one Secret,
+ * and there are no ACL users.
  */
 export class SimulatedPassword extends StepHost implements PasswordHost {
   readonly parts: readonly PasswordProcess[];
@@ -166,8 +169,8 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
 }
 
 /**
- * The simulated host for the real certificate renewal driver. Simplified: a mounted certificate is always valid, and
- * members are addressed only by name.
+ * The simulated I/O for the agent's real certificate renewal code. Simplified: a mounted certificate is always valid,
+ * and members are addressed only by name.
  */
 export class SimulatedCertificate extends StepHost implements RenewalHost {
   readonly announcesAddresses = false;

@@ -9,7 +9,10 @@ export interface AppendOnlyFile {
   written: Dataset;
   /** The data flushed by fsync, which survives a power loss. */
   synced: Dataset;
-  /** The number of entries in the base file of the last rewrite. Marks among them cannot be read. */
+  /**
+   * The number of entries in the base file of the last rewrite. The agent cannot read the epoch and offset records
+   * among these entries.
+   */
   base: number;
   /** Whether a power loss has discarded the end of the file. */
   isCut?: boolean;
@@ -31,7 +34,7 @@ export class SimulatedVolume {
   sentinel?: SentinelFile;
   incarnation?: IncarnationRecord;
   readonly facts = new Set<VolumeFact>();
-  /** The append-only file at the time when the `outdated` fact was recorded. */
+  /** The append-only file that was in place when the agent flagged the volume's file as `outdated`. */
   private outdated?: AppendOnlyFile;
 
   note(fact: VolumeFact, holds: boolean): void {
@@ -40,7 +43,10 @@ export class SimulatedVolume {
     if (fact === 'outdated') this.outdated = this.aof;
   }
 
-  /** Whether the file marked as outdated is still in place or has been rewritten. Undefined if none is marked. */
+  /**
+   * The state of the append-only file that the agent flagged as outdated: still in place (`outdated`) or rewritten
+   * (`written`). Undefined if no file is flagged.
+   */
   get copied(): 'outdated' | 'written' | undefined {
     if (!this.facts.has('outdated')) return undefined;
     return this.outdated === this.aof ? 'outdated' : 'written';

@@ -42,7 +42,7 @@ export interface Differences {
    * @default 0
    */
   readonly startPriority?: number;
-  /** Replaces the decision functions of the step drivers. */
+  /** Replaces the decision functions for password rotation, certificate renewal and stale Sentinel votes. */
   readonly steps?: {
     readonly password?: typeof decidePassword;
     readonly renewal?: typeof decideRenewal;
@@ -77,10 +77,12 @@ export class World {
   readonly ledger: WriteLedger;
   readonly checks: Checks;
   readonly secrets: SimulatedSecrets;
-  /** Both are undefined unless the topology receives data. */
+  /**
+   * The simulated migration that loads data. It and `receivingChecks` are undefined unless `Setting.receives` is set.
+   */
   readonly feeder?: Feeder;
   readonly receivingChecks?: ReceivingChecks;
-  /** Undefined unless the schedule has attacks. */
+  /** The client that attacks the topology. Undefined unless `Setting.hostile` is set. */
   readonly hostileClient?: HostileClient;
   readonly startPriority: number;
   readonly relayConfirmations: number;
@@ -88,7 +90,9 @@ export class World {
   isQuiet = true;
   /** When a server or Sentinel container last started. */
   lastContainerAt = 0;
-  /** A factor on the durations of full syncs, loading and rewrites, which simulates a larger dataset. */
+  /**
+   * The multiplier for the durations of full syncs, loading and rewrites. A higher value simulates a larger dataset.
+   */
   growth = 1;
   private branches = 0;
   private terms = 0;
@@ -125,7 +129,7 @@ export class World {
       this.writers.push(new SimulatedWriter(this, this.clientHost, index));
   }
 
-  /** The host of the clients outside the pods. */
+  /** The index of the network host on which the clients run, outside the topology's pods. */
   get clientHost(): number {
     return this.setting.servers + this.setting.separateSentinels;
   }
@@ -271,7 +275,10 @@ export class World {
     ]);
   }
 
-  /** Delivers a hello message published on a server to the subscribed Sentinels for which it is new. */
+  /**
+   * Delivers a hello message that was published on `server` to the subscribed Sentinels. It skips Sentinels that
+   * already have the information.
+   */
   spreadHello(server: SimulatedServer, from: Sentinel | undefined, hello: Hello): void {
     for (const sentinel of this.sentinels) {
       if (sentinel === from || !sentinel.alive || sentinel.knows(hello)) continue;

@@ -11,7 +11,7 @@ const WAIT_TIMEOUT_MS = 500;
 const DISCOVERY_RETRY_MS = 100;
 const SENTINEL_TIMEOUT_MS = 300;
 
-/** The factor by which clients write less often while the world is quiet. */
+/** The factor by which clients write less often while no fault is active. */
 const QUIET_FACTOR = 4;
 
 /**

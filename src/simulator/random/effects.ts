@@ -5,13 +5,16 @@ import { SimulatedWriter } from '../model/writer.js';
 import { FAULTS_END, type Fault, type FaultKind, type SecretChange } from './faults.js';
 import type { FaultSchedule } from './schedule.js';
 
-/** The mean pause of a virtual machine during a live migration, ms. */
+/** The mean pause of a virtual machine during a live migration, in milliseconds. */
 const NODE_PAUSE_MS = 1000;
-/** Each pause is as long as a lease. */
+/**
+ * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. Each pause is as long as the
+ * master's lease.
+ */
 const AGENTS_PAUSE = { ms: 700, every: 3000 };
-/** A rolling restart that has not finished by this time is abandoned, ms. */
+/** The simulated time at which an unfinished rolling restart is abandoned, in milliseconds. */
 const ROLLOUT_DEADLINE = FAULTS_END + 20_000;
-/** A forged hello message counts as a failure of the whole topology for this long, ms. */
+/** How long a forged Sentinel hello message counts as a failure of the whole topology, in milliseconds. */
 const REPAIR_MS = 3000;
 const PARTS = ['agent', 'server', 'sentinel'] as const;
 
@@ -86,7 +89,8 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     const { world, victims } = schedule;
     victims.spareUntil = world.events.now + REPAIR_MS;
     const { server, agent } = schedule.pod(host);
-    // Only the master's agent repairs the Sentinels. While it hangs, they fail over from the forged master to a replica.
+    // Only the master's agent repairs the Sentinels. While that agent hangs, the Sentinels fail over from the forged
+    // master to a replica.
     if (agent?.stopped) schedule.disturb(host, REPAIR_MS);
     if (server) world.hostileClient?.forgeHello(server, chance < 0.5);
   },
@@ -159,7 +163,7 @@ function killPod(schedule: FaultSchedule, host: number, awayMs: number, volumeLo
 function crashNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fault): void {
   const pod = schedule.pod(host);
   if (pod.state === 'gone') return;
-  // The interrupted deletion will never finish, so its disturbance ends here.
+  // The interrupted deletion will never finish, so record the end of that fault here.
   if (pod.state === 'deleting') schedule.world.checks.undisturbed(host);
   const heal = schedule.isolate([host]);
   schedule.cutPower(host);
@@ -206,14 +210,15 @@ function impair(draw: (chance: number) => Impairment): FaultEffect {
   };
 }
 
-/** A full outage. Sometimes the pod `master` returns without its volume, or does not return. */
+/** Stops all pods. In some runs, the pod `master` returns without its volume, or does not return at all. */
 function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fault): void {
   const { pods, setting } = schedule.world;
   const { lost } = schedule.victims;
   const isGraceful = chance < 0.4;
   const random = detailsOf(chance, 'stop-all');
   const fate = random.next();
-  // With `strict` the server that has every confirmed write is then unknown, and one of two servers is no majority.
+  // If the master's data is lost, an operator may have to choose the next master. With `strict`, it is unknown which
+  // server has every confirmed write. With two servers, the remaining one is not a majority.
   const needsOperator = setting.policy.strict || setting.servers === 2;
   for (const pod of pods) {
     const awayMs = 500 + random.between(0, Math.min(lasts, 6000));

@@ -4,9 +4,7 @@ import type { Setting } from '../model/setting.js';
 /** The target of a fault: a pod's index, or a role that is resolved when the fault is injected. */
 export type Victim = number | 'master' | 'replica';
 
-/**
- * Changes to the Secrets while the topology runs, and a certificate that expires because it was not renewed in time.
- */
+/** The faults that affect credentials: a new password, a renewed certificate, and a certificate that expires. */
 const CHANGES = ['change-password', 'renew-certificate', 'expire-certificate'] as const;
 
 const FAILURES = [
@@ -106,7 +104,7 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 
 /**
  * The fraction of schedules that include a change to a Secret. It is small because a new certificate takes a minute or
- * two to roll out. Changes have their own random stream, so a seed has the same other faults with and without them.
+ * two to roll out. Changes use a separate random number generator, so they do not affect a seed's other faults.
  */
 const CHANGES_SHARE = 0.15;
 
@@ -174,7 +172,10 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
   return faults.sort((one, other) => one.at - other.at);
 }
 
-/** A switchover is too short to be hit by chance, so one is requested just before or just after most faults. */
+/**
+ * Generates one switchover request at a random time, and one just before or after each fault. A switchover is so short
+ * that a fault would rarely hit one by chance.
+ */
 function drawSwitchovers({ seed }: Setting, faults: readonly Fault[]): Fault[] {
   const random = new Random(seed, 'switchovers');
   const offset = () => (random.chance(0.8) ? -random.scaled(1, 200) : random.scaled(1, 3000));
@@ -202,7 +203,10 @@ function drawChanges({ seed }: Setting): Fault[] {
   ];
 }
 
-/** One attack of each kind. They have their own random stream, so a seed has the same other faults with and without them. */
+/**
+ * Generates one attack of each kind. Attacks use a separate random number generator, so they do not affect a seed's
+ * other faults.
+ */
 function drawAttacks({ seed }: Setting): Fault[] {
   const random = new Random(seed, 'attacks');
   return ATTACKS.map((kind) => {

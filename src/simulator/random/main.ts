@@ -9,7 +9,7 @@ import { shrink } from './shrink.js';
 import { explanation, line } from './timeline.js';
 import { addOutcome, newTotals, type SeedFailure, summary } from './totals.js';
 
-/** The number of failing seeds that are shrunk and printed with a timeline. */
+/** The number of failing seeds for which a minimal list of faults and a timeline are printed. */
 const EXPLAINED = 3;
 
 interface Batch {
@@ -59,7 +59,10 @@ function runBatch({ seeds, choice }: Batch): SeedOutcome[] {
   });
 }
 
-/** Prints one seed's timeline. If it has a violation, also prints the timeline of the shrunk schedule. */
+/**
+ * Prints one seed's timeline. If it has a violation, also prints the timeline for a minimal list of faults that causes
+ * it.
+ */
 function explainSeed(seed: number, choice: SettingOptions): number {
   const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, choice)), choice);
   print(lines);

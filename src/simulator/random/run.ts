@@ -15,12 +15,15 @@ const MIN_DURATION_MS = 60_000;
 const MASTER_WITHIN_MS = 45_000;
 const HEALTHY_WITHIN_MS = 75_000;
 /**
- * The deadline after recovery for a new password or certificate to be in use everywhere and for stale votes to be
- * cleared, in milliseconds. It is long because Sentinels restart one at a time, each after the others have been healthy
- * for a while.
+ * The deadline for the final checks, in milliseconds after recovery. By then, every process must use the new password
+ * or certificate, and Sentinels must have cleared their stale votes. The deadline is long because Sentinels restart one
+ * at a time, each after the others have been healthy for a while.
  */
 const CHANGED_WITHIN_MS = 600_000;
-/** A load may have to start again after the faults, and it takes two full syncs in a row. */
+/**
+ * The deadline for a simulated migration to promote the topology after the faults. It is long because loading may have
+ * to start again, and takes two full syncs in a row.
+ */
 const PROMOTED_WITHIN_MS = 120_000;
 const POLL_INTERVAL_MS = 500;
 
@@ -83,7 +86,10 @@ class RecoveryTracker {
     private readonly schedule: FaultSchedule,
   ) {}
 
-  /** The start of the recovery period: the latest of the end of the faults, a container start and the promotion. */
+  /**
+   * The start of the recovery period. It is the latest of three times: the end of the faults, the last container start,
+   * and the promotion after a simulated migration.
+   */
   private get since(): number {
     const { lastContainerAt, receivingChecks } = this.world;
     return Math.max(this.schedule.scheduledUntil, lastContainerAt, receivingChecks?.promotedAt ?? 0);
@@ -122,7 +128,7 @@ class RecoveryTracker {
   get isPromised(): boolean {
     const { setting, pods } = this.world;
     const { lost } = this.schedule.victims;
-    // A promotion needs all servers to begin, but not to finish.
+    // A newly loaded topology needs all servers to begin its promotion, but not to finish it.
     const isActive = pods.some(({ host, volume }) => !lost.has(host) && volume.incarnation?.phase === 'active');
     if (setting.receives && lost.size > 0 && !isActive) return false;
     return setting.severity !== 'beyond' && !this.schedule.needsOperator;

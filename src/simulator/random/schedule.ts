@@ -6,18 +6,22 @@ import { FAULT_EFFECTS } from './effects.js';
 import { type Fault, type FaultKind, isChange } from './faults.js';
 import { Victims } from './victims.js';
 
-/** Clients write at their full rate from this long before a fault until this long after it, ms. */
+/**
+ * How long before a fault the clients start to write at their full rate. They continue until `LOAD_AFTER_MS` after it.
+ */
 const LOAD_BEFORE_MS = 500;
 const LOAD_AFTER_MS = 3000;
-/** The range of delays between a `promote` order and a fault that is aimed at it. */
+/** The range of delays from a migration's `promote` order to a fault that is timed to hit that promotion. */
 const INTO_PROMOTION_MS = [3, 600] as const;
 
-/** Injects the faults of a random schedule, and reports to the checks which pods are disturbed. */
+/** Injects the faults of a random schedule, and reports the affected pods to the invariant checks. */
 export class FaultSchedule extends FaultInjector {
   /** The number of injected faults of each kind. */
   readonly counts = new Map<FaultKind, number>();
   readonly victims: Victims;
-  /** True after a full outage that the last master did not survive with its data. An operator may have to decide. */
+  /**
+   * Whether an operator may have to choose the master, because the last master or its data was lost in a full outage.
+   */
   needsOperator = false;
 
   constructor(world: World, faults: readonly Fault[]) {
@@ -30,7 +34,7 @@ export class FaultSchedule extends FaultInjector {
     }
   }
 
-  /** Marks a pod as disturbed for `ms`, which allows a failover away from it. */
+  /** Marks a pod as affected by a fault for `ms` milliseconds, so that a failover away from it is not a violation. */
   disturb(host: number, ms: number): void {
     const { checks } = this.world;
     checks.disturbed(host);
@@ -43,7 +47,10 @@ export class FaultSchedule extends FaultInjector {
     if (resume) this.after(ms, resume);
   }
 
-  /** A promotion is too short to be hit by chance, so half of the faults wait for the first `promote` order. */
+  /**
+   * In a run with a simulated migration, postpones half of the faults until the first `promote` order. The promotion is
+   * so short that a fault would rarely hit it by chance. Returns whether this fault was postponed.
+   */
   private aimAtPromotion(fault: Fault): boolean {
     const { feeder } = this.world;
     const random = detailsOf(fault.chance, 'promotion');
@@ -82,7 +89,10 @@ export class FaultSchedule extends FaultInjector {
     FAULT_EFFECTS[kind](this, host, fault);
   }
 
-  /** Makes only one change at a time, as the runbook requires. */
+  /**
+   * Changes the password or certificate. Does nothing during an earlier change, because the runbook allows only one at
+   * a time.
+   */
   private changeCredentials({ kind, lasts, chance }: Fault): void {
     const { secrets } = this.world;
     if (findOutdatedCredentials(this.world, this.victims.lost) !== '') return;

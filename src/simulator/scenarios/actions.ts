@@ -9,7 +9,9 @@ export interface TimedAction {
   readonly act: string;
 }
 
-/** The actions on a specific pod, link, node or zone. Each takes `takes` arguments, which are zero-based indexes. */
+/**
+ * The actions on a specific pod, link, node or zone. `takes` is the number of arguments, which are zero-based indexes.
+ */
 const ACTIONS: Readonly<
   Record<string, { readonly takes: number; readonly run: (target: FaultTarget, on: number[]) => void }>
 > = {
@@ -43,8 +45,8 @@ export function actionOf(fault: NamedFault): string {
 }
 
 /**
- * Parses an act into the functions that perform it.
- * @throws If the act is unknown or its arguments are invalid.
+ * Parses a fault or repair, such as `master-killed` or `kill-server:0`, into the functions that perform it.
+ * @throws If the name is unknown or its arguments are invalid.
  */
 export function parseAction(act: string): Pick<NamedFault, 'prepare' | 'inject'> {
   const fault = findFault(act);

@@ -8,7 +8,9 @@ import { VOLUMES } from './catalogue/volumes.js';
 
 export type { NamedFault } from './catalogue/fault.js';
 
-/** The same names as in the faults on the cluster (test/e2e/faults/catalogue), and some that those do not have. */
+/**
+ * All predefined faults. Those that also run on a real cluster (test/e2e/faults/catalogue) have the same names there.
+ */
 export const CATALOGUE: readonly NamedFault[] = [...SERVERS, ...PODS, ...NODES, ...VOLUMES, ...DISKS, ...SIDECARS];
 
 function plain(name: string): string {

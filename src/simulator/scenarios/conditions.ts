@@ -14,8 +14,8 @@ export interface Load {
 const WRITERS = 4;
 
 /**
- * Returns the setting for a scenario. The seed determines the network, disk and process timings, within the normal
- * range of a small cluster.
+ * Returns the simulation parameters for a topology and a write load. The seed determines the network, disk and process
+ * timings, within the normal range of a small cluster.
  */
 export function settingOf(shape: Shape, seed: number, load: Load): Setting {
   const random = new Random(seed, 'conditions');

@@ -80,9 +80,9 @@ function explainNoFailover(shape: Shape, result: FaultResult, notes: readonly Ti
   return 'There was no failover, and the fault did not interrupt writes.';
 }
 
-/** A gap of more than this many milliseconds is too long to be caused by a slow disk. */
+/** The longest gap between writes that a slow disk can explain, in milliseconds. */
 const LONG_GAP_MS = 1000;
-/** The shortest delay after a promotion that the explanation mentions, in milliseconds. */
+/** If writes resume at least this many milliseconds after a promotion, the explanation mentions the delay. */
 const NOTICEABLE_MS = 400;
 
 function explainRecovery(

@@ -6,7 +6,10 @@ import { type Placement, podsInZone, podsOnNode } from './placement.js';
 /** The time from power-on until a node starts its pods. */
 const BOOT_MS = [3000, 6000] as const;
 
-/** The fault injector of named scenarios. It adds nodes, zones, and faults that last until they are undone. */
+/**
+ * The fault injector for predefined and interactive faults. It supports nodes and zones, and faults that last until
+ * they are undone.
+ */
 export class FaultTarget extends FaultInjector {
   private readonly powerless = new Set<number>();
 
@@ -17,7 +20,7 @@ export class FaultTarget extends FaultInjector {
     super(world, true);
   }
 
-  /** The pod of the most recently promoted master. */
+  /** The pod index of the most recently promoted master. */
   get master(): number {
     return this.world.newestMaster()?.host ?? 0;
   }
@@ -128,8 +131,9 @@ export class FaultTarget extends FaultInjector {
   }
 
   /**
-   * Starts a client on the pod's node, so that it finds the master before the node is cut off. The client uses WAIT only if
-   * all clients do, because it would otherwise spend the whole partition blocked.
+   * Starts a client on the same node as the pod `host`. Call it before the node is cut off, so that the client can find
+   * the master. `WAIT` would block this client for the whole partition, so it uses `WAIT` only if all clients always
+   * do.
    */
   clientBeside(host: number): void {
     const { world } = this;

@@ -6,13 +6,13 @@ import { type FaultResult, type Measurement, measure } from './measure.js';
 import { type ResultRow, rowOf } from './rerun.js';
 import type { Shape } from './shape.js';
 
-/** Up to this many runs finish sooner than a thread starts. */
+/** The largest job that runs on the main thread. This many runs take less time than starting a worker thread. */
 const MAX_RUNS_WITHOUT_THREADS = 40;
 
 /** A set of simulations: each fault on each topology, with each seed. */
 export interface SimulationJob {
   readonly shapes: readonly Shape[];
-  /** Names from the catalogue. */
+  /** The names of the faults, from `CATALOGUE`. */
   readonly faults: readonly string[];
   readonly seeds: SeedRange;
   readonly load: Load;

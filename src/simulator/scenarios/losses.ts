@@ -8,7 +8,10 @@ export interface Losses {
   readonly confirmed: number;
 }
 
-/** Counts the writes that the newest master lacks, without excusing any. Returns undefined if there is no master. */
+/**
+ * Counts the acknowledged writes that the newest master lacks, including losses that the guarantees allow. Returns
+ * undefined if there is no master.
+ */
 export function lossesOf(world: World): Losses | undefined {
   const master = world.newestMaster();
   if (master === undefined) return undefined;

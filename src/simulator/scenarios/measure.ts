@@ -25,7 +25,10 @@ export interface FaultResult {
 
 /** The earliest time at which the fault is injected, in milliseconds. */
 const EARLIEST_FAULT_MS = 10_000;
-/** The range of the fault's random delay, in milliseconds, which varies its timing relative to periodic timers. */
+/**
+ * The maximum random delay of a fault, in milliseconds. The delay varies the fault's timing relative to periodic
+ * timers.
+ */
 const FAULT_JITTER_MS = 2000;
 const POLL_INTERVAL_MS = 250;
 /**
@@ -33,7 +36,7 @@ const POLL_INTERVAL_MS = 250;
  * is `whenAbandonedAfter` (120 s).
  */
 const RECOVERY_TIMEOUT_MS = 180_000;
-/** How long the topology must stay healthy, in milliseconds. */
+/** How long the topology must stay healthy to count as recovered, in milliseconds. */
 const STABLE_FOR_MS = 1000;
 /** How long to wait for a fault whose end depends on an event such as a failover, in milliseconds. */
 const MAX_DURATION_MS = 120_000;
@@ -84,8 +87,8 @@ export function measure(
 }
 
 /**
- * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. It may
- * begin just before the fault.
+ * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. Only
+ * intervals that end after the fault time `at` count.
  */
 function longestGap({ world, now }: ScenarioRun, at: number): number {
   let longest = 0;

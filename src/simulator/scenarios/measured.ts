@@ -5,7 +5,10 @@ import type { Shape } from './shape.js';
 export interface Measured {
   readonly runs: number;
   readonly gap: number;
-  /** The gap minus its longest period in which the clients sent no requests, which was a delay of the test machine. */
+  /**
+   * The write outage that the topology caused: `gap` minus the longest time in it during which the clients sent no
+   * requests. That idle time was a stall of the test machine.
+   */
   readonly ofTopology: number;
   readonly maxGap: number;
   readonly lost: number;
@@ -45,11 +48,17 @@ export function recorded(fault: string, profile: Profile, medians: Medians = BUN
   return measured;
 }
 
-/** The relative tolerance between a simulated and a measured gap. `ABSOLUTE_TOLERANCE_MS` is the minimum tolerance. */
+/**
+ * The fraction by which a simulated write outage may differ from the measured one. A difference of up to
+ * `ABSOLUTE_TOLERANCE_MS` is always allowed.
+ */
 const RELATIVE_TOLERANCE = 0.25;
 const ABSOLUTE_TOLERANCE_MS = 300;
 
-/** Whether a simulated gap, in milliseconds, is within the tolerance of the measured one, excluding client stalls. */
+/**
+ * Whether a simulated write outage, in milliseconds, is close enough to the one measured on a cluster. Stalls of the
+ * test clients are left out of the measurement.
+ */
 export function agrees(simulated: number, { ofTopology }: Measured): boolean {
   return Math.abs(simulated - ofTopology) <= Math.max(ABSOLUTE_TOLERANCE_MS, RELATIVE_TOLERANCE * ofTopology);
 }

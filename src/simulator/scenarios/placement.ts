@@ -1,6 +1,6 @@
 /**
- * The placement of pods and nodes. `nodeOf` is indexed by pod, with servers before separate Sentinels, and `zoneOf` by
- * node.
+ * The node of each pod (`nodeOf`) and the zone of each node (`zoneOf`). Pods are indexed with the servers first, and
+ * then any separate Sentinels.
  */
 export interface Placement {
   readonly nodes: number;
@@ -44,7 +44,7 @@ export function podsInZone(places: Placement, zone: number): number[] {
   return places.nodeOf.flatMap((node, pod) => (places.zoneOf[node] === zone ? [pod] : []));
 }
 
-/** `a`, `b`, … */
+/** Returns the letter of a zone: `a` for 0, `b` for 1, and so on. */
 export function zoneName(zone: number): string {
   return String.fromCharCode(97 + zone);
 }

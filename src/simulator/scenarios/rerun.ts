@@ -18,7 +18,7 @@ export function rerun(measurement: Measurement, seed: number): { result: FaultRe
   return { result, notes };
 }
 
-/** Summarizes the results, and explains them from a rerun of the median seed. */
+/** Summarizes the results of all seeds. To explain them, it reruns the seed with the median write outage. */
 export function rowOf(measurement: Measurement, results: readonly FaultResult[]): ResultRow {
   const { shape, fault } = measurement;
   const summary = summarize(results);

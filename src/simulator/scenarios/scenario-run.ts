@@ -19,7 +19,7 @@ export interface ScenarioRunProps {
   readonly acts: readonly TimedAction[];
   /**
    * When the clients go from a quarter of the write rate to the full rate, in milliseconds.
-   * @default - 1 s before the first act
+   * @default - 1 s before the first entry of `acts`
    */
   readonly awakeAt?: number;
   readonly listener?: Listener;
@@ -31,7 +31,7 @@ export interface ScheduleProps extends SettingOptions {
   readonly listener?: Listener;
 }
 
-/** How long before the first act the clients start writing at the full rate, in milliseconds. */
+/** How long before the first fault the clients start writing at the full rate, in milliseconds. */
 export const FULL_RATE_LEAD_MS = 1000;
 /** How long before a fault its `prepare` step runs, in milliseconds. */
 const PREPARE_LEAD_MS = 2000;
@@ -42,8 +42,10 @@ interface Step {
 }
 
 /**
- * A scenario in progress: a simulated world, and the acts to apply to it. Acts are applied only between events, so the
- * same world, seed and acts give the same events regardless of how the run is stepped.
+ * A scenario in progress: a simulated topology, and the timed faults and repairs (`acts`) to apply to it.
+ *
+ * These actions are applied only between events. The same topology, seed and actions therefore give the same events,
+ * regardless of the steps in which time is advanced.
  */
 export class ScenarioRun {
   readonly target: FaultTarget;
@@ -62,7 +64,7 @@ export class ScenarioRun {
     );
   }
 
-  /** Creates a scenario that replays a seed of `npm run simulate`, with its setting and fault schedule. */
+  /** Creates a scenario that replays a seed of `npm run simulate`, with its parameters and fault schedule. */
   static ofSchedule({ seed, acts, listener, ...choice }: ScheduleProps): ScenarioRun {
     const setting = drawSetting(seed, choice);
     const world = new World(setting, {}, listener);
@@ -102,7 +104,7 @@ export class ScenarioRun {
     return this.world.events.now;
   }
 
-  /** Advances to `time`, applying the acts that are due. */
+  /** Advances the simulation to `time`, and applies the faults and repairs that are due. */
   runTo(time: number): void {
     for (let step = this.steps[this.next]; step !== undefined && step.at <= time; step = this.steps[++this.next]) {
       this.world.events.runUntil(step.at);

@@ -7,11 +7,11 @@ import { ScenarioRun } from './scenario-run.js';
 import { describeShape, type Shape, shapeOf } from './shape.js';
 import type { UrlState } from './url-state.js';
 
-/** The file name for a pasted topology, which provides its default name. */
+/** The file name assumed for a topology that is pasted into the page. The topology's default name comes from it. */
 const FILE = 'topology.yaml';
 /**
- * When the clients start writing at the full rate by default, in milliseconds. It precedes the first moment shown, so
- * that adding an act does not change earlier events.
+ * When the clients start writing at the full rate by default, in milliseconds. This is before the first moment that the
+ * page shows, so that adding a fault does not change earlier events.
  */
 const FULL_RATE_AT_MS = 7000;
 
@@ -26,7 +26,7 @@ export class InteractiveSession {
   play: ScenarioRun;
 
   /**
-   * Starts the run and advances it to the address's time.
+   * Starts the simulation and runs it to the time stored in the page's URL (`address.time`).
    * @throws TopologyFileError if the topology is invalid, or Error if it does not fit on the nodes.
    */
   constructor(public address: UrlState) {
@@ -39,7 +39,8 @@ export class InteractiveSession {
   }
 
   /**
-   * The cluster measurement for the first act, if that is a catalogue fault and was measured on a comparable topology.
+   * The result measured on a real cluster for the session's first fault. Undefined unless that fault is predefined and
+   * was measured on a comparable topology.
    */
   get measured(): { readonly fault: string; readonly measured: Measured } | undefined {
     const [first] = this.address.acts;
@@ -72,7 +73,7 @@ export class InteractiveSession {
     this.play.runTo(time);
   }
 
-  /** Applies an act at the current time, and discards any later acts. */
+  /** Applies a fault or repair at the current time, and discards those that were scheduled for later. */
   act(act: string): void {
     const at = Math.round(this.now);
     const acts = [...this.address.acts.filter((other) => other.at <= at), { at, act }];

@@ -25,7 +25,7 @@ export interface Shape extends Policy {
 }
 
 /**
- * Derives the shape from a topology's settings.
+ * Extracts the properties that the simulator needs from a topology's settings.
  * @throws If `spread` is required and there are too few nodes.
  */
 export function shapeOf(settings: TopologySettings, room: ClusterSize = {}): Shape {

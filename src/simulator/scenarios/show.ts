@@ -4,10 +4,10 @@ import { injectionTime } from './measure.js';
 import { FULL_RATE_LEAD_MS } from './scenario-run.js';
 import { DEFAULT_URL_STATE, formatUrlState, type UrlState } from './url-state.js';
 
-/** How long before the fault the linked run opens, in milliseconds. */
+/** How long before the fault a link to the web simulator starts its replay, in milliseconds. */
 const LEAD_TIME_MS = 500;
 
-/** Returns the URL fragment that replays one measured run in the web simulator, starting just before the fault. */
+/** Returns the URL fragment that replays one fault and seed in the web simulator, starting just before the fault. */
 export function urlStateOfRun(of: Partial<UrlState>, fault: string, seed: number): string {
   const at = injectionTime(seed);
   const acts = [{ at, act: actionOf(findFault(fault) as NamedFault) }];

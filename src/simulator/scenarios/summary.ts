@@ -8,13 +8,13 @@ export interface Summary {
   readonly seeds: number;
   readonly gap: { readonly median: number; readonly p99: number; readonly max: number; readonly worstSeed: number };
   readonly lost: { readonly median: number; readonly max: number; readonly worstSeed: number };
-  /** The total across all seeds. */
+  /** The number of lost writes that had been confirmed, summed over all seeds. */
   readonly lostConfirmed: number;
   readonly refused: { readonly median: number; readonly max: number };
   readonly healthy: { readonly median: number; readonly p99: number };
   /** The number of seeds in which the topology did not recover. */
   readonly notHealthy: number;
-  /** The seed with the median gap. */
+  /** The seed whose run had the median write outage (`gap`). */
   readonly typicalSeed: number;
 }
 

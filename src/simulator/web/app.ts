@@ -22,11 +22,14 @@ import { Writes } from './writes.js';
  */
 const SPEEDS = [0.01, 0.1, 0.5, 1, 4] as const;
 const DEFAULT_SPEED = 1;
-/** The most real time that one frame counts, in milliseconds, so that a suspended tab does not jump ahead. */
+/**
+ * The maximum real time that counts for one animation frame, in milliseconds. It keeps the simulation from jumping
+ * ahead after the tab was suspended.
+ */
 const MAX_FRAME_MS = 100;
-/** The refresh interval for everything except the clock, board and log, in milliseconds. */
+/** The refresh interval for everything except the clock, the topology diagram and the log, in milliseconds. */
 const SLOW_FRAME_MS = 250;
-/** The most simulated time that one step advances, in milliseconds. */
+/** The maximum simulated time by which the Step button advances, in milliseconds. */
 const STEP_MS = 5000;
 /** The interval between updates of the URL, in milliseconds. */
 const URL_UPDATE_INTERVAL_MS = 1000;

@@ -4,11 +4,11 @@ import { zoneName } from '../scenarios/placement.js';
 import type { InteractiveSession } from '../scenarios/session.js';
 import { h, row, setText } from './dom.js';
 
-/** A button's action. Its label and act depend on the current state. */
+/** A button that injects or repairs a fault. Its label and effect depend on the simulation's current state. */
 interface Action {
   readonly key?: string;
   readonly text: () => string;
-  /** Returns the act, or undefined if the action is currently unavailable. */
+  /** Returns the fault or repair to apply, such as `kill-server:0`, or undefined if the button is disabled. */
   readonly act: () => string | undefined;
 }
 

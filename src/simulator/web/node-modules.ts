@@ -1,6 +1,6 @@
 /**
- * Browser replacements for the Node.js functions that the topology loader uses. Its code that reads files and generates
- * passwords is never called in a browser.
+ * Browser replacements for the Node.js functions that the topology loader uses. The loader's code that reads files and
+ * generates passwords is never called in a browser.
  */
 export function basename(path: string, suffix = ''): string {
   const name = path.slice(path.lastIndexOf('/') + 1);

@@ -59,7 +59,7 @@ export class Writes {
   }
 }
 
-/** Returns a sentence about the comparable cluster measurement. */
+/** Returns a sentence that reports what was measured on a real cluster for the same fault and topology. */
 function measurementNote({ measured }: InteractiveSession): string {
   if (!measured) return 'Nothing comparable was measured on a cluster.';
   const { fault, measured: one } = measured;

@@ -14,7 +14,7 @@ export interface NamedFault {
 }
 
 /**
- * How long a process hangs, in milliseconds. This is longer than a topology waits for it. The cluster tests use 30 s,
- * which shows the same behavior but takes longer to simulate.
+ * How long a process hangs, in milliseconds. This is longer than a topology waits for an unresponsive process. The
+ * cluster tests use 30 s, which shows the same behavior but takes longer to simulate.
  */
 export const HANG_MS = 12_000;

@@ -1,7 +1,7 @@
 import type { FaultTarget } from '../fault-target.js';
 import { HANG_MS, type NamedFault } from './fault.js';
 
-/** The `growth` factor that simulates a dataset of 1 GB. */
+/** The value of `World.growth` that makes syncs and loading take as long as with 1 GB of data. */
 const LARGE = 130;
 const SLOW_FULL_SYNC_MS = 8000;
 /**
