@@ -79,7 +79,9 @@ export type EventName = (typeof EVENTS)[number];
 
 type Fields<Name extends string, Value> = { readonly [Key in Name]?: Value };
 
-/** The fields that events can have. A quantity is always a number, and a duration has its unit in its name. */
+/**
+ * The fields that an agent's log events can have. Quantities are numbers, and the name of a duration includes its unit.
+ */
 export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' | 'aheadMs', number> &
   Fields<'writesPausedMs' | 'linkDownMs' | 'downAfterMs' | 'seconds' | 'days' | 'cpuPercent', number> &
   Fields<'epoch' | 'offset' | 'ordinal' | 'value' | 'answering' | 'of' | 'attempts' | 'keys', number> &

@@ -13,11 +13,11 @@ export interface AgentStatus {
   readonly version: typeof AGENT_STATUS_VERSION;
   /** The parts of the pod that are waiting (`agent`, `server` or `sentinel`), each with the reason. */
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
-  /** Undefined while the agent starts. */
+  /** The topology as this agent observes it. Undefined while the agent starts. */
   readonly known?: TopologyStatus;
-  /** Undefined until the agent has inspected its volume. */
+  /** The ID and phase of the topology's data in this pod. Undefined until the agent has inspected its volume. */
   readonly incarnation?: IncarnationStatus;
-  /** Whether `agent.cjs connect` exists in this pod. */
+  /** Whether this pod's agent has the command `agent.cjs connect`, which tests connections through Services. */
   readonly canTestConnections?: boolean;
   /** Whether writes are paused because this master is cut off. */
   readonly fenced?: boolean;
@@ -26,12 +26,12 @@ export interface AgentStatus {
   readonly switchovers?: readonly SwitchoverResult[];
   /** Whether the server has no master and is a candidate for promotion. */
   readonly isCandidate?: boolean;
-  /** Undefined without TLS. */
+  /** The state of the pod's TLS certificate. Undefined without TLS. */
   readonly certificate?: CertificateStatus;
-  /** How far this server's clock is ahead of the median of all servers. Negative if it is behind. */
+  /** How far this server's clock is ahead of the median of all servers' clocks. Negative if it is behind. */
   readonly clockAheadMs?: number;
   readonly memoryLimit?: MemoryLimitStatus;
-  /** The guarded settings of this pod's server and Sentinel that clients have changed in the last 15 minutes. */
+  /** The managed settings of this pod's server and Sentinel that a client has changed in the last 15 minutes. */
   readonly settingChanges?: readonly SettingChange[];
   /** The value of `tls.transition`, while TLS is being turned on or off. */
   readonly transition?: string;
@@ -39,12 +39,18 @@ export interface AgentStatus {
   readonly passwords?: Readonly<Record<string, PasswordStatus>>;
 }
 
-/** The topology as one agent observes it. Times are in ms on the `now` clock, which stops while the agent is stalled. */
+/**
+ * The topology as one agent observes it. Times are in milliseconds on the same clock as `now`, which stops while the
+ * agent is stalled.
+ */
 export interface TopologyStatus {
   readonly now: number;
-  /** A monotonic clock that keeps running while the agent is stalled. */
+  /** The current time in milliseconds, on a monotonic clock that keeps running while the agent is stalled. */
   readonly realNow: number;
-  /** The members' addresses by ordinal, and this pod's own server (`me`) and Sentinel (`nearest`). */
+  /**
+   * The topology's layout: the addresses of all servers and Sentinels by ordinal, this pod's address (`me`), and the
+   * Sentinel that this agent uses (`nearest`).
+   */
   readonly plan: Readonly<Record<'servers' | 'sentinels', readonly string[]>> &
     Readonly<Record<'me' | 'nearest', string> & Record<'hasServer' | 'hasSentinel', boolean>> &
     Pick<Policy, 'minReplicas' | 'maxLag'>;
@@ -56,7 +62,7 @@ export interface TopologyStatus {
 
 export interface PasswordStatus {
   readonly state: 'missing' | 'stable' | 'rotating';
-  /** A description for people. */
+  /** A human-readable description of the state. */
   readonly text: string;
 }
 
@@ -68,11 +74,14 @@ export interface ChangedSetting {
 }
 
 export interface SettingChange extends ChangedSetting {
-  /** False if an operator has suspended restoring in this pod, or if the engine refused the command. */
+  /**
+   * Whether the agent has set the expected value again. False if an operator has suspended that in this pod, or if the
+   * server or Sentinel refused the command.
+   */
   readonly isRestored: boolean;
 }
 
-/** The memory limit of the server's container and the limit in the manifest, in bytes. */
+/** The actual memory limit of the server's container (`limit`) and the one in the manifest (`planned`), in bytes. */
 export interface MemoryLimitStatus {
   readonly limit: number;
   readonly planned: number;
@@ -80,7 +89,7 @@ export interface MemoryLimitStatus {
 }
 
 export interface CertificateStatus {
-  /** The state of the renewal, for people. */
+  /** A human-readable description of the state of the certificate's renewal. */
   readonly why: string;
   /** When the certificate in use expires, in UTC. */
   readonly expires: string;
@@ -118,14 +127,17 @@ export interface MasterView {
   readonly heardMs: number;
   /** This Sentinel's `down-after-milliseconds`, if reported. */
   readonly downAfter?: number;
-  /** Whether any replica is linked to that master. Only set for the agent's own Sentinel. */
+  /** Whether any replica's link to `master` is up. Only set for the Sentinel in the agent's own pod. */
   readonly hasLinkedReplica?: boolean;
 }
 
 /** A directive that makes a server disconnect or reject clients. */
 export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
 
-/** The number of clients disconnected or rejected since the server started, and when that number last grew. */
+/**
+ * For each limit, how many clients it has disconnected or rejected since the server started (`count`), and when that
+ * last happened (`at`).
+ */
 export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
 /** The replication and persistence sections of a server's INFO. Times have a resolution of one second. */
@@ -142,9 +154,9 @@ export interface ServerInfo {
   readonly linkUp: boolean;
   /** Whether a replica is receiving a full sync. */
   readonly syncing: boolean;
-  /** Milliseconds since a replica last received data from its master. Infinity without a link. */
+  /** Milliseconds since a replica last received data from its master. Infinity if its link is down. */
   readonly heardMs: number;
-  /** How long a replica's link has been down: 0 if it is up, Infinity if it never was up. */
+  /** How long a replica's link has been down, in milliseconds: 0 if it is up, Infinity if it never was up. */
   readonly linkDownMs: number;
   readonly replicas: readonly ConnectedReplica[];
   /** The `rdb_changes_since_last_save` field. */

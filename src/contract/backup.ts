@@ -4,9 +4,9 @@ import type { LogEvent } from './log.js';
 /** The environment variable that holds the `RestoreSelector` of a restore or a restore test, as JSON. */
 export const SELECTOR_VARIABLE = 'RESTORE_SELECTOR';
 
-/** The archiver's state. */
+/** The state of the archiver, which uploads the writes between backups for point-in-time recovery. */
 export interface ArchiveStatus {
-  /** The recovery window that the archiver is extending. */
+  /** The period that can be restored to the second, and that the archiver is currently extending. */
   readonly window?: RecoveryWindow;
   /** Why recent writes cannot be restored. Undefined if the archive is up to date. */
   readonly problem?: string;
@@ -20,7 +20,7 @@ export interface BackupTaken {
   readonly keys: number;
   readonly bytes: number;
   readonly seconds: number;
-  /** Problems that did not stop the backup, such as a collapse in size or a refused deletion. */
+  /** Problems that did not stop the backup, such as a sharp drop in size or a refused deletion of an old backup. */
   readonly warnings: readonly string[];
 }
 

@@ -1,7 +1,13 @@
-/** The output of `agent.cjs cli-login`: all that redis-cli needs to connect to an engine in the same pod. It holds no secret. */
+/**
+ * The output of `agent.cjs cli-login`: the settings with which redis-cli connects to the server or Sentinel in the same
+ * pod. It contains no secret.
+ */
 export interface CliLogin {
   readonly user: string;
-  /** A file with one line: the password, or nothing. The session deletes it when it starts. */
+  /**
+   * The path of a file that contains the password, or an empty line. The redis-cli session deletes the file at its
+   * start.
+   */
   readonly passwordFile: string;
   /** Options of redis-cli for the address, TLS and the user. */
   readonly options: readonly string[];

@@ -2,11 +2,11 @@
 export interface ConnectionTest {
   readonly service: string;
   readonly port: number;
-  /** Set if the connection went to the address that this Service's Sentinel returned for the master. */
+  /** The master's address, if the test first asked a Sentinel behind `service` for it and then connected there. */
   readonly master?: string;
-  /** Undefined if a server or Sentinel replied. */
+  /** Why the connection failed. Undefined if a server or Sentinel replied. */
   readonly problem?: string;
 }
 
-/** The timeout of one connection. A lost SYN is sent again after 1 s. */
+/** The timeout for one test connection. It allows for a lost SYN, which is sent again after 1 s. */
 export const CONNECTION_TEST_TIMEOUT_MS = 2500;

@@ -1,4 +1,7 @@
-/** The annotation of the servers' StatefulSet that lists the topology's objects, so that `status` can report a missing one. */
+/**
+ * The annotation that lists all objects of a topology, so that `cdkrs status` can report a missing one. It is set on
+ * the servers' StatefulSet.
+ */
 export const INVENTORY_ANNOTATION = 'redis-sentinel.cdk8s.io/objects';
 
 /** An object in the topology's namespace. */
@@ -9,7 +12,7 @@ export interface InventoryEntry {
   readonly name: string;
 }
 
-/** Returns the form that `kubectl get` accepts, such as `Deployment.apps/cache-proxy`. */
+/** Formats an entry as a reference that `kubectl get` accepts, such as `Deployment.apps/cache-proxy`. */
 export function referenceOf({ kind, group, name }: InventoryEntry): string {
   return `${kind}${group === undefined ? '' : `.${group}`}/${name}`;
 }
@@ -18,7 +21,9 @@ export function formatInventory(entries: readonly InventoryEntry[]): string {
   return entries.map((entry) => `${referenceOf(entry)}\n`).join('');
 }
 
-/** Ignores malformed lines, because the entries become arguments of kubectl. */
+/**
+ * Parses the value of `INVENTORY_ANNOTATION`. Malformed lines are ignored, because entries become arguments of kubectl.
+ */
 export function parseInventory(text: string): InventoryEntry[] {
   const lines = text.matchAll(/^([A-Z][A-Za-z0-9]*)(?:\.([a-z0-9.-]+))?\/([a-z0-9][a-z0-9.-]*)$/gm);
   return [...lines].map(([, kind = '', group, name = '']) => ({ kind, group, name }));

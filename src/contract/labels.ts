@@ -15,7 +15,10 @@ export const INSTANCE = 'app.kubernetes.io/instance';
 export const COMPONENT = 'app.kubernetes.io/component';
 export const MANAGED_BY = 'app.kubernetes.io/managed-by';
 
-/** The name of the topology. Argo CD overwrites `INSTANCE` with the name of its Application, but leaves this label. */
+/**
+ * The label that holds the topology's name. `INSTANCE` holds the name too, but Argo CD overwrites that label with the
+ * name of its Application.
+ */
 export const TOPOLOGY = 'redis-sentinel.cdk8s.io/topology';
 
 /** The label keys that a topology's `labels` may not set. */
@@ -36,8 +39,10 @@ export function labels(topology: string, component?: Component): Labels {
 }
 
 /**
- * Returns the name of the topology that an object with these labels belongs to. PVCs have only `INSTANCE`, because their
- * template is immutable. GitOps tools do not relabel them.
+ * Returns the name of the topology that an object belongs to, given the object's labels.
+ *
+ * PVCs lack the `TOPOLOGY` label because their template is immutable, so this falls back to `INSTANCE`. GitOps tools do
+ * not overwrite that label on PVCs.
  */
 export function topologyOf(objectLabels: Labels = {}): string | undefined {
   return objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE];

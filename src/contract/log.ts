@@ -1,8 +1,8 @@
 /** The common part of every event that a program logs. */
 export interface LogEvent {
-  /** A stable name. Readers depend on this name and on an event's typed fields. */
+  /** The event's name, which is stable. Code that reads logs relies on this name and on the event's typed fields. */
   readonly event: string;
-  /** Text for people. It may change at any time, so no code may parse or compare it. */
+  /** A human-readable description. It may change at any time, so no code may parse or compare it. */
   readonly message: string;
 }
 

@@ -8,19 +8,21 @@ export const MOVER_STATUS_VERSION = 1;
 export const MIGRATION_SIDES = ['source', 'target'] as const;
 export type MigrationSide = (typeof MIGRATION_SIDES)[number];
 
-/** The mover's status, as served at `/status`. */
+/** The status of the mover, the pod that copies data during a migration. It is served at `/status`. */
 export interface MoverStatus {
   readonly version: typeof MOVER_STATUS_VERSION;
   /**
+   * The state of the migration.
+   *
    * - `following`: the source accepts writes, and the target is in sync.
    * - `moved`: the target accepts writes, and the source is in sync.
    * - `independent`: the topology has its own data, so the mover is idle.
    * - `waiting`: the mover cannot copy data, for the reason in `text`.
    */
   readonly phase: (typeof MOVER_PHASES)[number];
-  /** A summary for people. */
+  /** A human-readable summary. */
   readonly text: string;
-  /** The side that accepts writes. Undefined while a cutover is undecided, and while the topology is independent. */
+  /** The side that accepts writes. Undefined while the outcome of a cutover is open, and in the phase `independent`. */
   readonly writer?: MigrationSide;
   /** The replication lag in bytes. */
   readonly behind: number;
@@ -30,13 +32,16 @@ export interface MoverStatus {
   readonly keys: number;
 }
 
-/** What `cutover` asks the mover to check or to do. */
+/** The options of `cdkrs cutover`, which the mover uses for its checks and for the cutover itself. */
 export interface CutoverRequest {
-  /** The side that is to accept writes. */
+  /** The side that should accept writes after the cutover. */
   readonly to: MigrationSide;
-  /** The writers were stopped by hand, so the mover verifies that instead of pausing them. */
+  /** Whether the user has stopped all clients that write. If so, the mover verifies that instead of pausing writes. */
   readonly writersStopped?: boolean;
-  /** Continue even if the current writer is unreachable or differs from the copy. */
+  /**
+   * Whether to continue even if the side that now accepts writes is unreachable, or if the data of the two sides
+   * differs.
+   */
   readonly force?: boolean;
 }
 
@@ -52,7 +57,7 @@ export type MoverCommand =
 export type MoverEvent = LogEvent &
   (
     | { readonly event: 'progress' | 'waiting' | 'writes-paused' | 'warning' | 'done' | 'failed' }
-    /** The other side accepts writes from now on, so Services can be switched to it. */
+    /** The cutover has moved writes to the requested side, so Services can be switched to that side. */
     | { readonly event: 'writes-moved'; readonly pausedMs: number }
     /** The IP addresses of the applications that are connected to the side that accepts writes. */
     | { readonly event: 'clients'; readonly addresses: readonly string[] }

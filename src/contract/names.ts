@@ -1,6 +1,9 @@
 import type { Component } from './labels.js';
 
-/** The maximum length of a topology's name. A CronJob's name may have 52 characters, and `-restore-test` takes 13. */
+/**
+ * The maximum length of a topology's name. A CronJob's name is limited to 52 characters, and the suffix `-restore-test`
+ * takes 13 of them.
+ */
 export const MAX_TOPOLOGY_NAME_LENGTH = 39;
 
 /** Matches the name of a topology's Service, and captures the name of the topology. */
@@ -125,7 +128,10 @@ export class Names {
     return `${this.backup}-auth`;
   }
 
-  /** The suspended CronJob from which `restore` creates its Job, and the ConfigMap that exists while it does so. */
+  /**
+   * The suspended CronJob that `cdkrs restore` uses as the template for its Job. A ConfigMap with the same name exists
+   * during the restore.
+   */
   get recovery(): string {
     return `${this.topology}-recovery`;
   }
@@ -145,7 +151,7 @@ export class Names {
     return `${this.topology}-mover`;
   }
 
-  /** The Deployment, Service and NetworkPolicy that connect a site to the other site. */
+  /** The Deployment, Service and NetworkPolicy that connect a topology to the one named in its `standbyOf`. */
   get bridge(): string {
     return `${this.topology}-bridge`;
   }

@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 
 /**
- * Returns the hex HMAC-SHA256 of an order's body.
+ * Signs the body of a `ReceiveOrder` request to an agent. Returns its HMAC-SHA256 in hexadecimal.
  * @param password the topology's password, or that of its `replication` user; empty with `auth: none`
  */
 export function signOrder(body: string, password: string): string {

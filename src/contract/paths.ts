@@ -18,8 +18,8 @@ export const TLS_DIR = '/etc/redis-sentinel/tls';
 export const USERS_DIR = '/etc/redis-sentinel/users';
 
 /**
- * An in-memory directory that only the agent mounts. It holds the current passwords, which the server and Sentinel must
- * not all be able to read.
+ * An in-memory directory that only the agent mounts. It holds all current passwords, some of which the server and
+ * Sentinel must not be able to read.
  */
 export const KEPT_DIR = '/run/redis-sentinel-agent';
 
@@ -32,7 +32,7 @@ export const BACKUP_PROGRAM = `${PROGRAM_DIR}/backup.cjs`;
 /** The program that copies data during a migration. */
 export const MOVER_PROGRAM = `${PROGRAM_DIR}/mover.cjs`;
 
-/** The program that connects a site to the other site. */
+/** The program that connects a topology to the one named in its `standbyOf`. */
 export const BRIDGE_PROGRAM = `${PROGRAM_DIR}/bridge.cjs`;
 
 /** The mount point of a proxy's configuration and scripts. */
@@ -53,7 +53,9 @@ export const RUN_DIR = '/run/redis-sentinel';
  */
 export const HOSTS_FILE = 'hosts';
 
-/** The file in RUN_DIR that names the folder of the certificate in force. The gateway reads it. */
+/**
+ * The file in RUN_DIR that contains the folder of the TLS certificate currently in use. The gateway sidecar reads it.
+ */
 export const CURRENT_CERTIFICATE_FILE = 'certificate';
 
 /**

@@ -1,4 +1,4 @@
-/** The part of the programs' settings reader that the policy needs. */
+/** The methods that `readPolicy` needs to read and validate environment variables. */
 interface VariableReader {
   number(name: string, min: number, max: number): number;
   oneOf<Choice extends string>(name: string, choices: readonly Choice[]): Choice;
@@ -13,18 +13,24 @@ interface VariableReader {
 export interface Policy {
   readonly downAfter: number;
   readonly failoverTimeout: number;
-  /** The action of a master that has lost its data and finds no server with data within `whenEmptyAfter`. */
+  /** What a master does if it has lost its data and finds no server with data within `whenEmptyAfter`. */
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
-  /** The action of the servers when the last master has not returned within `whenAbandonedAfter`. */
+  /** What the servers do if the last master has not returned within `whenAbandonedAfter`. */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   readonly whenAbandonedAfter: number;
   /** The value of `min-replicas-to-write`. */
   readonly minReplicas: number;
   readonly maxLag: number;
-  /** Whether a cut-off master is fenced and a hung master is killed, so that no single failure causes a split brain. */
+  /**
+   * Whether an isolated master's writes are paused and a hung master is killed, so that no single failure causes a
+   * split brain.
+   */
   readonly strict: boolean;
-  /** Whether the master holds a lease, so that the loss of its node is detected within a second. */
+  /**
+   * Whether the master must keep renewing a lease to accept writes, so that the loss of its node is detected within a
+   * second.
+   */
   readonly detectNodeLoss: boolean;
   /** The pod's termination grace period. */
   readonly grace: number;
@@ -59,7 +65,10 @@ const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[
   grace: time('GRACE', 1000, 1),
 };
 
-/** Maps a time in milliseconds to a variable whose unit is `unitMs`. `min` is in the variable's unit. */
+/**
+ * Maps a time in milliseconds to an environment variable. `unitMs` is the variable's unit, such as 1000 for seconds.
+ * `min` is in that unit too.
+ */
 function time(variable: string, unitMs: number, min = 0): PolicyVariable<number> {
   return {
     variable,

@@ -5,15 +5,15 @@ export const REDIS_PORT = 6379;
 export const SENTINEL_PORT = 26379;
 
 /**
- * The loopback ports of the server and Sentinel during a TLS transition. The agent then listens on 6379 and 26379, and
- * forwards each connection to one of these ports. They are below Linux's ephemeral port range.
+ * The loopback ports of the server and Sentinel while TLS is being turned on or off. The agent then listens on 6379 and
+ * 26379, and forwards each connection to one of these ports. They are below Linux's ephemeral port range.
  */
 export const INNER_PORTS = {
   redis: { plain: 16379, tls: 16380 },
   sentinel: { plain: 16381, tls: 16382 },
 } as const;
 
-/** Port of the agent in every pod, on which it answers probes and tells what it knows (HTTP). Each pod's Service exposes it. */
+/** The agent's HTTP port, for probes and status requests. Each pod's Service exposes it. */
 export const AGENT_PORT = 8379;
 
 /**
@@ -22,19 +22,25 @@ export const AGENT_PORT = 8379;
  */
 export const ROLE_PORT = 8380;
 
-/** The port on which the gateway serves Sentinel's clients from outside the cluster. */
+/** The port on which the gateway sidecar serves Sentinel clients from outside the cluster. */
 export const EXTERNAL_FRONT_PORT = 26381;
 
-/** The mover's HTTP port, for probes and metrics. */
+/** The HTTP port of the mover, which copies data during a migration. It serves probes and metrics. */
 export const MOVER_PORT = 8382;
 
-/** The HTTP port of the archiver, for probes. */
+/** The HTTP port of the archiver, which uploads writes for point-in-time recovery. It serves probes. */
 export const ARCHIVE_PORT = 8383;
 
-/** Port on which a feeder (the mover or the restore Job) acts as the master of a receiving topology. */
+/**
+ * The port on which the migration pod or the restore Job acts as a master, so that a topology can replicate data from
+ * it.
+ */
 export const FEED_PORT = 8384;
 
-/** The port on which a site's bridge serves the other site, and its HTTP port for probes and metrics. */
+/**
+ * The ports of the bridge pod in a topology with `standbyOf`. The other topology connects to `BRIDGE_PORT`.
+ * `BRIDGE_STATUS_PORT` serves probes and metrics over HTTP.
+ */
 export const BRIDGE_PORT = 8390;
 export const BRIDGE_STATUS_PORT = 8391;
 
@@ -51,11 +57,14 @@ export const MASTER_PROXY_PORT = 8402;
 export const READ_PROXY_PORT = 8403;
 export const PROXY_STATUS_PORT = 8404;
 
-/** The relay's port for clients of the master, in the durable profile. On a replica, the relay closes these connections. */
+/**
+ * The port for clients of the master in the durable profile. The relay behind it holds each reply until replicas have
+ * confirmed the write. On a replica, the relay closes these connections.
+ */
 export const RELAY_MASTER_PORT = 6380;
-/** The relay's port for clients that read from a replica, in the durable profile. */
+/** The gateway sidecar's port for clients that read from a replica, in the durable profile. */
 export const RELAY_READ_PORT = 6381;
-/** Sentinel's own port in the durable profile, in which the gateway serves clients on `SENTINEL_PORT`. */
+/** The port on which Sentinel listens in the durable profile, because the gateway sidecar then uses `SENTINEL_PORT`. */
 export const MEMBER_SENTINEL_PORT = 26380;
 /** The gateway's HTTP port, for probes, metrics and drain requests. */
 export const GATEWAY_PORT = 8385;

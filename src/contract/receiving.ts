@@ -1,13 +1,16 @@
 /**
- * The protocol between the agents and a feeder (the mover, the restore Job or the bridge).
+ * The protocol between the agents and a feeder. A feeder is a program that loads data into a topology by acting as its
+ * master: the mover (for a migration), the restore Job, or the bridge (for a standby).
  *
  * A topology that receives data consists only of replicas. One server, the head, replicates from the feeder, and the
- * other servers replicate from the head. No Sentinel runs until the topology is promoted, and promotion is final.
- * Only a topology with `standbyOf` can return to this phase; see `site.ts`.
+ * other servers replicate from the head. No Sentinel runs until the topology is promoted, which makes it writable. A
+ * promotion is final, except in a topology with `standbyOf`; see `site.ts`.
  */
 import type { SiteRecord } from './site.js';
 
 /**
+ * The agent's HTTP path for loading data into a topology and promoting it.
+ *
  * `GET` returns an {@link IncarnationStatus}, or 503 while the agent starts. With `?after=NONCE`, the reply is delayed
  * for up to 2 s until the nonce differs.
  *
@@ -19,92 +22,119 @@ export const INCARNATION_PATH = '/incarnation';
 /** The request header that holds the result of `signOrder`. */
 export const SIGNATURE_HEADER = 'x-signature';
 
-/** The size limit of an order's JSON body. */
+/** The maximum size of the JSON body of a `ReceiveOrder`. */
 export const MAX_ORDER_BYTES = 8192;
 
-/** The server that replicates from the feeder. Only its agent accepts orders. */
+/**
+ * The ordinal of the server that replicates directly from the program that loads the data. This server is called the
+ * head. Only its agent accepts orders.
+ */
 export const HEAD_ORDINAL = 0;
 
 export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
 
 /**
+ * Whether a topology is still being loaded with data (by a migration, a restore or an active site), or is writable.
+ *
  * - `new`: the volume is empty, and the agent has not yet learned the phase from its peers.
- * - `receiving`: the server is a read-only replica, and a feeder may load data into it.
- * - `promoting`: the head has recorded a promotion. It is final as soon as any server reports `active`.
+ * - `receiving`: the server is a read-only replica, and data may be loaded into it.
+ * - `promoting`: the first server has recorded the order to become writable. This promotion is final as soon as any
+ *   server reports `active`.
  * - `active`: the topology was promoted, or never received data. No order can load or flush it in this phase.
  */
 export type Phase = (typeof PHASES)[number];
 
-/** The data that a receiving topology holds, as reported by its feeder. Agents store it on their volumes. */
+/**
+ * Describes the data that is being loaded into a topology, as reported by the program that loads it. Agents store this
+ * record on their volumes.
+ */
 export interface LoadRecord {
   /** Identifies the data set: the source's replication ID, or the name of a backup. */
   readonly source: string;
-  /** `complete` means that the feeder has verified the copy. A `complete` copy is only replaced with `discard`. */
+  /**
+   * The state of the load. `complete` means that the copy has been verified. Only an order with `discard` can replace a
+   * complete copy.
+   */
   readonly state: 'loading' | 'complete' | 'failed';
-  /** Why the load failed, including the affected key if there is one. `status` shows it. */
+  /** Why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
   readonly problem?: string;
 }
 
-/** State of the mover that agents store without interpreting it. It is not copied between agents. */
+/** The state of a migration. An agent stores it for the mover without interpreting it or copying it to other agents. */
 export interface MigrationRecord {
   readonly version: number;
 }
 
-/** The state that each agent keeps on its volume. */
+/** The record of a topology's incarnation (one life of its data), which each agent keeps on its volume. */
 export interface IncarnationRecord {
   readonly phase: Phase;
   /**
-   * A random ID that all servers share. It changes when a master starts without data, and when the head of a
-   * receiving topology loses its volume.
+   * The incarnation's random ID, which all servers share. It changes when a master starts without data, and when the
+   * first server loses its volume while data is being loaded.
    */
   readonly id?: string;
   readonly load?: LoadRecord;
-  /** The offset of the feeder's `promote` order. Undefined before the promotion, and after one by a person. */
+  /**
+   * The replication offset in the `promote` order that made the topology writable. Undefined before that promotion, and
+   * if an operator promoted the topology by hand.
+   */
   readonly promotedOffset?: number;
-  /** Dropped when the ID changes. */
+  /** The state of a migration into this topology. It is dropped when `id` changes. */
   readonly migration?: MigrationRecord;
-  /** This volume went through the receiving phase. */
+  /** Whether this volume has ever been in the phase `receiving`. */
   readonly hasReceived?: boolean;
-  /** Undefined unless the topology has had `standbyOf`. */
+  /** The topology's role as an active or standby site. Undefined unless the topology has ever had `standbyOf`. */
   readonly site?: SiteRecord;
 }
 
-/** An agent's view of the incarnation that its pod belongs to. */
+/** An agent's stored record of the topology's data, together with the current state of any load. */
 export interface IncarnationStatus extends IncarnationRecord {
   readonly version: 1;
-  /** The ordinal of the server that replicates from the feeder. Only set while receiving. */
+  /**
+   * The ordinal of the server that replicates from the program that loads the data. Only set in the phase `receiving`.
+   */
   readonly head?: number;
-  /** The head dials a feeder. It stops when its server restarts, and after 30 s without a link. */
+  /**
+   * Whether the first server is set to replicate from the program that loads the data. It becomes false when that
+   * server restarts, and after 30 s without a replication link.
+   */
   readonly attached?: boolean;
-  /** The Sentinel's container is not ready to start, which would delay a promotion. Only set while receiving. */
+  /**
+   * True if the Sentinel's container is not ready to start, which would delay a promotion. Only set while receiving.
+   */
   readonly lacksSentinel?: boolean;
-  /** The next order must repeat this value. It changes with each accepted order, so late or replayed orders fail. */
+  /**
+   * The value that the next order must include. It changes with each accepted order, so late or replayed orders fail.
+   */
   readonly nonce: string;
 }
 
-/** The status after an order. */
+/** An agent's reply to a `ReceiveOrder`: its status after the order. */
 export interface OrderReply extends IncarnationStatus {
   /** Why the order was not executed, as a full sentence. */
   readonly refusal?: string;
 }
 
-/** An order of a feeder. Agents in the phase `active` refuse `attach`, `record` and a `promote` that is not a repetition. */
+/**
+ * A request to an agent from the program that loads data into the topology (the feeder). In the phase `active`, agents
+ * refuse `attach` and `record`, and accept `promote` only as a repetition of the earlier order.
+ */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {
-      /** Makes the head a replica of the feeder at `host` and `port`. */
+      /** Makes the first server replicate from `host` and `port`. */
       readonly order: 'attach';
       readonly host: string;
       readonly port: number;
       readonly source: string;
-      /** Allows replacing a complete copy of a different source. Only a person's explicit order sets it. */
+      /** Allows replacing a complete copy of a different source. It is set only if a user explicitly asks for that. */
       readonly discard?: boolean;
     }
-  /** Any server's agent accepts this order, in the phases `receiving` and `active`. */
+  /** Stores the state of a migration. Any server's agent accepts this order, in the phases `receiving` and `active`. */
   | { readonly order: 'migration'; readonly record: MigrationRecord }
   | { readonly order: 'record'; readonly load: LoadRecord }
-  /** Replaces the site record with its next version, and changes the phase to match its role. */
+  /** Stores the next version of the site's record, and changes the phase to match the role in that record. */
   | { readonly order: 'site'; readonly site: SiteRecord }
-  /** Reports that the other site has no higher term, so the server may start after a full outage. */
+  /** Allows the server to start after a full outage, because the other site has not been promoted more recently. */
   | { readonly order: 'allow-start' }
   /** Keeps the server's `dump.rdb` under the name `file`, which no full sync overwrites. */
   | { readonly order: 'keep-dump'; readonly file: string }
@@ -115,7 +145,7 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
     }
 );
 
-/** Whether the topology is a standby that has held a complete copy of the other site's data. */
+/** Whether the topology is a standby that has had a complete copy of the active site's data at least once. */
 export function isSyncedStandby(record: IncarnationRecord | undefined): boolean {
   return record?.site?.role === 'standby' && record.site.syncedAt !== undefined;
 }

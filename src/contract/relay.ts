@@ -1,9 +1,9 @@
 import type { LogEvent } from './log.js';
 
-/** The file in the pod's run directory that holds the `RelayAccess`. The agent rewrites it when a part changes. */
+/** The file in the pod's run directory that holds the `RelayAccess`. The agent rewrites it when a field changes. */
 export const RELAY_ACCESS_FILE = 'relay.json';
 
-/** The credentials and addresses that the relay needs to confirm replies. */
+/** The settings of the relay, which holds each reply in the durable profile until replicas have confirmed the write. */
 export interface RelayAccess {
   readonly user?: string;
   readonly password?: string;
@@ -21,15 +21,17 @@ export interface RelayAccess {
 export const DRAIN_PATH = '/drain';
 
 /**
- * The prefix of the name of the relay's own connection in `CLIENT LIST`. A random token follows it, with which other pods
- * can POST to `DRAIN_PATH/TOKEN`. Only clients that may run this administrative command can therefore drain the relay.
+ * The prefix of the relay's connection name in `CLIENT LIST`. The rest of the name is a random token, which another pod
+ * needs in order to POST to `DRAIN_PATH/TOKEN`. Only clients that may run `CLIENT LIST` can therefore drain the relay.
  */
 export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
 
 /**
- * The relay connects to its server from loopback addresses with this prefix, on which a durable server does not listen.
- * A master lists a relayed replica under such an address. If Sentinel could reach the master there, it would take the
- * master for that replica, and make it replicate from itself.
+ * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
+ *
+ * The server does not listen on these addresses. If a replica connects through the relay, the master lists it under one
+ * of them. If Sentinel could reach the master there, it would mistake the master for that replica, and make the master
+ * replicate from itself.
  */
 export const RELAY_SOURCE_PREFIX = '127.0.2.';
 
@@ -42,7 +44,10 @@ export function isRelaySource(address: string): boolean {
 export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master', 'overflow'] as const;
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
-/** Logged at most once a second for each reason. The metrics count every connection. */
+/**
+ * The event that the relay logs when it closes client connections, at most once a second for each reason. The metrics
+ * count every connection.
+ */
 export interface RelayEvent extends LogEvent {
   readonly event: 'connections-closed';
   readonly reason: CloseReason;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** The directory of a team's own image that holds the files that `export-programs` wrote. */
+/** The directory in a custom image that holds the files written by `cdkrs export-programs`. */
 export const RELEASE_DIR = '/opt/redis-sentinel';
 
 /** The program in `RELEASE_DIR` that checks the other files and copies them to a pod's volumes. */

@@ -1,35 +1,41 @@
 /**
  * The protocol between two topologies that name each other in `standbyOf`. Each of them is a site.
  *
- * At most one site is active. The other one is in the receiving phase, and its feeder is its own bridge. The bridges are
- * the only pods that connect across sites.
+ * At most one site is active. The other site is read-only, and replicates through its own bridge pod. The two bridges
+ * are the only pods that connect across sites.
  */
 import type { LogEvent } from './log.js';
 
 export const SITE_ROLES = ['active', 'standby', 'demoted', 'fenced'] as const;
 
 /**
+ * The role of a site, which is one of two topologies that name each other in `standbyOf`.
+ *
  * - `active`: the site accepts writes.
  * - `standby`: the site is read-only, and replicates from the other site.
  * - `demoted`: a planned switch has made the site read-only, and it does not replicate from the other site yet.
- * - `fenced`: the site is read-only because the other site has a higher term. It may hold writes that the other site lacks.
+ * - `fenced`: the site is read-only because the other site was promoted more recently (it has a higher `term`). It may
+ *   hold writes that the other site lacks.
  */
 export type SiteRole = (typeof SITE_ROLES)[number];
 
 /** The role of a site, which its agents keep on their volumes. The topology file never sets it. */
 export interface SiteRecord {
-  /** Rises with each change. Agents copy the highest version from each other. 0 means that there is no record yet. */
+  /**
+   * The record's version, which increases with each change. Agents copy the highest version from each other. 0 means
+   * that there is no record yet.
+   */
   readonly version: number;
   readonly role: SiteRole;
-  /** Rises with each promotion, and never falls. */
+  /** A counter that increases with each promotion of a site, and never decreases. */
   readonly term: number;
-  /** Shared by two sites that have replicated from each other. Terms are only compared within a pair. */
+  /** An ID that two sites share once one has replicated from the other. `term` is compared only if this ID matches. */
   readonly pair?: string;
-  /** The incarnation ID of the other site. Only data of that incarnation may replace this site's data. */
+  /** The ID of the other site's data (its incarnation ID). Only data with that ID may replace this site's data. */
   readonly follows?: string;
-  /** This site has every write that was accepted before this time, in ms since 1970. It is stored every 10 s. */
+  /** The time up to which this site has every accepted write, in milliseconds since 1970. It is saved every 10 s. */
   readonly syncedAt?: number;
-  /** The site was promoted without proof that it had all writes. */
+  /** Whether the site was promoted without proof that it had all writes. */
   readonly isForced?: boolean;
 }
 
@@ -60,28 +66,31 @@ export const SITE_STATUS_VERSION = 1;
 /** The command that returns a {@link SiteStatus} as JSON on a bridge's port. It changes nothing. */
 export const SITE_COMMAND = 'SITE';
 
-/** What a bridge observes of its own site. */
+/** The state of a site, as observed by its bridge, the pod that connects it to the other site. */
 export interface SiteStatus {
   readonly version: typeof SITE_STATUS_VERSION;
-  /** The incarnation ID. */
+  /** The ID of the site's data (its incarnation ID). */
   readonly id: string;
   readonly record: SiteRecord;
   /** The number of servers that reply. */
   readonly servers: number;
   readonly hasMaster: boolean;
-  /** All servers and agents reply, and they have taken the role in `record`. */
+  /** Whether all servers and agents reply and have taken the role in `record`. */
   readonly isSettled: boolean;
-  /** Every replica has a replication link. */
+  /** Whether every replica's replication link is up. */
   readonly isLinked: boolean;
   /** The number of keys on the server that has the most. */
   readonly keys: number;
-  /** The end of the site's data. Undefined while an active site has no master, and after the servers have restarted. */
+  /**
+   * The replication position of the site's newest write. Undefined while an active site has no master, and after the
+   * servers have restarted.
+   */
   readonly position?: SitePosition;
   /** The position that all servers have reached. */
   readonly commonPosition?: SitePosition;
-  /** The heartbeats in the site's newest data, oldest first. Empty if no server reports any. */
+  /** The heartbeats (replicated timestamps) in the site's newest data, oldest first. Empty if no server reports any. */
   readonly heartbeats: readonly SiteHeartbeat[];
-  /** What a standby of this site needs. Undefined if no server replies. */
+  /** The engine, modules, memory and databases that a standby of this site needs. Undefined if no server replies. */
   readonly needs?: {
     readonly engine: { readonly name: string; readonly family: 'redis' | 'valkey'; readonly version: string };
     readonly modules: readonly string[];
@@ -102,6 +111,8 @@ export const BRIDGE_STATES = [
 ] as const;
 
 /**
+ * The state of replication between two sites. The less obvious values are:
+ *
  * - `following`: the standby receives the writes of the active site.
  * - `syncing`: the standby is connecting, or a full sync is running.
  * - `disconnected`: the standby cannot reach the other site.
@@ -109,24 +120,30 @@ export const BRIDGE_STATES = [
  */
 export type BridgeState = (typeof BRIDGE_STATES)[number];
 
-/** A standby that works is less than 2 s behind, and a failover on the active site adds a few seconds. */
+/**
+ * The replication lag above which a standby is reported as unhealthy. The lag is normally below 2 s, and a failover on
+ * the active site adds a few seconds.
+ */
 export const MAX_HEALTHY_LAG_SECONDS = 60;
 
-/** The status of a bridge. */
+/** The status of a bridge, the pod that connects a site to the other site. */
 export interface BridgeStatus {
   readonly version: typeof SITE_STATUS_VERSION;
   readonly state: BridgeState;
-  /** A summary for people. */
+  /** A human-readable summary. */
   readonly text: string;
-  /** Undefined if no agent replies. */
+  /** The status of the bridge's own site. Undefined if no agent replies. */
   readonly site?: SiteStatus;
-  /** Undefined if the other site cannot be reached. */
+  /** The status of the other site. Undefined if that site cannot be reached. */
   readonly peer?: SiteStatus;
-  /** An upper bound of the age of the oldest write that this site lacks. Undefined unless it has been in sync. */
+  /**
+   * The replication lag: the oldest write that this site lacks is at most this many seconds old. Undefined if the site
+   * has never been in sync.
+   */
   readonly lagSeconds?: number;
 }
 
-/** A person's request to change the role of a site. */
+/** A user's request to change the role of a site. */
 export type SiteRequest =
   | { readonly command: 'promote' | 'force-promote' | 'demote' }
   | { readonly command: 'follow'; readonly skipDump?: boolean };
@@ -148,7 +165,9 @@ export function includesPosition(position: SitePosition | undefined, other: Site
   return reaches(position) || reaches(position?.previous);
 }
 
-/** Returns why promoting a read-only site could lose writes or cause split brain, or undefined if it cannot. */
+/**
+ * Returns why promoting a read-only site could lose writes or cause split brain, or undefined if the promotion is safe.
+ */
 export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | undefined {
   const [role, peerRole] = [site.record.role, peer.record.role];
   if (peerRole === 'active' || !peer.isSettled) return 'Not all servers of the other site are known to be read-only.';

@@ -18,11 +18,14 @@ export type SwitchoverResult = { readonly id: string } & (
       readonly writesPausedMs: number;
     }
   | {
-      /** `refused`: writes were never paused. `aborted`: they were paused, and resume on the master that the Sentinels confirm. */
+      /**
+       * With `refused`, writes were never paused. With `aborted`, writes were paused, and they resume on the master
+       * that the Sentinels confirm.
+       */
       readonly outcome: 'refused' | 'aborted';
       readonly reason: string;
     }
 );
 
-/** An agent refuses a request that is older than this, because its sender may have given up. */
+/** The maximum age of a switchover request. An agent refuses an older request, because its sender may have given up. */
 export const SWITCHOVER_EXPIRY_MS = 5000;

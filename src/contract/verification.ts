@@ -1,6 +1,9 @@
 import type { LogEvent } from './log.js';
 
-/** `unhealthy` means that a problem was observed. `unknown` means that a check could not complete. */
+/**
+ * The result of a check. `unhealthy` means that a problem was observed. `unknown` means that a check could not
+ * complete.
+ */
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 
 export interface CheckReport {
@@ -10,11 +13,11 @@ export interface CheckReport {
   readonly milliseconds: number;
   /** The observation, or why the check could not complete. */
   readonly found: string;
-  /** Set only if the verdict is `unhealthy`. */
+  /** The result that the check expected. Set only if the verdict is `unhealthy`. */
   readonly expected?: string;
-  /** Set only if the verdict is `unhealthy`. */
+  /** How to fix the problem. Set only if the verdict is `unhealthy`. */
   readonly fix?: string;
-  /** The measurements. Set only for a drill that wrote data. */
+  /** The measurements of a failover drill. Set only if the drill wrote data. */
   readonly figures?: DrillMeasurements;
 }
 
@@ -38,7 +41,7 @@ export interface DrillMeasurements {
   /** The number of acknowledged writes that were missing afterwards. */
   readonly lost: number;
   /**
-   * The number of acknowledged writes that `WAIT` confirmed on the required number of replicas, and on at least one.
+   * The number of acknowledged writes that `WAIT` confirmed on enough replicas: the required number, but at least one.
    */
   readonly confirmed: number;
   readonly lostConfirmed: number;
@@ -56,7 +59,7 @@ export interface VerificationReport {
   readonly mode: string;
   readonly verdict: Verdict;
   readonly exitCode: 0 | 1 | 2;
-  /** ISO 8601, UTC. */
+  /** When the verification started, in ISO 8601 format and UTC. */
   readonly startedAt: string;
   readonly milliseconds: number;
   /** The `host:port` of the master that the Sentinels reported when the topology was ready, or null. */

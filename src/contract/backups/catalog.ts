@@ -1,17 +1,22 @@
-/** Describes one backup. It is uploaded after the dump, so a partial upload is never listed. */
+/** Describes one backup. The manifest is uploaded after the dump, so a partial upload is never listed. */
 export interface BackupManifest {
   readonly version: 2;
   /** The backup's name: its time and a random suffix, such as `2026-12-22T03-00-00Z-3f9a`. */
   readonly name: string;
   readonly topology: string;
   readonly namespace: string;
-  /** The ID of the incarnation that owns the backup. */
+  /** The ID of the incarnation (one life of the topology's data) that the backup was taken from. */
   readonly incarnation: string;
-  /** Orders the backups of an incarnation without relying on a clock. Concurrent backups may share a number. */
+  /**
+   * A counter that orders backups with the same `incarnation`, without a clock. Concurrent backups may share a number.
+   */
   readonly sequence: number;
   /** When the dump started, in UTC. */
   readonly time: string;
-  /** True if the archiver took the backup to start a recovery window. Such backups do not count towards `keep`. */
+  /**
+   * True if the backup was taken as a starting point for point-in-time recovery. Such backups do not count towards
+   * `backup.keep`.
+   */
   readonly forArchive: boolean;
   /** The engine that wrote the dump, such as `Redis 8.2.10`. */
   readonly engine: string;
@@ -24,11 +29,11 @@ export interface BackupManifest {
   readonly modules: readonly string[];
   /** The memory that the data needed on the server, in bytes. */
   readonly usedMemory: number;
-  /** The size of the dump. */
+  /** The size of the dump, in bytes. */
   readonly bytes: number;
   /** The hexadecimal SHA-256 digest of the dump. */
   readonly sha256: string;
-  /** The replication ID and offset of the dump, which locate it in the archive. */
+  /** The replication ID and offset of the dump, which locate it in the archived replication stream. */
   readonly replicationId: string;
   readonly offset: number;
 }
@@ -45,39 +50,39 @@ export interface RestoreTestResult {
 
 /** A backup whose manifest is valid and matches its folder and its dump. */
 export interface Backup extends BackupManifest {
-  /** Undefined if the backup was never tested. */
+  /** The result of the backup's restore test. Undefined if the backup was never tested. */
   readonly tested?: RestoreTestResult;
 }
 
-/** A period in which every second can be restored. Both ends are inclusive, in UTC. */
+/** A period in which point-in-time recovery can restore any second. Both ends are inclusive, in UTC. */
 export interface RecoveryWindow {
   readonly from: string;
   readonly to: string;
 }
 
-/** A command in the archive that deleted a whole database or all of them. */
+/** An archived command that deleted one whole database or all databases. */
 export interface Flush {
   readonly command: 'FLUSHALL' | 'FLUSHDB';
   /** The second in which the archiver received the command, in UTC. */
   readonly time: string;
 }
 
-/** The backups in one incarnation's folder. */
+/** The backups of one incarnation, which is one life of a topology's data. Each incarnation has its own folder. */
 export interface IncarnationBackups {
   /** The folder's name, `<namespace>_<id>`. */
   readonly folder: string;
   readonly namespace: string;
   readonly id: string;
-  /** The newest backup comes first. */
+  /** The valid backups, newest first. */
   readonly backups: readonly Backup[];
-  /** Manifests that were ignored. Each line starts with the file's name, and gives the reason. */
+  /** One line for each backup manifest that was ignored. It starts with the file's name and gives the reason. */
   readonly invalid: readonly string[];
 }
 
-/** An incarnation's backups and archive, as `backups` lists them. */
+/** The backups and recovery windows in one folder of the bucket, as `cdkrs backups` lists them. */
 export interface CatalogEntry extends IncarnationBackups {
   readonly windows: readonly RecoveryWindow[];
-  /** The flushes just before which a restore can stop, oldest first. */
+  /** The archived `FLUSHALL` and `FLUSHDB` commands, oldest first. A restore can stop just before any of them. */
   readonly flushes: readonly Flush[];
 }
 
@@ -86,12 +91,12 @@ export const CATALOG_VERSION = 2;
 /** Everything in the bucket under one topology name. */
 export interface Catalog {
   readonly version: typeof CATALOG_VERSION;
-  /** The namespace from which the bucket was listed. */
+  /** The namespace of the topology that listed the bucket. */
   readonly namespace: string;
   readonly incarnations: readonly CatalogEntry[];
 }
 
-/** Sorts the backups of one incarnation, newest first. */
+/** A comparator that sorts the backups of one folder, newest first. */
 export function newestFirst(a: BackupManifest, b: BackupManifest): number {
   return b.sequence - a.sequence || b.name.localeCompare(a.name);
 }
@@ -103,8 +108,11 @@ export interface Collapse {
 }
 
 /**
- * Returns the collapses that retention protects, newest first. An older collapse is only released by a later one that
- * started from at least as much data. Otherwise a second flush of an almost empty topology would release the full backup.
+ * Returns the collapses (sharp drops in size) for which retention must keep the backup from before the drop, newest
+ * first.
+ *
+ * A collapse stays protected until a later collapse starts from at least as much data. Otherwise, flushing an almost
+ * empty topology a second time would allow the last large backup to be deleted.
  */
 export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   const sorted = backups.toSorted(newestFirst);
@@ -118,7 +126,12 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   return collapses;
 }
 
-/** A slow decline looks like a collapse once the backups in between are deleted. It must not release a sudden one. */
+/**
+ * Whether the `later` collapse ends the protection of the `earlier` one.
+ *
+ * A slow decline looks like a collapse once the backups in between are deleted. It never ends the protection of a
+ * sudden collapse.
+ */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;
   const isAsLarge = later.before.keys >= earlier.before.keys && later.before.bytes >= earlier.before.bytes;

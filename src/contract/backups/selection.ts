@@ -2,13 +2,16 @@ import type { Backup, IncarnationBackups } from './catalog.js';
 
 /** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, everything that was saved is restored. */
 export interface RestoreSelector {
-  /** An incarnation's ID, the start of its ID, or its folder's name. */
+  /**
+   * The incarnation (one life of the topology's data) to restore from: its ID, a prefix of its ID, or its folder's
+   * name.
+   */
   readonly incarnation?: string;
-  /** A backup's name, the start of its name, or the name of a foreign dump that ends in `.rdb`. */
+  /** The backup to restore: its name, a prefix of its name, or the name of an `.rdb` file that another tool created. */
   readonly backup?: string;
   /** The last second to restore, in UTC. */
   readonly time?: string;
-  /** The time of a flush, in UTC. The restore stops just before that command. */
+  /** The time of a `FLUSHALL` or `FLUSHDB`, in UTC. The restore stops just before that command. */
   readonly beforeFlush?: string;
   /** Restores even if the target topology has newer backups in another incarnation. */
   readonly ignoreNewerBackups?: boolean;
@@ -17,7 +20,7 @@ export interface RestoreSelector {
 /** The topology that asks for a restore. */
 export interface RestoreRequester {
   readonly namespace: string;
-  /** The ID of its running incarnation, if that is known. */
+  /** The ID of the data that the topology currently holds (its incarnation ID), if known. */
   readonly running?: string;
 }
 
@@ -28,8 +31,11 @@ export function isUtcSecond(text: string): boolean {
 }
 
 /**
- * Chooses the incarnation to restore from. Namesakes in other clusters look exactly like earlier incarnations, so this
- * never guesses between several candidates, and never crosses namespaces unless the incarnation is named.
+ * Chooses the incarnation (one life of a topology's data) to restore from.
+ *
+ * The backups of a topology with the same name in another cluster look exactly like those of an earlier incarnation.
+ * This function therefore never guesses between several candidates. It considers other namespaces only if the selector
+ * names an incarnation.
  * @throws Error that lists the incarnations, if there is not exactly one candidate
  */
 export function chooseIncarnation<T extends IncarnationBackups>(
@@ -71,7 +77,7 @@ function candidates<T extends IncarnationBackups>(
 }
 
 /**
- * Returns the backup with that name, or the newest one.
+ * Returns the backup whose name starts with `name`, or the newest backup if `name` is undefined.
  * @throws Error unless exactly one backup starts with `name`
  */
 export function chooseBackup({ backups, folder }: IncarnationBackups, name?: string): Backup {
@@ -84,9 +90,10 @@ export function chooseBackup({ backups, folder }: IncarnationBackups, name?: str
 }
 
 /**
- * Prevents an older state from being restored as the latest one. Files that are dated in the future are not backups.
+ * Checks that no damaged backup is newer than `end`, so that an older state is never restored as the latest one. Files
+ * that are dated in the future are ignored.
  * @param end the time of the latest state that can be restored, in UTC
- * @throws Error if an invalid backup is newer than that
+ * @throws Error if an invalid backup is newer than `end`
  */
 export function checkIsLatest({ invalid, folder }: IncarnationBackups, end: string): void {
   const damaged = invalid.find((reason) => {

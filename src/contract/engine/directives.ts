@@ -39,9 +39,8 @@ export function supports(directive: string, engine: EngineKind, version: string)
 }
 
 /**
- * Removes the directives that this engine and version do not support, because the server would refuse to start. It is
- * for callers that know the server's real version, which can differ from the manifests with a custom image or in a
- * rehearsal.
+ * Removes the directives that this engine and version do not support, because the server would refuse to start. Pass
+ * the server's actual version. With a custom image or in a local run, it can differ from the version in the manifests.
  */
 export function withoutUnknown(configuration: string, engine: EngineKind, version: string): string {
   const lines = configuration.split('\n');

@@ -52,8 +52,8 @@ function isOpen({ since, fixedIn }: Vulnerability, known: Maintenance, version: 
 }
 
 /**
- * Returns the version to upgrade to, from the same release line if that is still maintained. It is never an older
- * version, because a server cannot read the files of a newer one.
+ * Returns the version to upgrade to, from the same release line if that is still maintained. It never suggests a
+ * downgrade, because a server cannot read the files that a newer version wrote.
  */
 function upgradeTarget(product: Product, version: string, isOver: boolean): string | undefined {
   const known = ADVISORIES[product];
