@@ -1,10 +1,14 @@
 #!/bin/sh
-# prerequisites.sh [tests]: sees to it that the rehearsal, or the tests, find what they run: redis-server, for the tests
-# BusyBox too; and valkey-server, shellcheck, strace, haproxy, openssl, chromium, prometheus, an exporter, a module of
-# Redis, and clients in other languages, whose tests are skipped, by name, where they are not to be had.
+# Usage: tools/prerequisites.sh [tests]
 #
-# What is missing is installed with apt-get (as root, or where sudo asks for no password) or brew, and nothing is done
-# where nothing is missing. The distribution's packages would also start a server on port 6379; here they must not.
+# Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
+# the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
+# openssl, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages. If one of these is
+# unavailable, its tests are listed as skipped.
+#
+# Missing programs are installed with apt-get (as root, or with passwordless sudo) or with brew. If nothing is missing,
+# the script changes nothing. The distribution's packages would start a server on port 6379, so the script prevents
+# that.
 set -eu
 
 main() {
@@ -16,19 +20,19 @@ main() {
   want strace strace strace
   want haproxy haproxy haproxy
   want openssl openssl openssl
-  # With promtool.
+  # This package also contains promtool.
   want prometheus prometheus prometheus
   want prometheus-redis-exporter prometheus-redis-exporter redis_exporter
   want chromium chromium chromium
   want_package redisearch redis-redisearch redis_has redisearch.so
-  # Clients of the documentation that are not Node's.
+  # The Python and PHP clients that the documentation's examples use.
   want_package redis-py python3-redis python_has redis
   want_package Celery python3-celery python_has celery
   want php php-cli php
   want_package predis php-predis php_has Predis/Autoloader.php
 }
 
-# need PROGRAM APT_PACKAGE BREW_PACKAGE
+# need PROGRAM APT_PACKAGE BREW_PACKAGE: installs PROGRAM if it is missing. Fails if it is still missing afterwards.
 need() {
   have "$1" && return
   say "$1 is missing: installing it"
@@ -40,14 +44,16 @@ need() {
   have "$1"
 }
 
-# The same for what can be done without. Only where it is expected, as in CI, is time spent on it.
+# want PROGRAM APT_PACKAGE BREW_PACKAGE: checks for an optional program. To save time, it installs a missing program
+# only if CI=true.
 want() {
   have "$1" && return
   if [ "${CI:-}" = true ] && need "$@"; then return; fi
   say "$1 is missing: its tests are skipped"
 }
 
-# want_package NAME APT_PACKAGE COMMAND…: likewise for what is no program, but which the command finds.
+# want_package NAME APT_PACKAGE COMMAND…: like `want`, but for a library or module. COMMAND must succeed if the package
+# is installed.
 want_package() {
   name=$1 package=$2
   shift 2
@@ -56,12 +62,13 @@ want_package() {
   "$@" >/dev/null 2>&1 || say "$name is missing: its tests are skipped"
 }
 
-# Where a rehearsal looks for modules; a test says another place.
+# Checks the folders in which a rehearsal looks for Redis modules. Tests set REDIS_MODULES to use another folder.
 redis_has() {
   [ -e "/usr/local/lib/redis/modules/$1" ] || [ -e "${REDIS_MODULES:-/usr/lib/redis/modules}/$1" ]
 }
 
-# Debian's packages are for its own Python, which another may hide; a test says another place.
+# Debian installs Python packages for /usr/bin/python3, which may not be the first python3 in PATH. Tests set
+# SYSTEM_PYTHON to use another path.
 python_has() {
   python3 -c "import $1" || "${SYSTEM_PYTHON:-/usr/bin/python3}" -c "import $1"
 }
@@ -72,19 +79,19 @@ php_has() {
 
 apt_install() {
   can_be_root || return 0
-  # A list that knows the package may still name a version that the mirror no longer has.
+  # Always update the package index. An old index may list a version that the mirror no longer has.
   as_root apt-get -qq update >&2 || true
   if [ "$1" = valkey-server ]; then add_backports; fi
   with_no_services as_root env DEBIAN_FRONTEND=noninteractive \
     apt-get -qq install -y --no-install-recommends "$1" >&2 || true
-  # Nor is it to start with the machine from now on.
+  # Also prevent the service from starting at boot.
   if have systemctl; then as_root systemctl --quiet disable "$1" >/dev/null 2>&1 || true; fi
 }
 
 # Debian 12 has valkey only in its backports.
 add_backports() {
   grep -qs '^VERSION_CODENAME=bookworm$' /etc/os-release || return 0
-  # A machine of one's own keeps its package sources; one that CI throws away may get another.
+  # Add a package source only on a disposable CI machine, never on a developer's machine.
   [ "${CI:-}" = true ] || return 0
   mirror=$(debian_mirror)
   [ -n "$mirror" ] || return 0
@@ -99,14 +106,15 @@ END
   as_root apt-get -qq update >&2 || true
 }
 
-# Where this machine gets its packages from already.
+# Prints the URL of the Debian mirror that this machine already uses.
 debian_mirror() {
   apt-cache policy 2>/dev/null | sed -n 's|^ *[0-9]* \(http[^ ]*\) bookworm/main .*|\1|p' | head -n 1
 }
 
-# Runs the command while packages are forbidden to start their services; a policy that is there already is respected.
+# Runs a command with a temporary policy-rc.d that stops packages from starting their services. An existing policy-rc.d
+# is left unchanged.
 with_no_services() {
-  # Where Debian's tools ask; a test says another place.
+  # Debian's package scripts run this file before they start a service. Tests set POLICY_RC_D to use another path.
   policy=${POLICY_RC_D:-/usr/sbin/policy-rc.d}
   if [ -e "$policy" ]; then
     "$@"

@@ -14,7 +14,8 @@ const DOCSTRINGS = 'docstrings:props';
 const TEXTS = /\.(sh|lua|md)$/;
 
 /**
- * For esbuild's `plugins`. One instance bundles each program once, however many outputs embed it.
+ * Creates the esbuild plugin that provides the imports in src/assets.d.ts. One plugin instance bundles each program
+ * only once, even if several outputs embed it.
  * @param allNotices Receives the licence notices of the embedded programs.
  */
 export function esbuildAssets(allNotices = new Set()) {
@@ -46,7 +47,7 @@ export function esbuildAssets(allNotices = new Set()) {
   };
 }
 
-/** The equivalent plugin for Vite, which Vitest uses. */
+/** Creates the Vite plugin that provides the imports in src/assets.d.ts to the tests. */
 export function viteAssets() {
   return {
     name: 'assets',
@@ -116,7 +117,10 @@ const UNUSED_BY_REDIS_CLIENT = new Map([
   ['debug', 'exports.default = () => () => {};'],
 ]);
 
-/** Leaves out a quarter of ioredis, which would otherwise be in every user's manifests. */
+/**
+ * Creates an esbuild plugin that replaces the unused modules of ioredis with stubs. They are a quarter of ioredis, and
+ * would otherwise be in every user's manifests.
+ */
 function leanRedisClient() {
   return {
     name: 'lean-redis-client',

@@ -46,7 +46,7 @@ const program = {
   supported: { 'dynamic-import': false },
 };
 
-/** Keeps the rehearsal and the simulator out of the CLI's bundle. */
+/** An esbuild plugin that keeps the code of `rehearse` and of the simulator out of the CLI's bundle. */
 const separatePrograms = {
   name: 'separate-programs',
   setup(build) {
@@ -57,7 +57,10 @@ const separatePrograms = {
 
 const K8S_MODULE = 'cdk8s-plus-27/lib/imports/k8s.js';
 
-/** Loads the generated classes from `path`, so that the package has one copy and other commands do not parse it. */
+/**
+ * Creates an esbuild plugin that imports the generated Kubernetes classes from `path` instead of bundling them. The
+ * package then has one copy, which is parsed only by the commands that need it.
+ */
 const sharedK8s = (path) => ({
   name: 'shared-k8s',
   setup(build) {
@@ -84,7 +87,7 @@ await Promise.all([
   buildWebPage(),
   declarations,
 ]);
-// Users do not have cdk8s-plus-27, so its declarations replace the file that only re-exports them.
+// Users do not have cdk8s-plus-27 installed. Our k8s.d.ts only re-exports its types, so copy its declarations there.
 write('lib/constructs/kube/k8s.d.ts', readFileSync(join(root, 'node_modules', K8S_MODULE.replace(/js$/, 'd.ts'))));
 write('main.js', "#!/usr/bin/env node\nrequire('./cli.js');\n", 0o755);
 const heading = 'The files in this directory contain code from the following third-party packages.';
@@ -112,7 +115,10 @@ async function buildWebPage() {
   for (const [name, text] of Object.entries(await buildPage(notices))) write(`web/${name}`, text);
 }
 
-/** Builds a program of the package. Only the package's declared dependencies are left to node_modules. */
+/**
+ * Bundles `entry` into build/NAME.js for the published package. Only the package's declared dependencies are loaded
+ * from node_modules.
+ */
 async function buildProgram(name, entry, plugins = []) {
   const external = Object.keys({ ...dependencies, ...peerDependencies });
   const allPlugins = [assets, sharedK8s('./lib/k8s.js'), ...plugins];

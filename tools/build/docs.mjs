@@ -45,7 +45,7 @@ export function withTables(page, read = readDecision) {
   });
 }
 
-/** The name and number of each table that a page includes, such as `start 1`. */
+/** Returns the source name and number of each table that a page includes, such as `start 1`. */
 export function marksOf(page) {
   return [...page.matchAll(MARKED)].map(([, name, which = '1']) => `${name} ${which}`);
 }

@@ -17,7 +17,9 @@ export function noticesOf(metafile, root) {
   return [...new Set(directories)].map((directory) => noticeOf(join(root, directory))).sort();
 }
 
-/** The notices as a comment for the end of a JavaScript file, so that they are in every copy of the code. */
+/**
+ * Formats the licence notices as a comment for the end of a JavaScript file, so that every copy of the code has them.
+ */
 export function asComment(notices) {
   if (notices.length === 0) return '';
   const lines = ['This file contains the following third-party packages.', '', ...notices.join('\n\n').split('\n')];

@@ -23,7 +23,7 @@ export class Chart {}
 const NODE_SHIMS = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 
 /**
- * Returns the text of each file by its name.
+ * Builds the simulator's web page. Returns the contents of its files by file name.
  * @param allNotices Receives the licence notices of the bundled packages.
  */
 export async function buildPage(allNotices = new Set()) {
@@ -53,7 +53,8 @@ export async function buildPage(allNotices = new Set()) {
 }
 
 /**
- * Generates the browser replacement for a Node.js module. Exports that are not in `NODE_SHIMS` become the stub `absent`.
+ * Generates the source of a browser replacement for a Node.js module. Each export that is not in `NODE_SHIMS` becomes a
+ * function that throws.
  */
 function nodeShim(path) {
   const names = Object.keys(require(path)).filter((name) => /^[A-Za-z]\w*$/.test(name) && name !== 'default');

@@ -1,6 +1,6 @@
 // npm's `prepare` script, which builds the package when it is installed from Git. npm also runs this script after `npm
-// ci` and after `prepack`, and the build is skipped in both cases: the first does not need it, and the second has just
-// built.
+// ci`, which needs no build, and after `prepack`, which has just built the package. In those two cases the script does
+// nothing.
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

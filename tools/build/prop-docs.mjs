@@ -1,8 +1,8 @@
-// Extracts the docstrings of RedisSentinelProps for `import docstrings from 'docstrings:props'`. They are the only source of
-// the descriptions and defaults in `explain`, `init`, the JSON Schema and docs/configuration.md.
+// Extracts the docstrings of RedisSentinelProps for `import docstrings from 'docstrings:props'`. They are the only
+// source of the descriptions and defaults in `explain`, `init`, the JSON Schema and docs/configuration.md.
 //
-// The extractor follows the type of each prop. A class such as `Auth` has no props of its own, so its form in a topology file
-// is the type `AuthFields` in src/constructs/topology/props.
+// The extractor follows the type of each prop. If the type is a class such as `Auth`, it reads the type `AuthFields` in
+// src/constructs/topology/props instead, which lists the keys of that class in a topology file.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -33,7 +33,7 @@ function readCache() {
   }
 }
 
-/** Writes through a rename, because a build and a test run may start at the same time. */
+/** Writes the cache atomically, because a build and a test run may start at the same time. */
 function writeCache(result) {
   mkdirSync(dirname(CACHE), { recursive: true });
   writeFileSync(`${CACHE}.${process.pid}`, JSON.stringify(result));
@@ -60,7 +60,10 @@ function extract() {
   };
 }
 
-/** Loads only the project's own files. Types from packages, such as `Duration`, become `any` and so have no keys. */
+/**
+ * Creates a TypeScript program from the project's own files only. Types from packages, such as `Duration`, become `any`
+ * and so have no keys.
+ */
 function createProgram(ts) {
   const options = { strict: true, types: [], lib: ['lib.es5.d.ts'], target: ts.ScriptTarget.ES2022 };
   const host = ts.createCompilerHost(options);

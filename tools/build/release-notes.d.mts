@@ -1,7 +1,7 @@
 /**
- * The notes of a release: its section of the changelog, with links that lead to the files of its tag.
- * @param version as package.json has it
- * @param repository address of its page
- * @throws where the tag is another version's, or the changelog does not tell of a release
+ * Returns the release notes: the version's section of the changelog, with links that point to the files at `tag`.
+ * @param version the version in package.json
+ * @param repository the URL of the repository on GitHub
+ * @throws Error if the tag does not match the version, or the changelog has no dated section for the version
  */
 export declare function notesOf(changelog: string, version: string, tag: string, repository: string): string;

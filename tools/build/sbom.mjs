@@ -16,7 +16,7 @@ const bundled = [...headings].map(([, name, version, license]) => ({
   hashes: [{ alg: 'SHA-512', content: archiveHash(name, version) }],
 }));
 
-// These have no version, because the user's lock file selects it.
+// Unbundled dependencies are listed without a version, because the user's lock file selects it.
 const installed = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies }).map(([name, range]) => ({
   ...library(name),
   description: `Installed with the package, in the version range ${range}.`,

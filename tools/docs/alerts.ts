@@ -41,7 +41,7 @@ const SOURCES: Readonly<Record<string, string>> = {
 /** Returns the page with its table of alerts regenerated. */
 export function withAlertTable(page: string): string {
   if (!MARKED.test(page)) throw new Error('the page has no marks <!-- alerts --> and <!-- end -->');
-  // A site has its own alerts instead of those about receiving data.
+  // A topology with `standbyOf` has different alerts than one that receives a migration or restore, so add those too.
   const ofSites = alertGroups({ ...EVERYTHING, isSite: true }).filter(({ name }) => name.endsWith('.sites'));
   const rows = [...alertGroups(EVERYTHING), ...ofSites].flatMap(({ name, rules }) =>
     rules.map((alert) => rowOf(alert, SOURCES[name.split('.').at(-1) ?? ''] ?? '')),

@@ -15,7 +15,7 @@ export interface DocsChart {
 
 const FAULT_AT_MS = 9000;
 const acts = (act: string): UrlState['acts'] => [{ at: FAULT_AT_MS, act }];
-/** A higher write rate, so that short time slots still contain writes. */
+/** The simulator's default settings with a higher write rate, so that short time slots still contain writes. */
 const BUSY: UrlState = { ...DEFAULT_URL_STATE, rate: 1000 };
 
 /** The charts in the documentation, each drawn from a simulated run. */

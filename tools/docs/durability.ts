@@ -3,7 +3,10 @@ import type { ClientResult } from '../../test/e2e/durability/workload.js';
 
 const MARKED = /<!-- durability -->[\s\S]*?<!-- end -->/;
 
-/** Returns the evidence page with the tables of a record, which has one trial in JSON on each line. */
+/**
+ * Returns docs/durability-evidence.md with its tables regenerated.
+ * @param record the results of the durability benchmark, with one trial as JSON on each line
+ */
 export function withDurabilityTables(page: string, record: string): string {
   if (!MARKED.test(page)) throw new Error('The page has no marks <!-- durability --> and <!-- end -->.');
   const trials: Trial[] = record
@@ -67,7 +70,7 @@ function lostOf(clients: readonly ClientResult[]): string {
   return clients.length === 0 ? 'not run' : `${total('lost')} of ${total('acknowledged')}`;
 }
 
-/** The median and the maximum. */
+/** Formats the median and the maximum of the clients' outages in seconds, such as `0.50 / 1.20`. */
 function outageOf(clients: readonly ClientResult[]): string {
   const sorted = clients.map(({ outageMs }) => outageMs / 1000).sort((a, b) => a - b);
   const middle = (sorted.length - 1) / 2;

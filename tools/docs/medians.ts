@@ -4,7 +4,7 @@ import { quantile } from '../../src/simulator/scenarios/summary.js';
 
 type Profile = Shape['profile'];
 
-/** One run as the fault suite notes it (bench/records/report.json): as much of it as is used. */
+/** One run of the fault tests, as recorded in bench/records/report.json. Only the fields used here are declared. */
 export interface MeasuredRun {
   readonly topology: { readonly profile: string };
   /** Whether the run used TLS and ACL users. Such runs are excluded from the medians. */

@@ -30,7 +30,7 @@ try {
   rmSync(folder, { recursive: true });
 }
 
-/** Lists inherited props as the interface's own. The interfaces that group them in the source are not public. */
+/** Makes the reference list inherited props directly on each interface, because the base interfaces are not public. */
 function flattenInterfaces(project) {
   for (const type of project.getReflectionsByKind(ReflectionKind.Interface)) {
     // A pod spec's hundreds of Kubernetes fields are documented by Kubernetes.
@@ -42,7 +42,10 @@ function flattenInterfaces(project) {
   }
 }
 
-/** The exports and their members without a docstring. TypeDoc's own check would also demand one inside inline types. */
+/**
+ * Returns the names of the exports and members that have no docstring. TypeDoc's own check is not used, because it also
+ * requires docstrings inside inline types.
+ */
 function undocumented(project) {
   return project.children
     .flatMap((type) => [type, ...(type.children ?? [])])

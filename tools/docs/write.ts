@@ -11,8 +11,8 @@ import { withDurabilityTables } from './durability.js';
 import { extract } from './medians.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
-// Regenerates the JSON schema, the generated sections of the documentation, the pictures and the simulator's measured
-// medians. `npm run docs` runs this file as build/docs.js.
+// Regenerates the JSON schema, the generated sections of the documentation, the pictures and the cluster measurements
+// that are bundled with the simulator. `npm run docs` runs this file as build/docs.js.
 
 const ROOT = join(__dirname, '..');
 

@@ -1,6 +1,7 @@
-// `npm run build:jsii [-- LANGUAGE...]`: builds the facade for other languages into build/jsii. That folder is the npm
-// package, and build/jsii/dist/LANGUAGE has the generated source of each language: go, python, java and dotnet.
-// REPOSITORY is the repository's URL, from which the Go module and the Maven group get their names.
+// `npm run build:jsii [-- LANGUAGE...]`: builds the facade, a jsii wrapper that makes the construct usable from other
+// languages. build/jsii is the facade's npm package, and build/jsii/dist/LANGUAGE has the generated source of each
+// language: go, python, java and dotnet. REPOSITORY is the repository's URL, from which the Go module and the Maven
+// group get their names.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -24,7 +24,7 @@ export interface Schema {
 
 export type Shape =
   | { readonly kind: 'string' | 'number' | 'boolean' | 'Duration' | 'Size' }
-  /** A string that stands for an integer if it has only digits, such as a port. */
+  /** A string that is converted to an integer if it has only digits, such as a port. */
   | { readonly kind: 'intOrString' }
   | { readonly kind: 'list' | 'map' | 'oneOrMore'; readonly item: Shape }
   | Enum
@@ -47,7 +47,10 @@ export interface Field {
   readonly description: string;
   readonly shape: Shape;
   readonly isRequired?: boolean;
-  /** Whether the field stands for another branch of a union, and so replaces the whole struct. */
+  /**
+   * Whether the field represents a non-object branch of a union, such as `enabled` or `preset`. Its value is then used
+   * instead of the whole struct.
+   */
   readonly isAlternative?: boolean;
 }
 
@@ -56,12 +59,18 @@ const UNITS = new Map<unknown, Shape>([
   [size('').schema().pattern, { kind: 'Size' }],
 ]);
 
-/** @throws Error if the schema has a type for which there is no form */
+/**
+ * Converts the JSON Schema of a topology to the jsii struct `RedisSentinelProps`.
+ * @throws Error if the schema has a type that cannot be mapped to jsii
+ */
 export function propsShape(schema: Schema): Struct {
   return { kind: 'struct', name: 'RedisSentinelProps', fields: fieldsOf(schema, '') };
 }
 
-/** @param name The name of the type. It comes from the key's path, so that a new key never renames an existing type. */
+/**
+ * Converts the JSON Schema of one key to a type that jsii supports.
+ * @param name The name of the type. It comes from the key's path, so that a new key never renames an existing type.
+ */
 function shapeOf(schema: Schema, name: string): Shape {
   const { title, type, items, additionalProperties } = schema;
   if (schema.anyOf) return unionOf(schema.anyOf, name);

@@ -1,5 +1,5 @@
-// Bundled into the facade as lib/runtime.js. It converts the facade's props to the keys of a topology file, and reads them
-// with the same code as the CLI, so that both give the same objects.
+// This file is bundled into the jsii package as lib/runtime.js. It converts the jsii props to the keys of a topology
+// file, and reads them with the same code as the CLI, so that both generate the same Kubernetes objects.
 import type { Duration, Size } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { ReadContext } from '../../src/constructs/schema/read-context.js';
@@ -15,13 +15,16 @@ const MILLISECONDS = [
   ['s', 1000],
 ] as const;
 
-/** @throws TopologyValidationError if the props are invalid */
+/**
+ * Creates the TypeScript construct inside `facade`, its jsii wrapper, from the wrapper's props.
+ * @throws TopologyValidationError if the props are invalid
+ */
 export function createTopology(facade: Construct, props: object): RedisSentinel {
   const reading = ReadContext.begin();
   const values = topologyKeys.read(toValue(PROPS, props, reading), reading);
   const violations = reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` }));
   if (violations.length > 0) throw new TopologyValidationError(facade.node.path, violations);
-  // The id `Default` does not count in derived names, so they are the same as in TypeScript.
+  // cdk8s ignores the id `Default` when it derives names, so the names are the same as without the wrapper.
   return new RedisSentinel(facade, 'Default', values);
 }
 

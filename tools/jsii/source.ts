@@ -2,7 +2,7 @@ import { topologyKeys } from '../../src/constructs/topology/keys.js';
 import { topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { type Enum, type Field, memberName, propsShape, type Schema, type Shape, type Struct } from './model.js';
 
-/** The props of the facade: every key of a topology that is also a prop of the construct. */
+/** Returns the props of the jsii construct: every key of a topology file that is also a prop in TypeScript. */
 export function facadeProps(): Struct {
   const { properties = {}, ...schema } = topologyJsonSchema() as Schema;
   const props = Object.entries(properties).filter(([key]) => key in topologyKeys.entries);
@@ -10,7 +10,7 @@ export function facadeProps(): Struct {
 }
 
 /**
- * Returns the TypeScript source of the facade's structs and enums.
+ * Returns the TypeScript source of the jsii package's structs and enums.
  * @throws Error if two different types get the same name
  */
 export function propsSource(props: Struct = facadeProps()): string {

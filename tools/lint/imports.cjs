@@ -2,7 +2,10 @@
 
 const DECIDE = '^src/programs/[^/]+/decide/';
 const DRIVE = '^src/programs/[^/]+/drive/';
-/** The modules that a decision may use. biome.json bans clocks, timers and randomness in the same set. */
+/**
+ * The modules that code in a `decide/` folder may import. biome.json bans clocks, timers and randomness in the same
+ * modules.
+ */
 const PURE = [
   DECIDE,
   '^src/contract/(?!backups/)',

@@ -1,7 +1,8 @@
-# How kube-linter is asked (test/repository/package/checkers.test.ts). Exceptions are for all manifests, each with its reason.
+# The kube-linter configuration for test/repository/package/checkers.test.ts. Each excluded check applies to all
+# manifests, and needs a comment with the reason.
 checks:
   exclude:
-    - dangling-service # It does not know the label of its name that Kubernetes sets on each pod of a StatefulSet
-    - env-var-secret # SECRET_NAME and SECRET_KEY say where a Job puts one; that no password is there has a test of ours
-    - job-ttl-seconds-after-finished # A Job that ends itself comes back at each sync of GitOps; `verification.ttl` sets one
-    - readiness-port # A server's probe asks the agent, a sidecar beside it, which listens on another port of the pod
+    - dangling-service # False positive: Kubernetes adds the selected pod-name label to each StatefulSet pod.
+    - env-var-secret # SECRET_NAME and SECRET_KEY only name a Secret. Our own test checks variables for passwords.
+    - job-ttl-seconds-after-finished # GitOps recreates an expired Job at each sync. `verification.ttl` sets a TTL.
+    - readiness-port # A server's probe queries the agent sidecar, so its port belongs to another container.

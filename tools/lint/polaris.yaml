@@ -1,4 +1,5 @@
-# How polaris is asked (test/repository/package/checkers.test.ts): its own checks, each exception with its reason.
+# The Polaris configuration for test/repository/package/checkers.test.ts. It enables Polaris' built-in checks. Each
+# ignored check or exemption needs a comment with the reason.
 checks:
   deploymentMissingReplicas: warning
   tagNotSpecified: danger
@@ -34,16 +35,16 @@ checks:
   clusterrolebindingClusterAdmin: danger
   rolebindingClusterAdminClusterRole: danger
   rolebindingClusterAdminRole: danger
-  cpuLimitsMissing: ignore # A limit holds a server up that is busy, which peers take for a failure; `resources` sets one
-  pullPolicyNotAlways: ignore # Versions are exact: a registry that is away must not keep a pod from restarting
-  priorityClassNotSet: ignore # Which classes there are is the cluster's affair; `pod.priorityClassName` names one
-  missingNetworkPolicy: ignore # It knows policies that select by a single label; kube-score finds ours for each pod
-  sensitiveContainerEnvVar: ignore # They name files and Secrets; that no password is in an environment has a test of ours
-  sensitiveConfigmapContent: ignore # It names the Secret and its key for clients, and the program that makes one its field
+  cpuLimitsMissing: ignore # A throttled server looks like a failed one to its peers. `resources` sets a limit.
+  pullPolicyNotAlways: ignore # Tags are exact, and a registry outage must not block a pod's restart.
+  priorityClassNotSet: ignore # Priority classes differ between clusters. `pod.priorityClassName` selects one.
+  missingNetworkPolicy: ignore # Polaris matches only single-label selectors. kube-score finds each pod's policy.
+  sensitiveContainerEnvVar: ignore # The variables only name files and Secrets. Our own test checks for passwords.
+  sensitiveConfigmapContent: ignore # False positive on the Secret's name and key, and on the code that creates it.
 exemptions:
-  - containerNames: [redis, sentinel] # An agent ends what hangs; a probe would end what is busy, such as a long script
+  - containerNames: [redis, sentinel] # The agent kills a hung process. A probe would also kill one in a long script.
     rules: [livenessProbeMissing]
-  - containerNames: [exporter] # One that does not answer must neither end nor take its pod away from clients
+  - containerNames: [exporter] # An unresponsive exporter must not be restarted or make its pod unready.
     rules: [livenessProbeMissing, readinessProbeMissing]
-  - controllerNames: [cache-auth] # The Job that makes a Secret asks Kubernetes for it, and may do nothing else there
+  - controllerNames: [cache-auth] # This Job calls the Kubernetes API to create a Secret, and may do nothing else.
     rules: [automountServiceAccountToken]

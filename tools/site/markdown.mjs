@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 
 /**
+ * Adapts the links, diagrams and inline code of pages that were written for GitHub.
  * @param pages The pages of the site, by their paths in the repository.
  * @param repository The URL of the repository, if it is known.
  */
@@ -28,7 +29,10 @@ export function githubPages(markdown, { pages, repository }) {
   };
 }
 
-/** Points links to the README at the home page, and links to files that are not pages at the repository. */
+/**
+ * Rewrites relative links for the site. A link to the README opens the home page, and a link to a source file opens
+ * that file on GitHub.
+ */
 function adaptLinks(tokens, folder, pages, repository) {
   for (const [index, token] of tokens.entries()) {
     const href = token.type === 'link_open' ? token.attrGet('href') : undefined;

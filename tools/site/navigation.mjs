@@ -18,8 +18,8 @@ export function routeOf(page) {
 }
 
 /**
- * Returns one group for each section of docs/index.md, with the first link of each list item.
- * Pages that are not listed go into a last group, and listed pages that do not exist are left out.
+ * Returns the sidebar. It has one group for each section of docs/index.md, with the first link of each list item. Pages
+ * that are not listed go into a last group, and listed pages that do not exist are left out.
  */
 export function sidebarOf(pages) {
   const unlisted = new Set(pages.keys());

@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-/** The members of the TypeScript construct that the facade uses. The implementation is ../runtime.ts. */
+/** The members of the TypeScript construct that its jsii wrapper uses. The implementation is ../runtime.ts. */
 export interface Topology {
   readonly name: string;
   readonly masterName: string;

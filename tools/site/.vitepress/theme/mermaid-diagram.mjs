@@ -5,7 +5,7 @@ import { h, onMounted, ref, watch } from 'vue';
 let loading;
 let diagrams = 0;
 
-/** Mermaid is larger than the rest of the site's code, so only pages with a diagram load it. */
+/** Loads Mermaid on demand. It is larger than the rest of the site's code, so only pages with a diagram load it. */
 function loadMermaid() {
   loading ??= new Promise((resolve, reject) => {
     const script = Object.assign(document.createElement('script'), { src: mermaidUrl, onerror: reject });
