@@ -1,6 +1,6 @@
-# `npm run cdk8s`, for those who work with cdk8s' own command: the same manifests as `npm run synth`.
+# Configuration for the cdk8s CLI. `npm run cdk8s` uses it to generate the same manifests as `npm run synth`.
 language: typescript
 app: node build/main.js synth && node build/synth-charts.js
-# Not dist/: cdk8s empties this folder before the app starts, and after an error dist/ would be gone. The app writes here
-# and, when everything is valid, to dist/.
+# cdk8s empties the output folder before it starts the app. If that folder were dist/, an error would leave dist/ empty.
+# The app writes to build/synth, and also to dist/ if all topologies are valid.
 output: build/synth

@@ -9,14 +9,19 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
-/** Tests that replace a module of the program with one that has shorter timeouts. They cannot share a worker. */
+/** The tests that replace a module of the verification program to shorten its timeouts. Each needs its own worker. */
 const ISOLATED = 'test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,timeout}.test.ts';
 
-/** Cluster tests that measure short outages, take a node or DNS down, or need all CPUs. */
+/**
+ * The cluster tests that must run one at a time, because they measure short outages, take a node or DNS down, or need
+ * all CPUs.
+ */
 const EXCLUSIVE =
   'test/e2e/cluster/{any-order,charts,clients,cut-faults,encrypted,leaving,master-service,mover,other-dns,plain-origin,production,renamed,standby,tls-transition,update}.test.ts';
 
-/** The slowest files start first, so that no worker is left running one of them after the others have finished. */
+/**
+ * The slowest test files. They start first, so that no worker is still busy with one after all others have finished.
+ */
 const SLOWEST = [
   'integration/topology/tls-transition',
   'integration/topology/state-alerts',
@@ -59,7 +64,7 @@ class SlowestFirst extends BaseSequencer {
   }
 }
 
-/** Projects of a lower group finish before those of a higher group start. */
+/** Defines a Vitest project. Projects with a lower `groupOrder` finish before those with a higher one start. */
 function project(name: string, groupOrder: number, options: ProjectOptions): TestProjectInlineConfiguration {
   return { plugins: [viteAssets()], test: { name, sequence: { groupOrder }, ...options } };
 }

@@ -1,12 +1,14 @@
-// count.mjs FILE…: adds up vitest's JSON reports, names what was skipped or failed, and ends with the line
-// `N passed, N failed, N skipped`.
+// Usage: node .ci/count.mjs FILE…
+//
+// Adds up Vitest's JSON reports and lists the skipped and failed tests. The last line of the output is `N passed, N
+// failed, N skipped`.
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
 const counts = { passed: 0, failed: 0, skipped: 0 };
-// Printed last, with their reasons: of a long log often only the end is kept.
+// Failures are printed last, with their messages, because CI often keeps only the end of a long log.
 const failures = [];
-// Whatever is neither passed nor failed was not run: skipped, pending, todo, disabled.
+// Every other status (skipped, pending, todo or disabled) means that the test did not run.
 const outcomeOf = (status) => (status === 'passed' || status === 'failed' ? status : 'skipped');
 
 for (const path of process.argv.slice(2)) {
@@ -19,7 +21,7 @@ for (const path of process.argv.slice(2)) {
       if (outcome === 'skipped') console.log(line);
       if (outcome === 'failed') failures.push(line, ...(test.failureMessages ?? []).map((text) => text.slice(0, 500)));
     }
-    // A file that could not be loaded, or whose set-up failed, has no failed test to show for it.
+    // If a file fails to load or its setup fails, none of its tests is marked as failed. Count the file instead.
     if (file.status === 'failed' && !file.assertionResults.some((test) => test.status === 'failed')) {
       counts.failed++;
       failures.push(`failed: ${basename(file.name)} as a whole: ${file.message}`);

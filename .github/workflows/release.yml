@@ -50,10 +50,11 @@ jobs:
 
   publish:
     needs: [checks, build]
-    # The job waits for a reviewer of this environment, and npm accepts the package only from it.
+    # The job waits for approval by a reviewer of this GitHub environment. npm accepts the package only from this
+    # environment.
     environment: npm
     permissions:
-      id-token: write # for npm's trusted publishing, which needs no stored token
+      id-token: write # Required for npm's trusted publishing, which needs no stored token.
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
@@ -62,7 +63,7 @@ jobs:
           name: release
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24 # includes a version of npm that supports trusted publishing
+          node-version: 24 # Includes a version of npm that supports trusted publishing.
           package-manager-cache: false
       - run: for package in ./*.tgz; do npm publish "$package" --provenance --access public; done
 
