@@ -1,10 +1,10 @@
 -- follow.lua: routes connections to the master, based on the roles that the agents report.
 --
--- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every few
--- seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are closed
--- immediately, so that clients reconnect instead of waiting for a dead node.
+-- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+-- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+-- closed immediately, so that clients reconnect instead of waiting for a dead node.
 
--- The agents' port.
+-- The port on which each agent reports its server's role.
 local PORT = 8380
 -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
 local SILENT_S = 11
@@ -12,10 +12,12 @@ local SILENT_S = 11
 local AGAIN_MS = 500
 -- How long a new connection waits if there is no master, in milliseconds.
 local WAIT_MS = 1000
--- A service mesh forwards nothing until the client has sent enough bytes to rule out TLS and HTTP.
+-- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+-- enough bytes to rule out TLS and HTTP.
 local GREETING = string.rep("\n", 8)
 
--- By server name: the last definite role, whether the agent is reachable, and whether it last reported `unsure`.
+-- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+-- and `unsure` is whether the agent's last report was `unsure`.
 local said, heard, unsure = {}, {}, {}
 local master
 
@@ -47,13 +49,14 @@ end
 local function note(name, word)
   heard[name] = true
   if word == "unsure" then
-    -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover takes.
+    -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+    -- takes.
     if unsure[name] and said[name] == "replica" then said[name] = "none" end
     unsure[name] = true
     return settle()
   end
   unsure[name] = false
-  -- A repeated `master` report does not win, because it may come from an old master in a network partition.
+  -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
   if word == "master" and (said[name] ~= "master" or not master) then master = name end
   if word ~= "master" and name == master then
     master = nil
@@ -89,7 +92,7 @@ core.register_task(function()
     core.register_task(function()
       while true do
         listen(name, server)
-        -- While an agent is unreachable, its master keeps the traffic, but its replica is removed from the read backend.
+        -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
         heard[name] = false
         settle()
         core.msleep(AGAIN_MS)

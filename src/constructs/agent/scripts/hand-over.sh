@@ -1,6 +1,6 @@
 #!/bin/sh
-# hand-over.sh: the server's preStop hook. It asks the agent for a switchover and waits for it. SIGTERM follows either way.
-# The last 35 s of the grace period are reserved for the server to wait for its replicas and write to disk.
+# hand-over.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+# 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
 set -eu
 at=$RUN_DIR/hand-over
 [ -e "$RUN_DIR/redis.running" ] || exit 0

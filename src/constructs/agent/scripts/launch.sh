@@ -1,16 +1,16 @@
 #!/bin/sh
-# launch.sh redis | sentinel: starts that process on the agent's order and forwards signals to it. While the agent is down,
-# no process is started or stopped. Orders are lines on the pipe PART.orders: `start TOKEN` and `kill TOKEN`. Each run of
-# this script has a new token, so orders for an earlier run are ignored.
+# launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+# `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+# orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
 set -eu
 umask 077
-at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it; any other line requests it
+at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
 case $1 in
   redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
   sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
 esac
 
-# await ORDER: run it in the background, because a signal interrupts `wait`, but not `read` in every shell.
+# await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
 await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
 
 # Process 1 of a container ignores every signal that it has no handler for.
@@ -34,7 +34,7 @@ trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
 reader=$!
 status=0
 wait "$server" || status=$?
-while kill -0 "$server" 2>/dev/null; do # a signal had interrupted the wait
+while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
   status=0
   wait "$server" || status=$?
 done

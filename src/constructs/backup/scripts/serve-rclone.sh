@@ -1,7 +1,7 @@
 #!/bin/sh
 # serve-rclone.sh SOCKET CONFIG_DIR: serves rclone's API on a Unix socket.
-# The API can reveal the credentials. Every container of a pod could reach a TCP port, but only those that mount the
-# socket's volume can reach the socket.
+# The API can reveal the bucket's credentials, so it must not use a TCP port, which every container of the pod could
+# reach. Only containers that mount the socket's volume can reach the socket.
 set -eu
 socket=$1
 config=$2
