@@ -11,7 +11,8 @@ export interface BindOptions {
    */
   readonly container?: string;
   /**
-   * The prefix of the environment variables. A container that uses several topologies needs one prefix for each.
+   * The prefix of the environment variables. A container that uses several topologies needs a different prefix for each
+   * topology.
    * @default REDIS
    */
   readonly prefix?: string;
@@ -27,12 +28,13 @@ export interface BindOptions {
    */
   readonly passwordInEnvironment?: boolean;
   /**
-   * A copy of the password Secret in the application's namespace.
+   * The Secret to read the password from: a copy of the topology's Secret in the application's namespace.
    * @default - the topology's Secret, which only pods in the topology's namespace can mount
    */
   readonly secret?: NameOrResource;
   /**
-   * A copy of the Secret with the CA certificates in the application's namespace. Only used with TLS.
+   * The Secret to read the CA certificates from: a copy of the topology's TLS Secret in the application's namespace.
+   * Only used with TLS.
    * @default - the topology's Secret
    */
   readonly caSecret?: NameOrResource;
@@ -71,7 +73,10 @@ export interface BindableWorkload extends IConstruct {
   addInitContainer(container: { readonly name: string; readonly image: string }): BindableContainer;
 }
 
-/** Wraps a manifest's volume so that every version of cdk8s-plus can mount it. Each version has its own `Volume` class. */
+/**
+ * Wraps a plain Kubernetes volume spec so that every version of cdk8s-plus can mount it. The `Volume` class of
+ * cdk8s-plus cannot be used, because each version has its own.
+ */
 export class PlainVolume {
   readonly name: string;
 

@@ -8,14 +8,14 @@ import type { Sidecar, SidecarVolume } from './sidecar.js';
 import { SidecarConfigMap } from './sidecar-config-map.js';
 import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
 
-/** The topology behind each prefix of a container's environment variables. */
+/** For each container, maps every environment variable prefix that is in use to the topology that was bound with it. */
 const boundPrefixes = new WeakMap<BindableContainer, ReadonlyMap<string, ClientAccess>>();
 
 /**
  * Gives an application's containers the settings that they need to find the master and log in.
  *
- * Clients get the Service of each Sentinel instead of the shared Service. A client with a list skips a dead Sentinel at
- * once, but the shared Service may route to it until Kubernetes notices.
+ * Clients get a list with one Service per Sentinel, instead of the Service in front of all Sentinels. With the list, a
+ * client skips a dead Sentinel at once. The shared Service may route to a dead Sentinel until Kubernetes notices.
  */
 export class ClientAccess {
   private readonly volumes = new Map<string, PlainVolume>();
@@ -28,7 +28,10 @@ export class ClientAccess {
     private readonly part: PartProps,
   ) {}
 
-  /** Binds a workload or a single container. Only a workload gets the client label and can have a sidecar. */
+  /**
+   * Binds a workload or a single container. Only a workload can have a sidecar, and gets the pod label that the
+   * topology's NetworkPolicy requires of clients.
+   */
   bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
     if (isWorkload(target)) {
       this.assertSameNamespace(target, options);
@@ -46,7 +49,10 @@ export class ClientAccess {
     }
   }
 
-  /** cdk8s-plus silently replaces a variable, so the application would connect to the topology that was bound last. */
+  /**
+   * Throws if the container is already bound with this prefix. cdk8s-plus would silently overwrite the variables, so
+   * the application would connect to the topology that was bound last.
+   */
   private checkPrefix(container: BindableContainer, { prefix = 'REDIS' }: BindOptions): void {
     const bound = boundPrefixes.get(container)?.get(prefix);
     if (bound === undefined) return;
@@ -70,8 +76,8 @@ export class ClientAccess {
     for (const { mount, volume } of this.sidecar.mounts(choices)) {
       container.mount(mount.mountPath, this.volumeOf(volume), { readOnly: true });
     }
-    // A cdk8s-plus version for a Kubernetes without native sidecars drops `restartPolicy`, even from JSON patches. The
-    // placeholder container is therefore replaced after rendering.
+    // Versions of cdk8s-plus that predate native sidecars drop `restartPolicy`, even from JSON patches. The placeholder
+    // container is therefore replaced after rendering.
     const object = objectOf(workload);
     const made = object.toJson.bind(object);
     object.toJson = () => JsonPatch.apply(made(), JsonPatch.replace(place, JSON.parse(JSON.stringify(spec))));
@@ -79,7 +85,7 @@ export class ClientAccess {
   }
 
   /**
-   * Copies the sidecar's ConfigMap to the workload's namespace, because a pod cannot mount one from another namespace.
+   * Copies the sidecar's ConfigMap to the workload's namespace, because pods cannot mount ConfigMaps across namespaces.
    */
   private copyConfig(workload: BindableWorkload): void {
     const { namespace } = workload.metadata;
@@ -100,7 +106,10 @@ export class ClientAccess {
     boundPrefixes.set(container, new Map(boundPrefixes.get(container)).set(options.prefix ?? 'REDIS', this));
   }
 
-  /** Mounts a Secret or its copy. With `passwordInEnvironment`, it also sets a variable to the password. */
+  /**
+   * Mounts a password or the CA certificates, from the topology's Secret or from the copy that `options` names. With
+   * `passwordInEnvironment`, it also puts the password in an environment variable.
+   */
   private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): void {
     const copy = secret.holds === 'ca' ? options.caSecret : options.secret;
     const name = nameOf(copy) ?? secret.name;
@@ -115,7 +124,7 @@ export class ClientAccess {
     return this.volumeOf({ name: volume, secret: { secretName: name, items: [{ key, path: file }] } });
   }
 
-  /** Returns one volume object per source, because two containers of a pod must mount the same object. */
+  /** Returns the same volume object for equal specs, because two containers of a pod must mount the same object. */
   private volumeOf(spec: SidecarVolume): PlainVolume {
     const id = JSON.stringify(spec);
     const existing = this.volumes.get(id) ?? new PlainVolume(spec);

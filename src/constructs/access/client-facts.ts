@@ -24,7 +24,7 @@ export interface ClientSettings
     AuthSettings,
     TlsSettings {
   /**
-   * The Services for the master and the replicas.
+   * Which of the optional Services for the master and for the replicas exist.
    * @default - neither Service exists
    */
   readonly access?: AccessPresence;
@@ -43,7 +43,8 @@ export interface ClientFacts {
   /** The name of the topology. */
   readonly topology: string;
   /**
-   * The namespace of the topology. If it is undefined, the addresses resolve only within that namespace.
+   * The namespace of the topology. If it is undefined, the addresses resolve only for clients in the topology's
+   * namespace.
    * @default - the namespace that the manifests are applied to
    */
   readonly namespace?: string;
@@ -51,7 +52,7 @@ export interface ClientFacts {
   readonly masterName: string;
   /**
    * The `host:port` of each Sentinel. The names are fully qualified if the namespace is known. Otherwise, they resolve
-   * only within it.
+   * only in the topology's namespace.
    */
   readonly sentinels: readonly string[];
   /** The `host:port` of the Service in front of all Sentinels, for clients that accept only one address. */
@@ -67,7 +68,7 @@ export interface ClientFacts {
    */
   readonly read?: string;
   /**
-   * The ports that a client's own egress NetworkPolicy must allow. The first is the master's, and the second is
+   * The ports that a client's own egress NetworkPolicy must allow. The first is the master's port, and the second is
    * Sentinel's.
    */
   readonly ports: readonly number[];

@@ -1,8 +1,8 @@
 import type { ClientFacts, ClientUser } from './client-facts.js';
 
 /**
- * Returns the data of the client ConfigMap, for `envFrom` or a volume. Variables that `bind()` also sets have the same
- * names. Passwords appear only as the names and keys of their Secrets.
+ * Returns the data of the ConfigMap `<name>-client`, which applications use with `envFrom` or as a volume. The variable
+ * names match those that `bind()` sets. The data contains no passwords, only the names and keys of their Secrets.
  */
 export function clientVariables(facts: ClientFacts): Record<string, string> {
   const { sentinels, master, password, sentinelPassword, users, tls } = facts;
@@ -37,7 +37,10 @@ function userFields({ name, password }: ClientUser) {
   return { name, secret: password.name, key: password.key };
 }
 
-/** Returns separate variables if there is exactly one user, so that charts need not parse the list. */
+/**
+ * Returns variables with the user's name and Secret if there is exactly one ACL user, so that charts need not parse
+ * `REDIS_USERS_JSON`.
+ */
 function singleUserVariables([user, ...others]: readonly ClientUser[]): Record<string, string> {
   if (!user || others.length > 0) return {};
   return { REDIS_USERNAME: user.name, REDIS_SECRET: user.password.name, REDIS_SECRET_KEY: user.password.key };

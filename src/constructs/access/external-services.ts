@@ -14,11 +14,14 @@ export const EXTERNAL_LISTENERS: readonly Listener[] = [
 
 export interface ExternalServicesProps extends PartProps {
   readonly external: ExternalAccessOptions;
-  /** The pods of the servers, by ordinal. */
+  /** The names of the server pods, by ordinal. */
   readonly servers: readonly string[];
-  /** The pods of the Sentinels, by ordinal. */
+  /** The names of the pods that run a Sentinel, by ordinal. */
   readonly sentinels: readonly string[];
-  /** Whether clients must connect through the relay of the `durable` profile. */
+  /**
+   * Whether clients must connect through the `durable` profile's relay, a proxy that delays replies until replicas have
+   * the data.
+   */
   readonly holdsReplies: boolean;
 }
 

@@ -3,7 +3,10 @@
 /** The longest timeout that HAProxy supports, in whole days. */
 const MAX_TIMEOUT = '24d';
 
-/** Renders sections. The first line of each is its header, and the others are indented. */
+/**
+ * Renders the sections of an HAProxy configuration. Each section is a list of lines: a header, and then the lines to
+ * indent.
+ */
 export function sectionsText(sections: readonly (readonly string[])[]): string {
   return `${sections.map((lines) => lines.join('\n  ')).join('\n\n')}\n`;
 }
@@ -31,9 +34,9 @@ export function defaults(...more: readonly string[]): string[] {
 }
 
 /**
- * Returns the `resolvers` section. An address is kept while DNS fails, so that a DNS outage stops nothing. It is
- * replaced as soon as DNS returns another one, because a recreated Service has a new ClusterIP. `hold obsolete` would
- * prevent that.
+ * Returns the `resolvers` section. HAProxy keeps using a server's last address during a DNS outage. It switches as soon
+ * as DNS returns a different address, because a recreated Service has a new ClusterIP. `hold obsolete` is not set,
+ * because it would prevent that switch.
  */
 export function resolvers(...more: readonly string[]): string[] {
   return [

@@ -28,7 +28,10 @@ export function proxyListeners(roles: readonly ProxyRole[]): Listener[] {
   ];
 }
 
-/** The egress rule by which the verification, and an agent on behalf of `status`, connect through the proxies. */
+/**
+ * Returns the egress rule that allows connections to the proxy pods. The verification Job needs the rule, and so do
+ * agents when they test the proxies for `cdkrs status`.
+ */
 export function proxyEgress(topology: string, roles: readonly ProxyRole[]): EgressTarget[] {
   const to = [{ podSelector: { matchLabels: selector(topology, 'proxy') } }];
   return roles.length === 0 ? [] : [{ to, ports: roles.map((role) => ({ protocol: 'TCP', port: PORTS[role] })) }];
@@ -42,7 +45,11 @@ export interface ProxiesProps extends PartProps {
   readonly roles: readonly ProxyRole[];
   readonly replicas: number;
   readonly downAfterMs: number;
-  /** The topology may start in the receiving phase. @default false */
+  /**
+   * Whether the topology may start read-only and without a master, while a migration, restore or other site loads its
+   * data.
+   * @default false
+   */
   readonly mayReceive?: boolean;
   /** The termination grace period, in seconds. */
   readonly grace: number;
@@ -58,7 +65,7 @@ export interface ProxiesProps extends PartProps {
 export const PRE_STOP_SECONDS = 5;
 /** The part of the grace period that is reserved for HAProxy to exit. */
 const EXIT_RESERVE_SECONDS = 5;
-/** The time that a new proxy waits for the topology to have a master, before it is restarted. */
+/** How long a new proxy may wait for the topology to have a master before the kubelet restarts the proxy. */
 const STARTUP_TIMEOUT_SECONDS = 3600;
 
 const MIB = 2 ** 20;
@@ -67,14 +74,17 @@ const PROGRAM_BYTES = 32 * MIB;
 /** The memory of a client with pending data in both directions: two 16 KiB buffers and HAProxy's connection state. */
 const CLIENT_BYTES = 40 * 1024;
 /**
- * The number of threads without a CPU limit. One thread forwards about 100,000 commands per second, and more threads
- * than CPUs only add overhead.
+ * The number of HAProxy threads if the container has no CPU limit. One thread forwards about 100,000 commands per
+ * second, and more threads than CPUs only add overhead.
  */
 const DEFAULT_THREADS = 2;
-/** HAProxy's own limit. */
+/** The maximum number of threads that HAProxy supports. */
 const MAX_THREADS = 64;
 
-/** Returns the number of concurrent clients that fit in a proxy's memory limit, for both Services together. */
+/**
+ * Returns the number of concurrent clients that fit in a proxy's memory limit, for the `master` and `read` Services
+ * together.
+ */
 export function proxyMaxClients({ limits }: ContainerResources): number {
   return Math.max(0, Math.floor((bytes(limits.memory) - PROGRAM_BYTES) / CLIENT_BYTES));
 }
@@ -83,8 +93,8 @@ export function proxyMaxClients({ limits }: ContainerResources): number {
  * HAProxy in front of the servers, for clients without Sentinel support. Each proxy finds the master by querying the
  * agents, and holds no password.
  *
- * A replacement starts before a proxy is stopped. The stopping proxy accepts new connections until no node routes to
- * it, and keeps existing connections for the rest of its grace period.
+ * During a rolling update, a new proxy starts before an old one stops. The old proxy accepts new connections until no
+ * node routes to it, and keeps existing connections for the rest of its grace period.
  */
 export class Proxies extends Construct {
   constructor(scope: Construct, id: string, props: ProxiesProps) {

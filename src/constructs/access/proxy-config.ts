@@ -6,11 +6,15 @@ import { defaults, resolvers, sectionsText } from './haproxy.js';
 export interface ProxyConfigProps {
   /** The names of the servers, by ordinal. Their hosts come from the variables `SERVER_<ordinal>`. */
   readonly servers: readonly string[];
-  /** The Services that the proxy serves. */
+  /** The Services that route to the proxy: `master`, `read` or both. */
   readonly roles: readonly ProxyRole[];
   /** The topology's `downAfter`. It determines how many failed health checks mark a server as down. */
   readonly downAfterMs: number;
-  /** The topology may start in the receiving phase. @default false */
+  /**
+   * Whether the topology may start read-only and without a master, while a migration, restore or other site loads its
+   * data.
+   * @default false
+   */
   readonly mayReceive?: boolean;
   readonly threads: number;
   readonly ports: ServerPorts;
@@ -28,30 +32,37 @@ export type ProxyRole = 'master' | 'read';
 
 const PORTS: Record<ProxyRole, number> = { master: MASTER_PROXY_PORT, read: READ_PROXY_PORT };
 
-/** Closes the connections to backup servers as soon as a regular server is available. */
+/**
+ * The HAProxy option that closes the connections to fallback (`backup`) servers as soon as a regular server is
+ * available.
+ */
 const CLOSE_BACKUP_SESSIONS = 'on-marked-up shutdown-backup-sessions';
 
-/** The connections that are reserved for probes and metrics. */
+/** The number of connections that are reserved for probes and metrics. */
 const STATUS_CONNECTIONS = 32;
 
 /**
- * The interval between health checks of an agent, which is also HAProxy's connect timeout for them. A healthy agent
- * holds each request until something changes, or for 250 ms (src/programs/agent/http/long-polls.ts). This interval is
- * therefore the longest delay in noticing a change.
+ * The interval between health checks of an agent. HAProxy also uses it as the connect timeout of a check.
+ *
+ * The checks are long polls: a healthy agent delays its reply until something changes, or for 250 ms
+ * (src/programs/agent/http/long-polls.ts). HAProxy therefore notices a change at most this much later.
  */
 const CHECK_INTERVAL_MS = 100;
-/** The interval between health checks while a server is between up and down. */
+/** The interval between health checks while a server has failed some checks, but is not yet marked as down. */
 const FAST_CHECK_INTERVAL_MS = 300;
-/** The timeout of a health check. It is twice the time for which an agent holds the request. */
+/** The timeout of a health check. It is twice the 250 ms for which a healthy agent delays its reply. */
 const CHECK_TIMEOUT_MS = 500;
 const MIN_FAILURES = 3;
 const MAX_FAILURES = 7;
 /**
- * The number of failed checks after which a master whose agent is down is given up. They take at least six minutes, and
- * the kubelet's restart backoff is at most five.
+ * The number of failed checks after which the proxy stops routing to the last known master if that master's agent is
+ * down. The checks take at least six minutes, which outlasts the kubelet's restart backoff of at most five minutes.
  */
 const LAST_MASTER_FAILURES = 1200;
-/** The timeout of the checks that track the last master. The agent holds these requests for 4 s (long-polls.ts). */
+/**
+ * The timeout of the checks that track the last known master. The agent delays its replies to them for up to 4 s
+ * (long-polls.ts).
+ */
 const LONG_CHECK_TIMEOUT_MS = 5000;
 
 export function hostVariable(ordinal: number): string {
@@ -66,9 +77,9 @@ export function hostVariable(ordinal: number): string {
  * that moment. If an agent only stops responding, its server stays in use for about `downAfter`, so that an agent
  * restart does not affect clients.
  *
- * An agent in a crash loop can be down for minutes while its server keeps working. Each server therefore appears twice
- * in the `master` backend. The entry `-last` is up if the agent's last reply, however old, reported a master. It is
- * used only while no agent reports a master.
+ * An agent in a crash loop can be down for minutes while its server keeps working. The `master` backend therefore has a
+ * second entry for each server, `<server>-last`. That entry is up if the agent's most recent reply, however old,
+ * reported the role master. HAProxy uses it only while no agent currently reports a master.
  */
 export class ProxyConfig {
   constructor(private readonly props: ProxyConfigProps) {}
@@ -106,7 +117,8 @@ export class ProxyConfig {
     return [
       `frontend to-${role}`,
       ...binds(PORTS[role]),
-      // Clients above this limit wait. If they reached the global limit instead, liveness probes would wait too.
+      // Clients above this limit have to wait. Without it, clients could exhaust the global limit, and liveness probes
+      // would have to wait too.
       `maxconn ${Math.floor(clients / roles.length)}`,
       `default_backend ${role}`,
     ];
@@ -116,7 +128,8 @@ export class ProxyConfig {
     const { servers } = this.props;
     return [
       'backend master',
-      // There can be two last masters, if one was lost with its node before its agent could report the change.
+      // Two `-last` entries can be up at once, if an old master's node was lost before its agent could report the
+      // change.
       'option allbackups',
       ...this.checks('master'),
       ...servers.map((server, ordinal) => `server ${server} ${this.host(ordinal)} ${CLOSE_BACKUP_SESSIONS}`),
@@ -126,7 +139,7 @@ export class ProxyConfig {
     ];
   }
 
-  /** A backend without clients. Its health checks track the last known master. */
+  /** Returns the backend whose health checks track the last known master. No client is routed to it. */
   private lastMasters(): string[] {
     return [
       'backend last',
@@ -154,8 +167,9 @@ export class ProxyConfig {
   }
 
   /**
-   * No client is routed to this backend. It lets the proxy start while the topology has no master yet, so that its
-   * Services already have endpoints at the cutover.
+   * Returns a backend that is up while a migration, restore or other site is loading the topology's data. No client is
+   * routed to it. It lets the proxy pass its startup probe without a master, so that the Services already have
+   * endpoints at the cutover.
    */
   private receiving(): string[] {
     return [
@@ -180,8 +194,9 @@ export class ProxyConfig {
   }
 
   /**
-   * The number of consecutive failed checks that mark a server as down. If its node is lost, one reply timeout and the
-   * following connect timeouts take about `downAfter`. The minimum keeps an agent restart from reaching this number.
+   * The number of consecutive failed checks that mark a server as down. It is chosen so that a lost node is detected
+   * after about `downAfter`: the first check times out on the reply, and the others on connecting. `MIN_FAILURES`
+   * ensures that an agent restart does not mark its server as down.
    */
   private get failures(): number {
     const further = Math.round(

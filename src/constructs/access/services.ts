@@ -15,8 +15,9 @@ import type { Profile } from '../topology/profile.js';
 import type { ProxyRole } from './proxy-config.js';
 
 /**
- * A named target is resolved for each pod. The ports `master` and `members` therefore reach both strict and durable pods
- * while a rolling update switches between these profiles.
+ * The ports that the Services can have. Kubernetes resolves a named `targetPort` separately for each pod. `master` and
+ * `members` use names, so that they reach both old and new pods during a rolling update between the strict and durable
+ * profiles.
  */
 const PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },
@@ -52,8 +53,8 @@ export interface PodServicesProps extends PartProps {
  * One Service for each pod of a StatefulSet, and the headless Service that a StatefulSet requires.
  *
  * A server or Sentinel announces the ClusterIP of its Service. That address outlives the pod, so its peers recognize a
- * recreated pod as the same member. The Service also routes to a pod that is not ready, because readiness depends on
- * those peers.
+ * recreated pod as the same member. The Service also routes to a pod that is not ready, because a pod only becomes
+ * ready by communicating with its peers.
  */
 export class PodServices extends Construct {
   constructor(scope: Construct, id: string, props: PodServicesProps) {
@@ -117,7 +118,7 @@ export class SentinelService extends Construct {
   }
 }
 
-/** The `master` or `read` Service. It exposes port 6379 and routes to the proxies' port for that role. */
+/** The `master` or `read` Service. It exposes port 6379, and routes to the proxy pods' port of the same name. */
 export class ProxyService extends Construct {
   constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly role: ProxyRole }) {
     super(scope, id);

@@ -8,7 +8,7 @@ export interface SidecarConfigProps {
   readonly servers: readonly string[];
   readonly ports: ServerPorts;
   readonly clusterDomain: string;
-  /** The time after which a connection with unacknowledged data is closed. */
+  /** The topology's `downAfter`. The sidecar closes a connection if TCP data stays unacknowledged for this long. */
   readonly downAfterMs: number;
   /** Set if the sidecar connects to the servers with TLS. */
   readonly tls?: {
@@ -33,12 +33,12 @@ export interface SidecarVariables {
 
 const PORTS: Record<ProxyRole, keyof SidecarVariables> = { master: 'MASTER_PORT', read: 'READ_PORT' };
 
-/** The directories with the TLS files, next to the configuration's directory. */
+/** The names of the directories with the TLS files. They are siblings of the configuration's directory. */
 export const SIDECAR_TLS_DIRS = { ca: 'tls', certificate: 'certificate' } as const;
 
 /**
  * Returns the HAProxy configuration of the sidecar. The application connects on loopback in plain text, and the sidecar
- * adds any TLS.
+ * encrypts the connection to the server if the topology uses TLS.
  *
  * `scripts/follow.lua` selects the servers, so they have no health checks here and all start disabled.
  */
@@ -59,7 +59,8 @@ export function sidecarConfig(props: SidecarConfigProps): string {
       ...(props.tls?.hasCertificate ? ['ssl-load-extra-del-ext'] : []),
     ],
     defaults(),
-    // Every application pod sends these queries. With a DNS cache of 30 s, a new ClusterIP is still found within a minute.
+    // The interval is long, because every application pod sends these DNS queries. With a DNS cache of 30 s, a new
+    // ClusterIP is still found within a minute.
     resolvers('timeout resolve 20s'),
     ...(['master', 'read'] as const).flatMap((role) => [frontend(role), backend(role, props)]),
   ]);
@@ -111,7 +112,7 @@ function variable(name: keyof SidecarVariables): string {
   return `\${${name}}`;
 }
 
-/** HAProxy expands environment variables only within double quotes. */
+/** Wraps the text in double quotes, because HAProxy expands environment variables only within them. */
 function quoted(text: string): string {
   return `"${text}"`;
 }

@@ -38,7 +38,10 @@ export interface SidecarOptions {
    * @default - none
    */
   readonly certificate?: NameOrResource;
-  /** A copy of the Secret with the CA certificates, under the same key. @default - the topology's Secret */
+  /**
+   * The Secret to read the CA certificates from: a copy of the topology's TLS Secret, with the same key.
+   * @default - the topology's Secret
+   */
   readonly caSecret?: NameOrResource;
 }
 
@@ -48,7 +51,8 @@ export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
 }
 
 /**
- * The number of servers that can be added before application pods must be replaced to find them, such as from 3 to 5.
+ * The number of extra server names in the sidecar's configuration. The topology can grow by this many servers, such as
+ * from 3 to 5, without a restart of the application pods.
  */
 const SPARE_SERVERS = 2;
 const DEFAULT_MEMORY = Size.mebibytes(64);

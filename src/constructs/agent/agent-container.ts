@@ -13,8 +13,9 @@ interface AgentRole {
 }
 
 /**
- * The HTTP port serves the other agents, feeders, metrics collectors and the proxies' health checks. Proxies in clients'
- * pods use a separate port, so that clients can reach nothing else of an agent.
+ * The agent's ports, and the peers that may connect to each. The HTTP port serves the other agents, metrics collectors,
+ * the proxies' health checks and the pods that copy data in or out (`feeders`). Proxy sidecars in application pods use
+ * a separate port that only reports the server's role, so that applications cannot reach the HTTP API.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
   { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders'] },
@@ -29,11 +30,11 @@ export const AGENT_LISTENERS: readonly Listener[] = [
 const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-size=1'] as const;
 
 /**
- * Returns the agent's container. The agent decides when the server and Sentinel start, and in which role. It promotes,
- * demotes and fences in cases in which Sentinel would lose data or time.
+ * Returns the agent's container. The agent decides when the server and Sentinel start, and in which role. It also
+ * promotes servers, demotes them and pauses their writes if Sentinel on its own would lose data or be slower.
  *
- * It is the first sidecar, so it starts first and stops last. While it is down, nothing new starts, and running
- * processes are not affected.
+ * The agent is the first sidecar, so it starts first and stops last. While it is down, no server or Sentinel can start
+ * in the pod, but those that are already running are not affected.
  */
 export function agentContainer(
   { facts, images, resources }: MemberSetProps,
@@ -70,8 +71,9 @@ export function agentContainer(
 }
 
 /**
- * Delays the later containers until the agent has written the file that they mount as /etc/hosts. That depends on DNS.
- * Restarting the agent after ten minutes is harmless.
+ * The agent's startup probe with TLS. It delays the other containers until the agent has written the file that they
+ * mount as /etc/hosts, for which the agent needs DNS. The probe gives up after ten minutes, and the resulting restart
+ * of the agent is harmless.
  */
 const STARTED: Probe = {
   httpGet: { path: '/startedz', port: 'agent' },

@@ -23,11 +23,11 @@ export interface MemberSetProps
 
 /**
  * Returns the container of a server or Sentinel. scripts/launch.sh starts the process when the agent allows it. The
- * container does not mount the password, which is in the configuration that the agent writes.
+ * container does not mount the password's Secret, because the agent writes the password into the configuration.
  *
- * The agent answers the readiness probe. There is no liveness or startup probe. A probe of the agent would kill a
- * healthy server while the agent is down. A probe of the server would need the password, and would kill a server that
- * is loading a large file. Instead, the agent kills a server that has not replied for a minute.
+ * The agent answers the readiness probe. There is no liveness or startup probe. If such a probe queried the agent, it
+ * would kill a healthy server while the agent is down. If it queried the server, it would need the password, and would
+ * kill a server that is loading a large file. Instead, the agent kills a server that has not replied for a minute.
  */
 export function engineContainer(
   part: 'redis' | 'sentinel',
@@ -56,12 +56,15 @@ export function engineContainer(
   };
 }
 
-/** The name `redis` always belongs to the port that the master's clients use, which is the relay's if there is one. */
+/**
+ * Returns the server's container port. The name `redis` always denotes the port that clients connect to. In the durable
+ * profile, that port is on the gateway, so the server's own port is named `server`.
+ */
 function serverPort({ holdsReplies }: AgentFacts) {
   return { name: holdsReplies ? 'server' : 'redis', containerPort: REDIS_PORT };
 }
 
-/** Runs a script through the shell, because ConfigMap files are not executable. */
+/** Returns the command that runs a script. It uses the shell, because ConfigMap files are not executable. */
 function script(name: 'launch.sh' | 'hand-over.sh', ...args: string[]): string[] {
   return ['/bin/sh', `${CONFIG_DIR}/${name}`, ...args];
 }

@@ -31,16 +31,27 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly quorum: number;
   /** The port on which Sentinel itself listens. */
   readonly sentinelPort: number;
-  /** Whether clients reach the server through the gateway's relay. */
+  /**
+   * Whether clients reach the server through the `durable` profile's relay, a proxy that delays replies until replicas
+   * have the data.
+   */
   readonly holdsReplies: boolean;
   readonly persistent: 'yes' | 'snapshots' | 'no';
-  /** A new topology waits for a mover or a restore Job to load its data. */
+  /**
+   * Whether a new topology starts read-only, and waits for a migration, a restore or the other site to load its data.
+   */
   readonly mayReceive: boolean;
-  /** The topology has `standbyOf`, so its bridge may demote it. @default false */
+  /**
+   * Whether the topology is one site of an active-standby pair (`standbyOf`), so that it may be demoted to standby.
+   * @default false
+   */
   readonly isSite?: boolean;
-  /** The topology has `standbyOf: none`. @default false */
+  /** Whether the topology has left an active-standby pair (`standbyOf: none`). @default false */
   readonly isFormerSite?: boolean;
-  /** The `restore` command can make the topology wait in the same way, by creating a ConfigMap. @default false */
+  /**
+   * Whether `cdkrs restore` can make the topology wait for its data as with `mayReceive`, by creating a ConfigMap.
+   * @default false
+   */
   readonly mayRecover?: boolean;
   /** The memory limit of a server. */
   readonly memory: Size;
@@ -68,9 +79,10 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 }
 
 /**
- * The time for which a Sentinel tries to be elected. Sentinel's default is 10 s, but an election either succeeds within
- * milliseconds or fails. For example, if one of three Sentinels is lost with the master's node, one survivor may vote
- * for itself and the other for an agent. The agents can continue as soon as the Sentinel gives up.
+ * How long a Sentinel waits to be elected as the leader of a failover. Sentinel's default is 10 s, but an election
+ * either succeeds within milliseconds or fails. For example, if one of three Sentinels is lost with the master's node,
+ * one survivor may vote for itself and the other for an agent. The agents can continue the failover as soon as the
+ * Sentinel gives up.
  */
 const ELECTION_TIMEOUT = Duration.seconds(1);
 
@@ -126,7 +138,11 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
   ];
 }
 
-/** The ConfigMap is not part of the manifests, so a recovery needs no change in Git, and leaves none behind. */
+/**
+ * Returns the variable `RECEIVE`, which makes the topology wait for a restore. Its value comes from an optional
+ * ConfigMap that `cdkrs restore` creates. That ConfigMap is not part of the manifests, so a restore needs no change in
+ * Git.
+ */
 function receiveOnRecovery(topology: string): EnvVar {
   const configMapKeyRef = { name: new Names(topology).recovery, key: 'receive', optional: true };
   return { name: 'RECEIVE', valueFrom: { configMapKeyRef } };

@@ -10,8 +10,8 @@ import type { ApplicationUser, DefaultUser } from './users.js';
  */
 export class SentinelAuth {
   /**
-   * No password, for clients that cannot log in to a Sentinel, such as Harbor's jobservice. It is refused with an open
-   * network, unless `allowInsecureAuth` is set.
+   * No password, for clients that cannot log in to a Sentinel, such as Harbor's jobservice. Validation rejects this if
+   * the NetworkPolicy does not restrict clients, unless `allowInsecureAuth` is set.
    */
   static none(): SentinelAuth {
     return new SentinelAuth(undefined);
@@ -30,7 +30,7 @@ export class SentinelAuth {
     readonly secret: NamedSecret | undefined,
   ) {}
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }
 
@@ -65,8 +65,9 @@ export interface AuthOptions {
    */
   readonly users?: readonly ApplicationUser[];
   /**
-   * Access to the Redis `default` user if `users` is set. `closed` disables the user. `open` accepts the topology's
-   * password. `used` also makes the topology's own components log in as that user.
+   * The state of the Redis `default` user if `users` is set. `closed` disables the user. With `open`, clients can log
+   * in as that user with the topology's password. `used` is like `open`, but the topology's own components also log in
+   * as that user.
    * @default closed
    */
   readonly defaultUser?: DefaultUser;
@@ -126,15 +127,15 @@ export type AuthSource =
 /**
  * The source of the password for servers and Sentinels.
  *
- * A password is never generated at synth time, because each run would give a different one and put it in version control.
+ * A password is never generated at synth time, because it would change with every synth and end up in version control.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { auth: Auth.fromSecret('cache-auth', { users: [{ name: 'shop' }] }) });
  */
 export class Auth {
   /**
-   * No password. Every client that can connect may read, write and delete all data, so it is refused with an open
-   * network, unless `allowInsecureAuth` is set.
+   * No password. Every client that can connect may read, write and delete all data, so validation rejects this if the
+   * NetworkPolicy does not restrict clients, unless `allowInsecureAuth` is set.
    */
   static none(): Auth {
     return new Auth({ kind: 'none' }, { sentinels: SentinelAuth.none() });
@@ -159,7 +160,9 @@ export class Auth {
     return new Auth({ kind: 'generated', ...props }, { sentinels, users, defaultUser });
   }
 
-  /** Writes the password into the manifests in plain text. It requires `allowInsecureAuth`, and is for development only. */
+  /**
+   * Writes the password into the manifests in plain text. It requires `allowInsecureAuth`, and is for development only.
+   */
   static literal(password: string, props: AuthOptions = {}): Auth {
     return new Auth({ kind: 'literal', password }, props);
   }
@@ -184,6 +187,6 @@ export class Auth {
     this.defaultUser = defaultUser;
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

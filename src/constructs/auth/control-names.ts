@@ -1,13 +1,16 @@
 // ACL rules that keep applications away from the channels and the key that control failovers.
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
 
-/** Sentinels announce themselves and the master on this channel of the servers, and accept any message on it. */
+/**
+ * The Pub/Sub channel on the servers on which Sentinels announce themselves and the master. Sentinels trust every
+ * message on this channel.
+ */
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
 /** The channels on which only Sentinels and agents may publish. */
 const CONTROL_CHANNELS: readonly string[] = [HELLO_CHANNEL, CONFIRM_CHANNEL, LEASE_CHANNEL];
 
-/** The ACL names that include PUBLISH. */
+/** The names by which an ACL rule can refer to PUBLISH: the command itself and its categories. */
 const PUBLISH_NAMES = ['publish', '@all', '@pubsub', '@fast'];
 
 /** Whether these ACL rules, applied in order, allow PUBLISH. */
@@ -17,8 +20,9 @@ export function allowsPublish(commands: readonly string[]): boolean {
 }
 
 /**
- * ACL rules that restrict PUBLISH to all channels except the control channels. ACLs cannot deny a channel, so a selector
- * lists the complement. Subscriptions stay in the root permissions, because `PSUBSCRIBE` needs `&*` itself.
+ * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`. ACLs cannot deny a channel, so an ACL
+ * selector lists patterns that match all other channels. Subscriptions stay outside the selector, because `PSUBSCRIBE`
+ * needs the literal pattern `&*`.
  */
 export function publishExceptControlChannels(): string[] {
   const patterns = complementOf(CONTROL_CHANNELS, '').map((pattern) => `&${pattern}`);
@@ -32,25 +36,29 @@ function parseKeyPattern(pattern: string): { readonly access: string; readonly g
 }
 
 /**
- * The ACL rules for one of a user's key patterns. Write access to `*` excludes the agents' mark, because a forged mark could
- * get a stale replica promoted. Read access keeps the literal `*`, which `SORT … BY` and search modules require.
+ * Returns the ACL rules for one of a user's key patterns. Write access to `*` excludes `MARK_KEY`, in which agents
+ * record the replication position, because a forged value could get a stale replica promoted. Read access keeps the
+ * literal `*`, which `SORT … BY` and search modules require.
  */
 export function keyRules(pattern: string): string[] {
   const { access, glob } = parseKeyPattern(pattern);
   const sign = access === 'RW' ? '~' : `%${access}~`;
   if (glob !== '*' || access === 'R') return [sign + glob];
-  // No glob with a wildcard matches the empty key name, so it gets an empty pattern.
+  // None of these patterns matches the key whose name is the empty string, so an empty pattern is added for it.
   const writable = [...complementOf([MARK_KEY], ''), ''].map((other) => sign + other);
   return access === 'RW' ? ['%R~*', ...writable] : writable;
 }
 
-/** Whether a key pattern other than `*` allows writing the agents' mark. */
+/** Whether a key pattern other than `*` allows writing `MARK_KEY`, in which agents record the replication position. */
 export function allowsWritingMark(pattern: string): boolean {
   const { access, glob } = parseKeyPattern(pattern);
   return access !== 'R' && glob !== '*' && matches(glob, MARK_KEY);
 }
 
-/** Glob patterns for every name that starts with `prefix` and is not in `names`. All of `names` start with `prefix`. */
+/**
+ * Returns glob patterns that match every name that starts with `prefix`, except `names`. Each of `names` must start
+ * with `prefix`.
+ */
 function complementOf(names: readonly string[], prefix: string): string[] {
   if (names.includes(prefix)) return [`${prefix}?*`];
   const nextCharacters = [...new Set(names.map((name) => name.charAt(prefix.length)))];
@@ -66,7 +74,10 @@ export function controlChannelMatching(pattern: string): string | undefined {
   return CONTROL_CHANNELS.find((channel) => matches(pattern, channel));
 }
 
-/** Tracks every position that the tokens can reach, so that many `*` cannot cause exponential backtracking. */
+/**
+ * Whether a Redis glob pattern matches a name. It tracks all reachable positions in the name at once, so that a pattern
+ * with many `*` cannot cause exponential backtracking.
+ */
 function matches(glob: string, name: string): boolean {
   // Redis also accepts a character class that is never closed.
   const tokens = glob.match(/\[(?:\\.|[^\]])*\]?|\\.|./gs) ?? [];

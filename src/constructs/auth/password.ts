@@ -9,7 +9,7 @@ import { type ListedUser, VERIFICATION_USER } from './users.js';
 
 export interface PasswordProps extends PartProps {
   readonly auth: Auth;
-  /** The users whose passwords are stored in Secrets. */
+  /** The ACL users whose passwords are stored in Secrets, instead of being derived from the topology's password. */
   readonly listed: readonly ListedUser[];
   /** The default image of the Job that generates the password. */
   readonly image: string;
@@ -82,8 +82,8 @@ export function secretsOf(topology: string, { source, sentinels }: Auth): Secret
 }
 
 /**
- * Returns the Secret key with the servers' password. Pods wait for a Secret that the topology creates. A Secret that
- * the user provides is optional, so that the pods can start and log that it is missing.
+ * Returns the Secret key with the servers' password. If the topology creates the Secret, pods wait for it. If the user
+ * provides the Secret, it is mounted as optional, so that the pods can start and log that it is missing.
  */
 function secretOf(topology: string, source: AuthSource): SecretKey | undefined {
   const ofTopology = new Names(topology).secret;
@@ -116,7 +116,8 @@ function externalSecret(
     target: { name, creationPolicy: 'Owner', deletionPolicy: 'Retain' },
     data: [
       { secretKey: key, remoteRef: remoteRef(property) },
-      // Each user's password is a property of the same entry, named like its key.
+      // Each user's password comes from the same entry in the secret store, from the property that has the name of the
+      // user's Secret key.
       ...further.map((each) => ({ secretKey: each, remoteRef: remoteRef(each) })),
     ],
   };

@@ -10,14 +10,15 @@ export interface ApplicationUser {
   readonly name: string;
   /**
    * The key patterns that the user may read and write, such as `shop:*`. The prefix `%R~` makes a pattern read-only.
-   * `*` does not allow writing the agents' key `redis-sentinel:agent:mark`, and any other writable pattern that matches it
-   * is refused.
+   * Applications must not write the key `redis-sentinel:agent:mark`, which controls failovers. `*` therefore excludes
+   * that key from writes, and validation rejects any other writable pattern that matches it.
    * @default ['*']
    */
   readonly keys?: readonly string[];
   /**
-   * The Pub/Sub channel patterns that the user may access. `*` does not allow publishing on the channels of Sentinel and
-   * the agents, and any other pattern that matches one of them is refused.
+   * The Pub/Sub channel patterns that the user may access. Applications must not publish on the channels that Sentinels
+   * and agents use. `*` therefore excludes those channels from publishing, and validation rejects any other pattern
+   * that matches one of them.
    * @default ['*']
    */
   readonly channels?: readonly string[];
@@ -46,8 +47,9 @@ export interface UserSecret {
 }
 
 /**
- * The access to the Redis `default` user if there are ACL users. To add users to a running topology, roll out `used`,
- * then `open`, then `closed`.
+ * The state of the Redis `default` user if there are ACL users: disabled (`closed`), enabled (`open`), or enabled and
+ * used by the topology's own components (`used`). To add users to a running topology, roll out `used`, then `open`,
+ * then `closed`.
  * @useDeclaredType
  */
 export type DefaultUser = (typeof DEFAULT_USERS)[number];
@@ -59,7 +61,7 @@ export const VERIFICATION_USER = 'verification';
 /** The names that application users may not have. */
 export const RESERVED_USERS: readonly string[] = ['default', ...INTERNAL_USERS, BACKUP_USER, VERIFICATION_USER];
 
-/** An ACL user whose password is stored in a Secret instead of being derived. */
+/** An ACL user whose password is stored in a Secret instead of being derived from the topology's password. */
 export interface ListedUser {
   /** The ACL user name. */
   readonly name: string;

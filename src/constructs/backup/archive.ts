@@ -13,7 +13,10 @@ export interface ArchiveProps extends BackupPodProps {
   readonly backup: ResolvedBackup;
 }
 
-/** Each segment is uploaded in one request. rclone gives up early, because the archiver retries and reports the error. */
+/**
+ * The environment of the archiver's rclone sidecar. Each segment (a file of archived writes) is uploaded in one
+ * request. rclone gives up early, because the archiver itself retries and reports the error.
+ */
 const RCLONE = {
   RCLONE_STREAMING_UPLOAD_CUTOFF: '16M',
   RCLONE_TIMEOUT: '30s',
@@ -21,18 +24,24 @@ const RCLONE = {
   RCLONE_LOW_LEVEL_RETRIES: '2',
 };
 
-/** The archiver uses 95 MiB at 2,000 writes a second, plus up to 64 MiB while the bucket is unavailable. */
+/**
+ * The archiver's resources. It uses 95 MiB at 2,000 writes per second, plus up to 64 MiB while the bucket is
+ * unavailable.
+ */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '50m', memory: Size.mebibytes(192) },
   limits: { memory: Size.mebibytes(512) },
 };
-/** rclone uses 129 MiB at the same load. */
+/** The resources of the rclone sidecar. It uses 129 MiB at 2,000 writes per second. */
 const RCLONE_RESOURCES: ContainerResources = {
   requests: { cpu: '10m', memory: Size.mebibytes(160) },
   limits: { memory: Size.mebibytes(256) },
 };
 
-/** The pod that uploads all writes every few seconds, for point-in-time recovery. It keeps no state of its own. */
+/**
+ * The archiver: a Deployment that uploads all writes every few seconds, for point-in-time recovery. It keeps no state
+ * of its own.
+ */
 export class Archive extends Construct {
   constructor(scope: Construct, id: string, props: ArchiveProps) {
     super(scope, id);

@@ -13,8 +13,9 @@ export interface BackupPasswordOptions {
 }
 
 /**
- * Returns the Secret of the ACL user `backup`, and adds the Job that generates it unless the user names one. The password
- * is independent of the topology's, so backup pods never hold a password that can write.
+ * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
+ * `backup.passwordSecret` is set. The password is independent of the topology's password, so backup pods never hold a
+ * password that allows writes.
  */
 export function addBackupPassword(scope: Construct, part: PartProps, options: BackupPasswordOptions): SecretKey {
   const existing = options.backup?.passwordSecret;

@@ -16,13 +16,16 @@ import type { ResolvedBackup, ResolvedRestore } from './resolved.js';
 import { restoreTemplate } from './restore-job.js';
 import { restoreTestTemplate, type TestServer } from './restore-test.js';
 
-/** A run that missed its time, for example while the cluster was down, still starts within this period. */
+/** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
 const CATCH_UP_SECONDS = 12 * 3600;
-/** rclone retries each request for about four minutes, so three attempts outlast a bucket outage of ten minutes. */
+/**
+ * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so three
+ * attempts outlast a bucket outage of ten minutes.
+ */
 const RETRIES = 2;
-/** A restore test may have to wait for a node with enough free memory. */
+/** The deadline of a restore test. It is long, because the pod may have to wait for a node with enough free memory. */
 const RESTORE_TEST_TIMEOUT_SECONDS = 6 * 3600;
-/** A suspended CronJob still needs a valid schedule. */
+/** A placeholder schedule for suspended CronJobs, for which Kubernetes still requires a valid one. */
 const UNUSED_SCHEDULE = '0 0 1 1 *';
 
 export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
@@ -33,10 +36,11 @@ export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
 }
 
 /**
- * The CronJobs that take and test backups, the archiver, and the Job that loads a backup into a new topology.
+ * The CronJobs that take and test backups, the Deployment that archives writes for point-in-time recovery, and the Job
+ * that loads a backup into a new topology.
  *
- * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. The `restore` command creates its
- * Jobs from these CronJobs, so the CronJobs that have no schedule exist too, and are suspended.
+ * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. `cdkrs restore` uses these CronJobs
+ * as templates for its Jobs. A CronJob that has no schedule is therefore still created, but suspended.
  */
 export class Backups extends Construct {
   constructor(scope: Construct, id: string, props: BackupsProps) {
@@ -82,7 +86,10 @@ export class Backups extends Construct {
     addObject(this, 'ServiceAccount', 'ServiceAccount', account, { automountServiceAccountToken: false });
   }
 
-  /** Runs never overlap, so without a deadline one stuck Job would block all later runs. */
+  /**
+   * Adds a CronJob, which is suspended if `schedule` is undefined. Its runs never overlap, so a scheduled Job needs a
+   * deadline. Otherwise, one stuck Job would block all later runs.
+   */
   private addCronJob(
     id: string,
     props: BackupsProps,

@@ -18,27 +18,33 @@ import type { BackupLocation } from './resolved.js';
 
 /** The settings that all pods of the backup program share. */
 export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
-  /** Whether the topology uses ACL users internally. A restore then logs in as `mover`. */
+  /** Whether the topology's own components log in as ACL users. A restore then logs in as the user `mover`. */
   readonly hasUsers: boolean;
-  /** Whether the topology has `standbyOf`. A standby has no Sentinels, so backups then start from server 0. */
+  /**
+   * Whether the topology is one site of an active-standby pair (`standbyOf`). A standby runs no Sentinels, so backups
+   * then get the address of server 0 too.
+   */
   readonly isSite: boolean;
   /** The labels that let the pods through the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
   readonly images: { readonly node: string; readonly rclone: string };
   /** The resources of the container that runs the program. */
   readonly resources: ContainerResources;
-  /** The ConfigMaps with the program. */
+  /** The names of the ConfigMaps that hold the backup program. */
   readonly program: readonly string[];
 }
 
-/** What a container needs to connect to the topology. */
+/** The variables, mounts and volumes that a container needs to connect to the topology. */
 export interface TopologyAccess {
   readonly env: readonly EnvVar[];
   readonly mounts: readonly VolumeMount[];
   readonly volumes: readonly Volume[];
 }
 
-/** Access as the `backup` user, which can replicate but not write. The topology's own password is not mounted. */
+/**
+ * Returns the variables and volumes for connecting as the ACL user `backup`, which can replicate but not write. The
+ * topology's own password is not mounted.
+ */
 export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
   const { secrets, tls } = props;
   const password = secrets.users?.[BACKUP_USER];

@@ -9,17 +9,17 @@ import type { EgressTarget } from '../network/exposure.js';
 import type { BackupLocation } from './resolved.js';
 import serveRclone from './scripts/serve-rclone.sh';
 
-/** The scripts of the sidecar, by their names in the program's ConfigMap. */
+/** The rclone sidecar's scripts, by their file names in the backup program's ConfigMap. */
 export const RCLONE_SCRIPTS = { 'serve-rclone.sh': serveRclone } as const;
 
 const CONFIG_DIR = '/etc/redis-sentinel/rclone';
 const SOCKET_DIR = '/run/rclone';
 export const RCLONE_SOCKET = `${SOCKET_DIR}/socket`;
 export const RCLONE_SOCKET_MOUNT: VolumeMount = { name: 'rclone-socket', mountPath: SOCKET_DIR };
-/** The mount point of a PVC that replaces a bucket. */
+/** The mount point of the PVC, if backups are stored on a PVC instead of in a bucket. */
 export const CLAIM_DIR = '/backups';
 
-/** rclone buffers a few upload chunks of 5 MiB at a time. */
+/** The rclone sidecar's resources. rclone buffers a few upload chunks of 5 MiB at a time. */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '100m', memory: Size.mebibytes(256) },
   limits: { memory: Size.mebibytes(256) },
@@ -55,14 +55,14 @@ export function rcloneVolumes(place: BackupLocation, props: PartProps): Volume[]
   ];
 }
 
-/** Returns the egress that the sidecars of these places need. */
+/** Returns the NetworkPolicy egress targets that rclone needs to reach these backup locations. */
 export function bucketEgress(places: readonly (BackupLocation | undefined)[]): EgressTarget[] {
   const remotes = places.flatMap((place) => (place && (place.claim === undefined || place.egress) ? [place] : []));
   if (remotes.some(({ egress }) => egress === undefined)) return ['anything'];
   return [...new Set(remotes.flatMap(({ egress = [] }) => egress))];
 }
 
-/** Whether one sidecar can reach both places. */
+/** Whether two backup locations use the same rclone Secret and PVC, so that one rclone sidecar can reach both. */
 export function sharesRemote(one: BackupLocation, other: BackupLocation, props: PartProps): boolean {
   return secretOf(one, props) === secretOf(other, props) && one.claim === other.claim;
 }

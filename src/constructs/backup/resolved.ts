@@ -9,29 +9,32 @@ export interface BackupServiceAccountOptions {
   readonly name?: string;
   /** Annotations of the created ServiceAccount, such as `eks.amazonaws.com/role-arn` for IRSA. @default - none */
   readonly annotations?: Labels;
-  /** Labels of the pods that use it, such as `azure.workload.identity/use`. @default - none */
+  /** Labels of the pods that use the ServiceAccount, such as `azure.workload.identity/use`. @default - none */
   readonly podLabels?: Labels;
 }
 
-/** The folder of a topology name, and how pods reach it. */
+/** The folder that holds a topology's backups, and the settings that pods need to reach it. */
 export interface BackupLocation {
   /** An rclone path, or a path below `/backups` if `claim` is set. */
   readonly folder: string;
   /** The Secret with `rclone.conf`. */
   readonly config?: string;
-  /** The PVC that replaces a bucket. */
+  /** The PVC that holds the backups, if they are not stored in a bucket. */
   readonly claim?: string;
-  /** The ServiceAccount of the pods. Undefined for the default one. */
+  /** The ServiceAccount of the pods. Undefined if the generated ServiceAccount is used unchanged. */
   readonly serviceAccount?: BackupServiceAccountOptions;
-  /** The egress rules that lead to the bucket. Undefined for the default. */
+  /**
+   * The NetworkPolicy egress rules that allow access to the bucket. If undefined, all egress is allowed, unless `claim`
+   * is set.
+   */
   readonly egress?: readonly NetworkEgressRule[];
 }
 
 /** The backup settings, with defaults filled in. */
 export interface ResolvedBackup extends BackupLocation {
-  /** A cron expression in UTC. */
+  /** The backup schedule, as a cron expression in UTC. */
   readonly schedule: string;
-  /** Undefined if nothing is ever deleted. */
+  /** The number of backups to keep. Undefined if backups are never deleted. */
   readonly retention?: RetentionPolicy;
   /** The deadline of a backup Job. */
   readonly timeoutSeconds: number;
@@ -45,8 +48,10 @@ export interface ResolvedBackup extends BackupLocation {
 
 /** The restore settings, with defaults filled in. */
 export interface ResolvedRestore extends BackupLocation {
-  /** The incarnation and the point in time to restore. */
+  /**
+   * Selects the backup or point in time to restore, and the installation of the topology (incarnation) that it is from.
+   */
   readonly selector: RestoreSelector;
-  /** Whether the archive may load functions. */
+  /** Whether the restore accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes. */
   readonly allowFunctions: boolean;
 }

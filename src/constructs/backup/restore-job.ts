@@ -9,9 +9,10 @@ import { sharesRemote } from './rclone.js';
 import type { BackupLocation, ResolvedRestore } from './resolved.js';
 
 /**
- * The pod that loads a backup into a receiving topology. It acts as the master of server 0 and signs orders, so unlike
- * the other backup pods it needs the topology's password.
- * @param own the place of the topology's own backups, which the pod checks for newer data
+ * Returns the template of the pod that loads a backup into a topology that is waiting for its data. The pod acts as the
+ * master of server 0 and signs its requests to the agent. Unlike the other backup pods, it therefore needs the
+ * topology's password.
+ * @param own the location of the topology's own backups, which the pod checks for newer data
  */
 export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {
   const side = { ...props, isFeeder: true, user: props.hasUsers ? ('mover' as const) : undefined };

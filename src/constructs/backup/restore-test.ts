@@ -9,7 +9,7 @@ import { resourcesSpec } from '../kube/resources.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import type { BackupLocation } from './resolved.js';
 
-/** A replica writes the dump to this directory before it loads it. */
+/** The directory in which the test server, acting as a replica, stores the dump before it loads it. */
 const DUMP_DIR = '/dump';
 
 /** The disposable server of a restore test. It has the image and the configuration of the topology's servers. */
@@ -19,7 +19,7 @@ export interface TestServer {
   readonly engine: string;
   /** The ConfigMap with the topology's `redis.conf`. */
   readonly config: string;
-  /** The memory of a full data set. This server has no clients, replicas or forks. */
+  /** The memory that the test server needs for a full data set. It needs none for clients, replicas or forks. */
   readonly dataMemory: Size;
   /** The memory limit of the topology's servers. */
   readonly memory: Size;
@@ -29,7 +29,10 @@ export interface RestoreTestProps extends BackupPodProps {
   readonly server: TestServer;
 }
 
-/** A pod that restores a backup into a disposable server. It has no password, and only asks the agents for the ID. */
+/**
+ * Returns the template of a pod that restores a backup into a disposable server. The pod has no password. It contacts
+ * the topology only to ask the agents for the ID of the installation whose backups it should test.
+ */
 export function restoreTestTemplate(props: RestoreTestProps, place: BackupLocation): PodTemplate {
   const { server, servers = [] } = props;
   const env = variables({ AGENTS: servers.map((host) => `${host}:${AGENT_PORT}`).join(','), SERVER_PORT: REDIS_PORT });

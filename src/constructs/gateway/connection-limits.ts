@@ -3,11 +3,13 @@ import { sentinelMaxClients } from '../sentinel/sentinel-config.js';
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
-/** Node.js itself, and the fronts' buffers. */
+/** The gateway's memory without clients: Node.js itself, and the buffers of its Sentinel proxies (fronts). */
 const BASE_BYTES = 64 * MIB;
-/** The buffers of the relay in the `durable` profile. */
+/** The memory for the buffers of the relay, the gateway's proxy in front of the server in the `durable` profile. */
 const RELAY_BYTES = 64 * MIB;
-/** The memory of one subscribed client with its connection to Sentinel. Measured: 14 KiB, and about 100 KiB with TLS. */
+/**
+ * The memory of one subscribed client with its connection to Sentinel. Measured: 14 KiB, and about 100 KiB with TLS.
+ */
 const CONNECTION_BYTES = { plain: 16 * KIB, tls: 128 * KIB };
 
 /** The smallest memory limit of the `gateway` container, in bytes. */
@@ -23,8 +25,9 @@ interface FrontResources {
 }
 
 /**
- * Returns the connection limits of a pod's fronts. External clients get at most half of Sentinel's `maxclients`, so that
- * they cannot lock out the other Sentinels or in-cluster clients.
+ * Returns the connection limits of the gateway's Sentinel proxies (fronts), for in-cluster and for external clients.
+ * External clients get at most half of Sentinel's `maxclients`, so that they cannot lock out the other Sentinels or
+ * in-cluster clients.
  */
 export function frontConnectionLimits({ gatewayMemory, sentinelMemory, holdsReplies, hasTls }: FrontResources) {
   const spareBytes = gatewayMemory - BASE_BYTES - (holdsReplies ? RELAY_BYTES : 0);

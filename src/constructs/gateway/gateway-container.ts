@@ -17,8 +17,9 @@ import { frontConnectionLimits } from './connection-limits.js';
 export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
 
 /**
- * Returns the `gateway` sidecar, or an empty list if the pod needs none. It runs the relay of the `durable` profile, and
- * the fronts that rewrite the addresses in Sentinel's replies.
+ * Returns the `gateway` sidecar, or an empty list if the pod needs none. The gateway runs two kinds of proxy. The relay
+ * delays the server's replies in the `durable` profile until replicas have the data. The fronts rewrite the addresses
+ * in Sentinel's replies.
  */
 export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): ContainerSpec[] {
   const { external, facts, images, resources } = props;

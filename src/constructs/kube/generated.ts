@@ -1,6 +1,6 @@
 import * as k8s from './k8s.js';
 
-/** The generated class of each built-in kind that this library creates. */
+/** The generated cdk8s-plus class of each built-in Kubernetes kind that this library creates. */
 const KINDS = {
   ConfigMap: k8s.KubeConfigMap,
   CronJob: k8s.KubeCronJob,
@@ -16,7 +16,10 @@ const KINDS = {
   StatefulSet: k8s.KubeStatefulSet,
 } as const;
 
-/** The fields that the classes for Kubernetes 1.27 would drop. They are patched into the rendered manifest. */
+/**
+ * The fields that the generated classes would drop, as they are for Kubernetes 1.27. They are patched into the rendered
+ * manifest.
+ */
 const PATCHED_FIELDS = [
   // Native sidecars are enabled by default since Kubernetes 1.29.
   /\.initContainers\.\d+\.restartPolicy$/,
@@ -50,7 +53,10 @@ interface JsonNames {
   setHostnameAsFqdn: 'setHostnameAsFQDN';
 }
 
-/** A generated type in the form that a manifest has: plain strings and numbers, and read-only lists. */
+/**
+ * Converts a generated cdk8s-plus type to the form that it has in a manifest: plain strings and numbers, and read-only
+ * lists.
+ */
 export type PlainManifest<T> = T extends readonly (infer Item)[]
   ? readonly PlainManifest<Item>[]
   : T extends Date
@@ -72,7 +78,10 @@ export function isBuiltIn(kind: string): kind is BuiltInKind {
   return Object.hasOwn(KINDS, kind);
 }
 
-/** Marks an object that a user wrote. It bypasses the generated classes, so it may use fields of any Kubernetes version. */
+/**
+ * Marks an object so that it is copied into the manifest unchanged. An object from the user then bypasses the generated
+ * classes, and may use fields of any Kubernetes version.
+ */
 export function verbatim<T extends object>(value: T): T {
   return { ...value, [VERBATIM]: true };
 }
@@ -80,8 +89,8 @@ export function verbatim<T extends object>(value: T): T {
 /**
  * Renders a manifest with the generated class of its kind.
  *
- * The caller wraps the result in a plain `ApiObject`. An instance of the generated class would render again after the
- * user's JSON patches, and would silently drop their quantities and newer fields.
+ * The caller wraps the result in a plain `ApiObject`. An instance of the generated class would render the manifest
+ * again after the user's JSON patches, and would silently drop any quantities and newer fields that the patches add.
  *
  * @throws Error if the class drops or changes a field that is not in `PATCHED_FIELDS`.
  */
@@ -107,7 +116,10 @@ function toProps(value: unknown, path: string): unknown {
   return typeof value === 'string' ? union.fromString(value) : union.fromNumber(value);
 }
 
-/** Adds the patched and verbatim fields to `rendered`, and checks that it has every other field of `given`. */
+/**
+ * Copies the fields that are in `PATCHED_FIELDS` or marked by `verbatim()` from `given` to `rendered`. Throws if
+ * `rendered` lacks any other field of `given`.
+ */
 function patch(rendered: Record<string, unknown>, given: object, parent: string, kind: string): void {
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined || value === rendered[key]) continue;

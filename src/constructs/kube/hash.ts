@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 
-/** The digest of a string of at least this length is cached, so that each program is hashed only once. */
+/**
+ * The length, in characters, from which a string's digest is cached, so that each bundled program is hashed only once.
+ */
 const LONG_TEXT = 4096;
 const digests = new Map<string, string>();
 

@@ -20,13 +20,13 @@ export interface PartProps {
   readonly labels?: Labels;
   /** Additional annotations for every object. @default - none */
   readonly annotations?: Labels;
-  /** What all pods have in common. @default - see PodOptions */
+  /** The options that apply to all pods. @default - see PodOptions */
   readonly pod?: PodOptions;
   /** A function that changes each pod's spec. @default - the pods are not changed */
   readonly podTemplate?: PodTemplateHook;
   /** The sources of the shell, Node.js and the programs. @default - the official images, and ConfigMaps */
   readonly runtime?: RuntimeImages;
-  /** The CPU limit of containers that have none. @default - no limit */
+  /** The CPU limit of containers without a CPU limit of their own. @default - no limit */
   readonly defaultCpuLimit?: string;
 }
 
@@ -198,12 +198,18 @@ export function addObject<K extends keyof Bodies>(
   return new ApiObject(scope, id, { apiVersion: CUSTOM_API_VERSIONS[kind as keyof CustomBodies], kind, ...fields });
 }
 
-/** Stops a service mesh from detecting the protocol, which delays connections, and from retrying the agents' HTTP requests. */
+/**
+ * Declares each port of a Service as plain TCP. A service mesh then skips protocol detection, which delays connections,
+ * and does not retry the agents' HTTP requests.
+ */
 function withOpaquePorts({ spec }: Bodies['Service']): Bodies['Service'] {
   return { spec: { ...spec, ports: spec?.ports?.map((port) => ({ appProtocol: 'tcp', ...port })) } };
 }
 
-/** Flux's `postBuild` substitution would rewrite the dollar signs in programs, scripts, dashboards and HAProxy's files. */
+/**
+ * Disables Flux's `postBuild` substitution for a ConfigMap that contains a dollar sign. The substitution would corrupt
+ * programs, scripts, dashboards and HAProxy's files.
+ */
 function protectedFromFlux(metadata: Metadata, { data = {} }: { readonly data?: object }): Metadata {
   if (!Object.values(data).some((text) => String(text).includes('$'))) return metadata;
   return {

@@ -7,7 +7,9 @@ const MIB = 2 ** 20;
 /** The space for one container's logs. The kubelet's default is five files of 10 MiB. */
 const LOG_BYTES = 50 * MIB;
 
-/** Gives each container without a CPU limit this one, or its own request if that is higher. */
+/**
+ * Sets the CPU limit of each container that has none to `limit`, or to the container's CPU request if that is higher.
+ */
 export function withCpuLimit(pod: PodSpec, limit: string | undefined): PodSpec {
   if (limit === undefined) return pod;
   return mapContainers(pod, (container) => {
@@ -18,9 +20,9 @@ export function withCpuLimit(pod: PodSpec, limit: string | undefined): PodSpec {
 }
 
 /**
- * Requests the ephemeral storage that a pod's `emptyDir` volumes on disk may use. Otherwise a default limit, from a
- * LimitRange or GKE Autopilot, evicts the pod. The kubelet compares the usage of the whole pod with the sum of its
- * limits, so the limit covers the logs of all containers too.
+ * Adds an ephemeral storage request and limit that cover the pod's disk-backed `emptyDir` volumes. Otherwise, a default
+ * limit from a LimitRange or GKE Autopilot would evict the pod. The amount includes the logs of all containers, because
+ * the kubelet compares the usage of the whole pod with the sum of its containers' limits.
  */
 export function withEphemeralStorage(pod: PodSpec): PodSpec {
   const onDisk = pod.volumes.filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');

@@ -18,15 +18,20 @@ export interface RuntimeImages {
 
 const SHELL = '/bin/sh';
 const SHELL_DIR = '/run/redis-sentinel-shell';
-/** Kubernetes cannot append to an image's `PATH`, so the default of container runtimes is repeated here. */
+/**
+ * The default `PATH` of container runtimes. It is repeated here, because Kubernetes cannot append to an image's `PATH`.
+ */
 const STANDARD_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const PROGRAM_DIRS: readonly string[] = [CONFIG_DIR, PROGRAM_DIR, PROXY_DIR];
 const SOURCES_DIR = '/run/sources';
 const TARGETS_DIR = '/run/targets';
-/** BusyBox has up to 2.5 MiB, and all programs together about 1 MiB. */
+/** The `emptyDir` settings of the volumes for BusyBox (up to 2.5 MiB) and for the programs (about 1 MiB in all). */
 const IN_MEMORY = { medium: 'Memory', sizeLimit: '8Mi' } as const;
 
-/** Adapts a pod to the given images. Without any, the pod stays as it is. */
+/**
+ * Adapts a pod to custom images: it takes the programs and the shell from their own images, and puts `node` on the
+ * `PATH`. Each step applies only if its option is set.
+ */
 export function withRuntime(pod: PodSpec, { programs, shell, nodeDirectory }: RuntimeImages = {}): PodSpec {
   const withPrograms = programs === undefined ? pod : withProgramsFrom(programs, pod);
   const withShell = shell === undefined ? withPrograms : withShellFrom(shell, withPrograms);
@@ -43,7 +48,10 @@ export function allContainers({ initContainers = [], containers }: PodSpec): Con
   return [...initContainers, ...containers];
 }
 
-/** An init container fills the volumes that ConfigMaps otherwise provide, so all paths in the pod stay the same. */
+/**
+ * Makes the pod take its programs from an image instead of ConfigMaps. An init container copies the programs into
+ * volumes at the same mount points, so all paths in the pod stay the same.
+ */
 function withProgramsFrom(image: string, pod: PodSpec): PodSpec {
   const mounts = allContainers(pod).flatMap(({ volumeMounts = [] }) => volumeMounts);
   const holdsPrograms = (volume: Volume) =>
@@ -105,7 +113,10 @@ function withPath(container: ContainerSpec, directory: string): ContainerSpec {
   return { ...container, env: [...(container.env ?? []), { name: 'PATH', value: `${STANDARD_PATH}:${directory}` }] };
 }
 
-/** Init containers exit before the others start, and request no more than they do, so the pod needs no more room. */
+/**
+ * Returns an init container that installs files. It does not raise the pod's resource requests, because it exits before
+ * the other containers start, and requests no more than they do.
+ */
 function initContainer(name: string, image: string, command: string[], volumeMounts: VolumeMount[]): ContainerSpec {
   return {
     name,

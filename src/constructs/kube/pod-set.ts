@@ -32,7 +32,7 @@ export interface Storage extends ClaimOptions, Pick<PersistenceOptions, 'storage
   readonly size: Size;
 }
 
-/** The default termination grace period. It allows for a switchover and the server's shutdown. */
+/** The default termination grace period. It leaves time for a switchover and the server's shutdown. */
 export const GRACE_SECONDS = 60;
 
 /** The props of a StatefulSet of servers or Sentinels. */
@@ -127,7 +127,7 @@ export function hasSeparateSentinelSecret({ servers, sentinels }: Secrets): bool
   return sentinels !== undefined && (servers?.name !== sentinels.name || servers.key !== sentinels.key);
 }
 
-/** Returns a volume with the key as the file `password`, or no volume if there is no Secret. */
+/** Returns a volume that presents the Secret key as the file `password`, or an empty list if `secret` is undefined. */
 export function secretVolume(name: string, secret: SecretKey | undefined, { pod }: PartProps): Volume[] {
   if (secret === undefined) return [];
   return [
@@ -144,8 +144,8 @@ export function secretVolume(name: string, secret: SecretKey | undefined, { pod 
 }
 
 /**
- * Returns a volume with one password file per user, and the agent's private in-memory volume. A missing key does not
- * stop the pod from starting: the agent logs it, and rejects logins as that user.
+ * Returns a volume with one password file per user, and an in-memory volume that only the agent mounts. A missing key
+ * does not stop the pod from starting: the agent logs it, and rejects logins as that user.
  */
 function usersVolume({ secrets: { users = {} }, pod }: PodSetProps): Volume[] {
   const items = new Map<string, { key: string; path: string }[]>();

@@ -31,8 +31,8 @@ export interface PodTemplateProps extends PartProps {
   /** The spreading of the component's pods across nodes and zones. @default - no spreading */
   readonly spread?: SpreadOptions;
   /**
-   * Spreads only pods of the same Deployment revision. Otherwise, a new pod could wait forever for a node without an
-   * old pod.
+   * Whether the spreading counts only pods of the same Deployment revision. Otherwise, a new pod could wait forever for
+   * a node that has no old pod.
    * @default false
    */
   readonly spreadByRevision?: boolean;

@@ -8,8 +8,8 @@ export type VolumeMount = PlainManifest<k8s.VolumeMount>;
 export interface Volume extends PlainManifest<k8s.Volume> {}
 
 /**
- * A container probe. Use `httpGet`, because starting a program costs more than the server that it checks: an idle Redis
- * uses 6m of CPU, and 36m with two `redis-cli ping` probes every 5 s.
+ * A container probe. Use `httpGet` instead of `exec`, because starting a probe's process costs more CPU than an idle
+ * server does. An idle Redis container uses 6m of CPU, and 36m with two `redis-cli ping` probes every 5 s.
  */
 export type Probe = PlainManifest<k8s.Probe>;
 

@@ -4,15 +4,22 @@ import { addObject, type metadata, type PartProps } from './objects.js';
 import type { Volume } from './pod.js';
 
 /**
- * The most program text in one ConfigMap, in bytes of JSON. `kubectl apply` copies each object into an annotation, and the
- * API server accepts 256 KiB of annotations. The remainder is for scripts and for the user's own labels and annotations.
+ * The maximum size of the program text in one ConfigMap, in bytes of JSON. `kubectl apply` copies each object into an
+ * annotation, and the API server accepts 256 KiB of annotations. The remainder is for scripts and for the user's own
+ * labels and annotations.
  */
 const MAX_PART_BYTES = 192 * 1024;
 
-/** A line, or a piece of a very long line. Parts end between these, so that they remain YAML block scalars. */
+/**
+ * Matches a line, or up to 4,096 characters of a longer line. A program is split only between matches, so that each
+ * part remains a YAML block scalar.
+ */
 const LINE = /[^\n]{1,4096}\n?|\n/gu;
 
-/** Splitting takes a few milliseconds, and every topology has the same programs. */
+/**
+ * Caches the parts of each program, because splitting takes a few milliseconds and every topology has the same
+ * programs.
+ */
 const partsByText = new Map<string, readonly string[]>();
 
 export interface ProgramFiles {
@@ -25,12 +32,12 @@ export interface ProgramFiles {
 }
 
 /**
- * Adds the immutable ConfigMaps that hold a program of any size. A program that is too large for one ConfigMap is stored as
- * `FILE.part1`, `FILE.part2` and so on, and `FILE` becomes a loader that joins and runs the parts.
+ * Adds the immutable ConfigMaps that hold a program of any size. A program that is too large for one ConfigMap is
+ * stored as `FILE.part1`, `FILE.part2` and so on, and `FILE` becomes a loader that joins and runs the parts.
  *
  * @param meta The metadata of the ConfigMaps. Each name gets a hash of that ConfigMap's content as a suffix.
- * @returns The names of the ConfigMaps, which must be mounted as one directory with `configMapsVolume()`. With
- * `images.programs` there are none, and the program must be in `RELEASE_FILES`.
+ * @returns The names of the ConfigMaps, which must be mounted as one directory with `configMapsVolume()`. The list is
+ * empty if the programs come from an image (`images.programs`). The program must then be in `RELEASE_FILES`.
  */
 export function addProgram(
   scope: Construct,
@@ -57,7 +64,10 @@ export function configMapsVolume(name: string, configMaps: readonly string[]): V
   return { name, projected: { sources: configMaps.map((configMap) => ({ configMap: { name: configMap } })) } };
 }
 
-/** Returns the scripts that a ConfigMap must hold beside its configuration. With `images.programs` there are none. */
+/**
+ * Returns the scripts that a ConfigMap must hold beside its configuration. The result is empty if the scripts come from
+ * an image (`images.programs`).
+ */
 export function scriptsFor(part: PartProps, scripts: Readonly<Record<string, string>>): Record<string, string> {
   return part.runtime?.programs === undefined ? scripts : {};
 }
@@ -88,12 +98,18 @@ function split(text: string): string[] {
   return [...parts, part];
 }
 
-/** The size of a text inside a JSON string written by Go, which uses six-byte escapes for `<`, `>`, `&`, U+2028 and U+2029. */
+/**
+ * The size of a text inside a JSON string written by Go, which uses six-byte escapes for `<`, `>`, `&`, U+2028 and
+ * U+2029.
+ */
 function jsonBytes(text: string): number {
   return Buffer.byteLength(JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, '\\u0000')) - '""'.length;
 }
 
-/** The hash makes the loader change whenever the program does, so `diff` only has to compare this one file. */
+/**
+ * Returns the source of a script that joins and runs the parts of a program. It contains the program's hash, so
+ * `cdkrs diff` can detect a changed program by comparing only this file.
+ */
 function loader(parts: number, hash: string): string {
   return `// Joins and runs the ${parts} parts of program ${hash}, which is too large for one ConfigMap.
 const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');

@@ -26,7 +26,7 @@ const MACROS: Readonly<Record<string, string>> = {
 };
 
 const DAY_SECONDS = 24 * 3600;
-/** The number of years to search. It includes at least two leap days. */
+/** The number of years that are searched for the longest gap between runs. They include at least two leap days. */
 const YEARS = 9;
 
 /** The schedule of a CronJob, in UTC. It is parsed only to find the longest time between two runs. */
@@ -46,8 +46,8 @@ export class Schedule {
   ) {}
 
   /**
-   * The age in seconds at which the last successful run is too old: when the next run is two hours late. That allows
-   * for retries and for waiting to be scheduled.
+   * The age, in seconds, at which the last successful run counts as too old. It is the longest time between two runs,
+   * plus two hours for retries and for scheduling the pod.
    */
   get lateAfter(): number {
     return this.longestGap + 2 * 3600;

@@ -16,7 +16,10 @@ export function withSidecarPorts(pod: PodSpec): PodSpec {
   };
 }
 
-/** A probe can only name a port of its own container, so it gets the number. */
+/**
+ * Removes a sidecar's ports, and replaces the port names in its probes with numbers. A probe can only refer by name to
+ * a port of its own container.
+ */
 function withoutPorts({ ports = [], ...sidecar }: ContainerSpec): ContainerSpec {
   const numbered = (probe?: Probe) => {
     const port = ports.find(({ name }) => name === probe?.httpGet?.port)?.containerPort;

@@ -1,15 +1,21 @@
 /** The strictness with which pods are spread across nodes or zones. */
 export enum Spread {
-  /** A pod stays pending instead of sharing a node, or instead of making the zones uneven. */
+  /** A pod stays pending if it would otherwise share a node, or make the distribution across zones uneven. */
   REQUIRED = 'required',
-  /** Pods may share a node or a zone if there are too few, as in a one-node test cluster. */
+  /** Pods may share a node or a zone if there are too few nodes or zones, as in a one-node test cluster. */
   PREFERRED = 'preferred',
 }
 
 /** The spreading of pods across nodes and across zones. */
 export interface SpreadOptions {
-  /** Whether pods of a set must run on different nodes, or only prefer to. @default Spread.REQUIRED */
+  /**
+   * Whether running pods of the same kind, such as servers, on different nodes is required or only preferred.
+   * @default Spread.REQUIRED
+   */
   readonly nodes: Spread;
-  /** Whether pods of a set must be spread evenly across zones, or only prefer to be. @default Spread.PREFERRED */
+  /**
+   * Whether spreading pods of the same kind, such as servers, evenly across zones is required or only preferred.
+   * @default Spread.PREFERRED
+   */
   readonly zones: Spread;
 }

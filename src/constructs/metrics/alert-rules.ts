@@ -16,8 +16,9 @@ export interface AlertRuleOptions {
    */
   readonly runbooks?: string;
   /**
-   * Uses the cluster's shared alert rules, from `cdkrs monitoring` or `SharedMonitoring`. The topology's PrometheusRule then
-   * only records its thresholds. Requires `namespace`.
+   * Uses one set of alert rules for the whole cluster, which `cdkrs monitoring` or `SharedMonitoring` creates. The
+   * topology's own PrometheusRule then has no alerts, and only records the topology's thresholds as metrics. Requires
+   * `namespace`.
    * @default false
    */
   readonly shared?: boolean;
@@ -28,7 +29,10 @@ export interface AlertRulesProps extends PartProps {
   readonly monitored: MonitoredTopology;
 }
 
-/** The PrometheusRule with the topology's alerts. With shared rules, it only records the topology's thresholds. */
+/**
+ * The PrometheusRule with the topology's alerts. With `rules.shared`, it has no alerts, and only records the topology's
+ * thresholds as metrics for the cluster-wide rules.
+ */
 export class AlertRules extends Construct {
   constructor(scope: Construct, id: string, props: AlertRulesProps) {
     super(scope, id);

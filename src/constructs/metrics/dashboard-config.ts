@@ -7,7 +7,10 @@ import type { MonitoredTopology } from './monitored-topology.js';
 
 /** Options for the ConfigMap with the Grafana dashboard. */
 export interface DashboardOptions {
-  /** Labels for the dashboard's ConfigMap. They are merged over the default. @default { grafana_dashboard: '1' } */
+  /**
+   * Labels for the dashboard's ConfigMap. They are added to the default label, and can override it.
+   * @default { grafana_dashboard: '1' }
+   */
   readonly labels?: Labels;
   /** Annotations for the dashboard's ConfigMap, such as `grafana_folder: Redis`. @default - none */
   readonly annotations?: Labels;

@@ -7,7 +7,10 @@ import type { ContainerResources } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';
 
-/** Only metrics collectors may connect to the exporter, because it reports the size of any key that a request names. */
+/**
+ * The exporter's port. Only metrics collectors may connect, because the exporter reports the size of any key that a
+ * request names.
+ */
 export const EXPORTER_LISTENERS: readonly Listener[] = [{ port: EXPORTER_PORT, audience: ['metrics'] }];
 
 /**
@@ -24,7 +27,7 @@ export interface ExporterContainerOptions {
   readonly resources: ContainerResources;
   /** Whether the Sentinels' metrics are exported too. */
   readonly sentinels: boolean;
-  /** The TLS settings of the servers and Sentinels. @default - what they ask has no TLS */
+  /** The TLS settings of the servers and Sentinels. @default - the exporter connects without TLS */
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required' };
 }
 
@@ -52,10 +55,10 @@ export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'beside' 
  * be pulled. It has no probes, so it is ready whenever it runs. While it is down, the pod is not ready, but the per-pod
  * Services still route to it.
  *
- * Passwords come from a file, because anyone who can read pods can see arguments and environment variables, and because
- * those cannot change after the start. The file maps addresses to passwords, so it cannot be a mounted Secret. The
- * agent writes it, and makes the exporter reload it after a change. A password is only sent to an address in that map,
- * whichever target a scrape names.
+ * Passwords come from a file. Arguments and environment variables are visible to anyone who can read pods, and cannot
+ * change after the start. The file maps addresses to passwords, so it cannot be a mounted Secret. The agent writes the
+ * file, and makes the exporter reload it after a change. The exporter sends a password only to an address in that file,
+ * even if a scrape names another target.
  * @see https://github.com/oliver006/redis_exporter/blob/master/README.md
  */
 function exporterContainer(props: ExporterProps): ContainerSpec {

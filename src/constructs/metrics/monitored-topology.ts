@@ -1,6 +1,6 @@
 /** The settings of a topology that its alerts and dashboard depend on. */
 export interface MonitoredTopology {
-  /** Set for the rules and the dashboard that serve all topologies. */
+  /** Set if the alerts and the dashboard are generated for all topologies of a cluster (`SharedMonitoring`). */
   readonly isShared?: true;
   readonly topology: string;
   /**
@@ -33,11 +33,11 @@ export interface MonitoredTopology {
   readonly tls: boolean;
   /** Whether proxies route clients to the master. */
   readonly masterProxies: boolean;
-  /** Whether the topology has `migrateFrom` or `migrateTo`. */
+  /** Whether the topology has a migration (`migrateFrom` or `migrateTo`). */
   readonly hasMover: boolean;
-  /** Whether pods run the gateway. @default false */
+  /** Whether pods run the gateway, the sidecar for external clients and the `durable` profile. @default false */
   readonly hasGateway?: boolean;
-  /** Whether the topology has `standbyOf`. @default false */
+  /** Whether the topology is one site of an active-standby pair (`standbyOf`). @default false */
   readonly isSite?: boolean;
   /**
    * The ages in seconds at which the last backup and the last restore test are overdue. Undefined if there are no

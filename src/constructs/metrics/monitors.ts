@@ -34,8 +34,8 @@ export interface MonitorsProps extends PartProps {
  * A PodMonitor or ServiceMonitor for each component. A ServiceMonitor gets its own headless Service. That Service
  * includes pods that are not ready, whose metrics matter most.
  *
- * Every series gets two labels in addition to `namespace` and `pod`. `topology` separates the topologies of a
- * namespace, and `endpoint` separates two paths on the same port.
+ * Every series gets two labels in addition to `namespace` and `pod`. `topology` distinguishes the topologies in a
+ * namespace, and `endpoint` distinguishes two URL paths on the same port.
  */
 export class Monitors extends Construct {
   constructor(scope: Construct, id: string, props: MonitorsProps) {
@@ -77,7 +77,7 @@ export class Monitors extends Construct {
  */
 const MARK = 'redis-sentinel.cdk8s.io/metrics';
 
-/** Returns each port once, although several endpoints can share it. */
+/** Returns the Service ports for these endpoints, without duplicates. */
 function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {
   const ports = new Map(endpoints.map(({ port, number }) => [port, number]));
   return [...ports].map(([name, port]) => ({ name, port, targetPort: name }));

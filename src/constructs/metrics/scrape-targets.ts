@@ -13,8 +13,8 @@ import { exporterTarget } from './exporter-container.js';
 /** An HTTP endpoint that Prometheus scrapes. */
 export interface ScrapeEndpoint {
   /**
-   * The process that the metrics describe, such as `agent` or `redis`. It becomes the label `endpoint`, which separates
-   * two paths on the same port.
+   * The process that the metrics describe, such as `agent` or `redis`. It becomes the label `endpoint`, which
+   * distinguishes two URL paths on the same port.
    */
   readonly of: string;
   /** The name of the container's port. */
@@ -44,13 +44,13 @@ export const PROXY_TARGET: ScrapeTarget = {
   endpoints: [{ of: 'haproxy', port: 'status', number: PROXY_STATUS_PORT, path: '/metrics' }],
 };
 
-/** The metrics of the mover. */
+/** The metrics of the mover, the pod that copies data during a migration. */
 export const MOVER_TARGET: ScrapeTarget = {
   component: 'mover',
   endpoints: [{ of: 'mover', port: 'mover', number: MOVER_PORT, path: '/metrics' }],
 };
 
-/** The metrics of the bridge. */
+/** The metrics of the bridge, the pod that connects the two sites of an active-standby pair. */
 export const BRIDGE_TARGET: ScrapeTarget = {
   component: 'bridge',
   endpoints: [{ of: 'bridge', port: 'bridge', number: BRIDGE_STATUS_PORT, path: '/metrics' }],
@@ -58,7 +58,7 @@ export const BRIDGE_TARGET: ScrapeTarget = {
 
 const EXPORTER_ENDPOINT = { port: EXPORTER, number: EXPORTER_PORT };
 const SERVER_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'redis', path: '/metrics' };
-/** The metrics of a separate Sentinel, which has its own exporter. */
+/** The metrics of a Sentinel that runs in its own pod, with its own exporter. */
 const SENTINEL_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'sentinel', path: '/metrics' };
 /** Returns the endpoint of a Sentinel in a server's pod. The server's exporter scrapes it. */
 function colocatedSentinelEndpoint({ sentinelPort, tls }: MembersProps): ScrapeEndpoint {
@@ -72,11 +72,11 @@ function colocatedSentinelEndpoint({ sentinelPort, tls }: MembersProps): ScrapeE
 
 export interface MembersProps {
   readonly hasSeparateSentinels: boolean;
-  /** Undefined if there are no exporters. */
+  /** The exporters' settings. Undefined if there are no exporters. */
   readonly exporter?: { readonly sentinels: boolean };
   readonly tls: boolean;
   readonly sentinelPort: number;
-  /** Whether each Sentinel's pod has a gateway. */
+  /** Whether each Sentinel's pod has the gateway sidecar, which serves external clients and the `durable` profile. */
   readonly hasGateway: boolean;
 }
 

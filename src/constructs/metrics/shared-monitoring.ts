@@ -8,9 +8,12 @@ import { alertGroups } from './rules/alerts.js';
 
 /** Properties for `SharedMonitoring`. */
 export interface SharedMonitoringProps {
-  /** The namespace of both objects. @default - the chart's namespace */
+  /** The namespace of the PrometheusRule and the dashboard's ConfigMap. @default - the chart's namespace */
   readonly namespace?: string;
-  /** Labels for both objects, to match the selectors of your Prometheus and Grafana. @default - none */
+  /**
+   * Labels for the PrometheusRule and the dashboard's ConfigMap, to match the selectors of your Prometheus and Grafana.
+   * @default - none
+   */
   readonly labels?: Labels;
   /**
    * The URL of your copy of `docs/runbooks.md`. Each alert then links to its section in the `runbook_url` annotation.
@@ -21,7 +24,10 @@ export interface SharedMonitoringProps {
 
 const NAME = 'redis-sentinel-shared';
 
-/** Every feature is on, so that every alert and panel exists. The numbers come from each topology's recording rules instead. */
+/**
+ * A placeholder topology from which the shared alerts and dashboard are generated. Every feature is on, so that every
+ * alert and panel exists. The actual thresholds come from each topology's recording rules.
+ */
 const ANY_TOPOLOGY: MonitoredTopology = {
   isShared: true,
   topology: 'shared',
@@ -47,8 +53,9 @@ const ANY_TOPOLOGY: MonitoredTopology = {
 };
 
 /**
- * One PrometheusRule and one Grafana dashboard for all topologies of a cluster. The alerts apply to each topology that sets
- * `metrics.rules.shared`, with that topology's own thresholds. The dashboard has a menu for the namespace and the topology.
+ * One PrometheusRule and one Grafana dashboard for all topologies of a cluster. The alerts apply to each topology that
+ * sets `metrics.rules.shared`, with that topology's own thresholds. The dashboard has a menu for the namespace and the
+ * topology.
  *
  * @example
  * new SharedMonitoring(chart, 'Monitoring', { namespace: 'monitoring', labels: { release: 'prometheus' } });

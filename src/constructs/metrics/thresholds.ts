@@ -2,11 +2,14 @@ import { Names } from '../../contract/names.js';
 import type { RecordingRule } from '../kube/objects.js';
 import type { MonitoredTopology } from './monitored-topology.js';
 
-/** The recorded metric through which a topology gives its settings to the shared alert rules. */
+/** The metric in which a topology's recording rules publish its settings, for the cluster-wide (shared) alert rules. */
 const THRESHOLD_METRIC = 'redis_sentinel:threshold';
 const BY_TOPOLOGY = '(namespace, topology)';
 
-/** Each setting that an alert depends on. Undefined if the alert does not apply to the topology. */
+/**
+ * The functions that return each setting that an alert depends on. A function returns undefined if its alert does not
+ * apply to the topology.
+ */
 const THRESHOLDS = {
   servers: ({ servers }) => servers,
   pods: ({ pods }) => pods,
@@ -26,24 +29,29 @@ const THRESHOLDS = {
 
 export type ThresholdName = keyof typeof THRESHOLDS;
 
-/** A topology's own rules contain its settings as numbers. Shared rules read them from the recorded metric. */
+/**
+ * Inserts a topology's settings into alert rules. A topology's own rules get literal numbers. The cluster-wide (shared)
+ * rules get queries that read the settings from `THRESHOLD_METRIC`.
+ */
 export class Thresholds {
   constructor(private readonly monitored: MonitoredTopology) {}
 
-  /** The right-hand side of a comparison with a setting. */
+  /** Returns PromQL for a setting's value, to be used as the right-hand side of a comparison. */
   limit(name: ThresholdName): string {
     if (!this.monitored.isShared) return String(THRESHOLDS[name](this.monitored));
     return `on ${BY_TOPOLOGY} group_left () max by ${BY_TOPOLOGY} (${thresholdSeries(name)})`;
   }
 
-  /** A setting for an alert's text. Prometheus fills it in for a shared rule. */
+  /**
+   * Returns a setting's value for an alert's text. For a shared rule, it returns a template that Prometheus fills in.
+   */
   text(name: ThresholdName): string {
     if (!this.monitored.isShared) return String(THRESHOLDS[name](this.monitored));
     const selector = `${THRESHOLD_METRIC}{name='${name}', namespace=%q, topology=%q}`;
     return `{{ range query (printf "${selector}" $labels.namespace $labels.topology) }}{{ .Value }}{{ end }}`;
   }
 
-  /** An expression that has a result for each topology that lacks a series entirely. */
+  /** Returns PromQL that has a result for each topology in which `series` does not exist at all. */
   absent(series: string): string {
     if (!this.monitored.isShared) return `absent(${series})`;
     return `(max by ${BY_TOPOLOGY} (${thresholdSeries('servers')}) unless on ${BY_TOPOLOGY} ${series})`;
@@ -54,16 +62,19 @@ export function thresholdSeries(name: ThresholdName): string {
   return `${THRESHOLD_METRIC}{name="${name}"}`;
 }
 
-/** Restricts a shared rule to the topologies that record a setting. Topologies with their own rules record none. */
+/**
+ * Restricts a cluster-wide (shared) rule to the topologies that publish the setting `name`. Topologies that have their
+ * own alert rules publish no settings.
+ */
 export function onlyWith(expr: string, name: ThresholdName): string {
   return `(${expr}) and on ${BY_TOPOLOGY} ${thresholdSeries(name)}`;
 }
 
-/** The recording rules with a topology's settings. */
+/** Returns the recording rules that publish a topology's settings as `THRESHOLD_METRIC`. */
 export function thresholdRules(monitored: MonitoredTopology): RecordingRule[] {
   const { topology, namespace = '' } = monitored;
   const names = new Names(topology);
-  // kube-state-metrics knows no topologies, so these two are matched by the CronJob's name.
+  // The series of kube-state-metrics have no `topology` label, so these two settings are matched by the CronJob's name.
   const cronJobs: Record<string, string> = {
     backup_age_seconds: names.backup,
     restore_test_age_seconds: names.restoreTest,

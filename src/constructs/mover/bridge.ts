@@ -9,7 +9,7 @@ import type { OtherSite } from '../topology/props/standby.js';
 import { ExternalRedis } from './external-redis.js';
 import { addFeederDeployment, type FeederProps } from './feeder-deployment.js';
 
-/** The ports of the bridge's pod. */
+/** The ports of the bridge, the pod that connects the two sites of an active-standby pair. */
 export const BRIDGE_LISTENERS: readonly Listener[] = [
   { port: BRIDGE_STATUS_PORT, audience: ['metrics'] },
   { port: BRIDGE_PORT, audience: ['other-site'] },
@@ -20,8 +20,9 @@ export interface BridgeDeploymentProps extends Omit<FeederProps, 'external'> {
 }
 
 /**
- * The pod and the Service that connect a site to the other site. On a standby the pod feeds server 0, and on the active
- * site it passes on the stream of a replica. It has no state of its own, so it can be deleted at any time.
+ * The pod and the Service that connect the two sites of an active-standby pair. On the standby, the pod acts as the
+ * master of server 0. On the active site, it forwards a replica's replication stream to the standby. The pod has no
+ * state of its own, so it can be deleted at any time.
  */
 export class BridgeDeployment extends Construct {
   /** The name of the Deployment, and of the Service that the other site connects to. */

@@ -81,6 +81,6 @@ export class ExternalRedis {
     this.tls = tls && { name: nameOf(tls.secret), keys: { ca: 'ca.crt', ...tls.keys } };
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -25,10 +25,15 @@ import {
 const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
 const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
 
-/** Only the program's container mounts this directory, so other containers cannot send commands. */
+/**
+ * The directory of the Unix socket on which the program accepts commands. Only the program's container mounts it, so
+ * other containers cannot send commands.
+ */
 const SOCKET_DIR = '/run/mover';
 
-/** The settings that the mover and the bridge share. */
+/**
+ * The settings that are common to the mover (the pod for migrations) and the bridge (the pod that connects two sites).
+ */
 export interface FeederProps extends PartProps, TopologySide {
   readonly external: ExternalRedis;
   /** The labels that let the pod pass the topology's NetworkPolicy. */
@@ -38,9 +43,11 @@ export interface FeederProps extends PartProps, TopologySide {
   readonly serviceAccount?: string;
 }
 
-/** What distinguishes the mover from the bridge. */
+/**
+ * The settings that differ between the mover (the pod for migrations) and the bridge (the pod that connects two sites).
+ */
 interface FeederKind {
-  /** Also the name of the container and of its HTTP port. */
+  /** The pod's component label. It is also the name of the container and of its HTTP port. */
   readonly component: 'mover' | 'bridge';
   readonly name: string;
   readonly program: { readonly path: string; readonly text: string };
@@ -57,7 +64,7 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
   addObject(scope, 'Resource', 'Deployment', metadata(props, name, component), {
     spec: {
       replicas: 1,
-      // The head of a receiving topology follows only one feeder.
+      // Server 0 replicates from this pod, and can replicate from only one pod at a time.
       strategy: { type: 'Recreate' },
       selector: { matchLabels: selector(props.topology, component) },
       template: podTemplate({
@@ -73,7 +80,10 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
   });
 }
 
-/** The external Redis can be another topology, whose NetworkPolicy only admits pods with its client label. */
+/**
+ * Returns the labels that the pod needs if the external Redis is another topology. That topology's NetworkPolicy admits
+ * only pods with its client label.
+ */
 function labelsFor({ server, sentinels }: ExternalRedis): Labels {
   const topologies = [server ?? [], sentinels].flat().flatMap((host) => topologyOfService(host) ?? []);
   return Object.assign({}, ...topologies.map(clientLabels));
@@ -150,7 +160,10 @@ function volumesOf(props: FeederProps, config: readonly string[]): Volume[] {
   ];
 }
 
-/** Mounts only the keys of the TLS Secret that the topology file names. */
+/**
+ * Returns the volume with the TLS files for the external Redis. It contains only the Secret keys that are listed in
+ * `tls.keys`.
+ */
 function externalTls({ external: { tls }, pod }: FeederProps): Volume[] {
   if (!tls) return [];
   const files = Object.keys(TLS_FILES) as TlsFile[];

@@ -6,7 +6,7 @@ import { MOVER_PORT } from '../../contract/ports.js';
 import type { Listener } from '../network/exposure.js';
 import { addFeederDeployment, type FeederProps } from './feeder-deployment.js';
 
-/** The ports of the mover's pod. */
+/** The ports of the mover, the pod that copies data during a migration. */
 export const MOVER_LISTENERS: readonly Listener[] = [{ port: MOVER_PORT, audience: ['metrics'] }];
 
 export interface MoverDeploymentProps extends FeederProps {
@@ -15,8 +15,8 @@ export interface MoverDeploymentProps extends FeederProps {
 }
 
 /**
- * A pod that replicates from the side of a migration that accepts writes, and keeps the other side in sync. It has no
- * state of its own, so it can be deleted at any time.
+ * The pod that copies data during a migration. It replicates from whichever side currently accepts writes (source or
+ * target), and keeps the other side in sync. It has no state of its own, so it can be deleted at any time.
  */
 export class MoverDeployment extends Construct {
   /** The name of the Deployment. */

@@ -6,17 +6,20 @@ import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 
-/** The settings with which a mover, bridge or backup pod connects to its own topology. */
+/** The settings with which a migration (mover), standby (bridge) or backup pod connects to its own topology. */
 export interface TopologySide {
   /** The `host:port` of each Sentinel. With TLS, the names are fully qualified and may contain `$(NAMESPACE)`. */
   readonly sentinelAddresses: readonly string[];
   /** The host name of each server and its agent, by ordinal. @default - the pod only needs the Sentinels */
   readonly servers?: readonly string[];
-  /** The pod acts as the master of server 0, so it needs the certificate's private key. @default false */
+  /**
+   * Whether the pod loads data by acting as the master of server 0. It then needs the certificate's private key.
+   * @default false
+   */
   readonly isFeeder?: boolean;
   readonly masterName: string;
   readonly secrets: Secrets;
-  /** The ACL user to log in as. Its password is derived from the topology's. @default - the default user */
+  /** The ACL user to log in as. Its password is derived from the topology's password. @default - the default user */
   readonly user?: InternalUser;
   /** The certificate and the client authentication mode. @default - there is no TLS */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };

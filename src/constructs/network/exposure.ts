@@ -7,25 +7,27 @@ import type { NetworkEgressRule } from '../kube/objects.js';
  * - `clients`: the applications that `network` allows, or any source if the network is open.
  * - `sidecars`: the proxy sidecars in those applications' pods.
  * - `metrics`: the collectors that `network.metrics` allows.
- * - `feeders`: the mover, bridge, backup and restore pods, and the verification Job, which reads the phase.
+ * - `feeders`: the mover, bridge, backup and restore pods, which copy data in or out. The group also includes the
+ *   verification Job, which asks an agent whether data is still being loaded.
  * - `other-site`: the other site of a standby pair.
  */
 export type Audience = 'members' | 'proxies' | 'clients' | 'sidecars' | 'metrics' | 'feeders' | 'other-site';
 
 /** A port of a pod, and the peers that may connect to it. */
 export interface Listener {
-  /** A number, or the name of a container's port. */
+  /** The port number, or the name of a container's port. */
   readonly port: number | string;
   readonly audience: readonly Audience[];
 }
 
 /**
  * A destination that a pod may connect to, or a custom egress rule.
- * - `members`, `as-feeder`, `as-client`, `as-proxy`: the server and Sentinel ports that are open to that audience.
+ * - `members`, `as-feeder`, `as-client`, `as-proxy`: the server and Sentinel ports that are open to the `Audience`
+ *   `members`, `feeders`, `clients` or `proxies`, respectively.
  * - `feeders`: the replication port of the mover, bridge and restore pods.
  * - `dns`: the DNS servers.
  * - `api`: the Kubernetes API server.
- * - `anything`: all destinations, because a source of data can be anywhere.
+ * - `anything`: all destinations, for pods that connect to an external Redis or a bucket at an unknown address.
  */
 export type EgressTarget =
   | 'members'

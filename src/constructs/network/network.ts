@@ -47,12 +47,13 @@ export interface OpenNetworkOptions {
 /** Options for a network that is restricted to selected clients. */
 export interface ClientNetworkOptions extends OpenNetworkOptions {
   /**
-   * Additional namespaces from which pods with the client label may connect.
+   * Additional namespaces from which clients may connect. Their pods still need the topology's client label, which
+   * `bind()` sets.
    * @default - only the topology's namespace
    */
   readonly namespaces?: readonly string[];
   /**
-   * NetworkPolicy peers that may connect without the client label.
+   * NetworkPolicy peers that may connect even if they lack the topology's client label, which `bind()` sets.
    * @default - none
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
@@ -66,7 +67,10 @@ export interface ClientNetworkOptions extends OpenNetworkOptions {
  * new RedisSentinel(chart, 'Cache', { network: Network.clients({ namespaces: ['shop'] }) });
  */
 export class Network {
-  /** Allows pods with the client label, which `bind()` sets, from the topology's namespace and from `namespaces`. */
+  /**
+   * Allows pods that have the topology's client label, and are in the topology's namespace or in `namespaces`. `bind()`
+   * sets that label.
+   */
   static clients(props: ClientNetworkOptions = {}): Network {
     return new Network('clients', props);
   }
@@ -117,6 +121,6 @@ export class Network {
     return this.mode === 'clients' && !this.from.some(isAnyAddress) && !admitsAll;
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

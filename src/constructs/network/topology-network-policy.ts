@@ -26,13 +26,22 @@ export interface TopologyNetworkPolicyProps extends PartProps {
   readonly members: readonly Listener[];
   /** Whether the topology has proxy pods. @default false */
   readonly hasProxies?: boolean;
-  /** Whether the topology has a mover, backups or a restore Job. @default false */
+  /**
+   * Whether the pods of the audience `feeders` need access, such as those for migrations, backups and restores.
+   * @default false
+   */
   readonly hasFeeders?: boolean;
-  /** The peers that may connect to the bridge. @default - any address */
+  /**
+   * The peers that may connect to the bridge, the pod that serves the other site of an active-standby pair.
+   * @default - any address
+   */
   readonly otherSite?: readonly NetworkPeer[];
 }
 
-/** A policy applies to the DNS pod's port instead of the Service's. That port is 5353 on OpenShift. */
+/**
+ * The DNS ports. A NetworkPolicy applies to the DNS pod's port instead of the Service's port, and the pod's port is
+ * 5353 on OpenShift.
+ */
 const DNS: readonly NetworkPort[] = [53, 5353].flatMap((port) => [
   { protocol: 'UDP', port },
   { protocol: 'TCP', port },
@@ -45,8 +54,8 @@ const API: readonly NetworkPort[] = [443, 6443].map((port) => ({ protocol: 'TCP'
  * A NetworkPolicy for some of a topology's pods, computed from the ports that they listen on and the destinations that
  * they need. The kubelet's probes come from the node, which a policy never blocks.
  *
- * The peers are pods even though connections go to Services, because a policy applies after the Service's address has
- * been translated. The verification Job connects like any client, so it also detects a policy that blocks clients.
+ * The rules select pods even though connections go to Services, because a policy applies after the Service's address
+ * has been translated. The verification Job connects like any client, so it also detects a policy that blocks clients.
  */
 export class TopologyNetworkPolicy extends Construct {
   constructor(scope: Construct, id: string, props: TopologyNetworkPolicyProps) {
@@ -63,7 +72,7 @@ export class TopologyNetworkPolicy extends Construct {
   }
 }
 
-/** Returns one ingress rule for each distinct audience. */
+/** Returns one ingress rule for each distinct set of allowed peers. */
 function ingress(props: TopologyNetworkPolicyProps): NonNullable<NetworkPolicySpec['ingress']> {
   const rules = new Map<string, { from?: readonly NetworkPeer[]; ports: NetworkPort[] }>();
   for (const { port, audience: whole } of props.listens ?? []) {
@@ -79,7 +88,7 @@ function ingress(props: TopologyNetworkPolicyProps): NonNullable<NetworkPolicySp
   return [...rules.values()].filter(({ from }) => from === undefined || from.length > 0);
 }
 
-/** Returns the peers of an audience, or undefined if any source is allowed. */
+/** Returns the NetworkPolicy peers for the groups in `audience`, or undefined if any source is allowed. */
 function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[]): NetworkPeer[] | undefined {
   const { network, topology } = props;
   if (audience.includes('other-site')) return props.otherSite && [...props.otherSite];
@@ -123,7 +132,7 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
   }
 }
 
-/** Allows the ports of servers and Sentinels that are open to this audience. */
+/** Returns an egress rule for the server and Sentinel ports that accept connections from the group `as`. */
 function toMembers(props: TopologyNetworkPolicyProps, as: Audience) {
   const listeners = props.members.filter(({ audience }) => audience.includes(as));
   const ports = listeners.map(({ port }): NetworkPort => ({ protocol: 'TCP', port }));

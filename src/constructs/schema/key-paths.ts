@@ -10,8 +10,8 @@ export function pathsOf(entries: AnyEntries, above: readonly string[] = []): str
 }
 
 /**
- * Returns the valid path for a key that is in the wrong place, or undefined if no key has its name. It prefers the path
- * with the longest common prefix, and then the shortest.
+ * Returns the path at which a misplaced key would be valid, or undefined if no valid key has that name. Among several
+ * paths, it prefers the longest common prefix with `path`, and then the shortest path.
  */
 export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
   const key = path.at(-1) ?? '';

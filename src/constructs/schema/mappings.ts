@@ -3,33 +3,34 @@ import type { ReadContext } from './read-context.js';
 import { anyOf, describeValue, isMapping, type JsonSchema, type ValueKind } from './value-kind.js';
 
 /**
- * The kind of value of each prop of an interface. A prop without an entry fails to compile. The key's description and
- * default come from the prop's docstring (see topology-file/key-docs.ts).
+ * Maps each prop of the interface `P` to the schema (`ValueKind`) of its key in a topology file. Omitting a prop is a
+ * compile error. The key's description and default come from the prop's docstring (see topology-file/key-docs.ts).
  */
 export type EntriesOf<P> = { readonly [K in keyof P]-?: ValueKind<NonNullable<P[K]>> };
 
 export type AnyEntries = Readonly<Record<string, ValueKind<unknown>>>;
 
-/** Returns the keys of a mapping kind, or an empty record for any other kind. */
+/** Returns the schemas of a mapping's keys, or an empty record if `kind` is not a mapping. */
 export function entriesOf(kind: ValueKind<unknown>): AnyEntries {
   return 'entries' in kind ? (kind.entries as AnyEntries) : {};
 }
 
-/** Returns the kind of value at a path. List indexes are ignored. */
+/** Returns the schema of the value at a path. List indexes are ignored. */
 export function entryAt(entries: AnyEntries, path: readonly PropertyKey[]): ValueKind<unknown> | undefined {
   const [first = '', ...rest] = path.filter((step) => typeof step === 'string');
   const found = Object.hasOwn(entries, first) ? entries[first] : undefined;
   return found && rest.length > 0 ? entryAt(entriesOf(found), rest) : found;
 }
 
-/** A kind of value that has nested keys. */
+/** The schema of a value that has nested keys. */
 export interface Mapping<P> extends ValueKind<P> {
   readonly entries: AnyEntries;
 }
 
 /**
- * A mapping with a fixed set of keys. The error for an unknown key suggests the key that was probably meant.
- * @param example a valid value for error messages, preceded by its own key if that helps
+ * Returns the schema of a YAML mapping with a fixed set of keys. The error for an unknown key suggests the key that was
+ * probably meant.
+ * @param example a valid value to show in error messages. It may include the key, as in `store: { name: vault }`.
  */
 export function mapping<P extends object>(entries: EntriesOf<P>, example: string): Mapping<P> {
   const known = entries as AnyEntries;
@@ -84,8 +85,8 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
 }
 
 /**
- * Finds keys that are indented too little: unknown keys that follow an empty key and would be valid below it. Returns a
- * map from each such key to its intended parent.
+ * Finds keys that are indented too little. Such a key is unknown at its level, follows a key without a value, and would
+ * be valid below that key. Returns a map from each misplaced key to its intended parent.
  */
 function keysOfEmptyMappings(
   entries: AnyEntries,
@@ -156,7 +157,7 @@ function shapesOf(further: Mapping<unknown> | Alternatives<unknown>): string[] {
   return [`{ ${first}: … }`];
 }
 
-/** `true` (all defaults), `false`, or further keys. */
+/** Returns a schema that accepts `true` (enabled with all defaults), `false` (disabled), or a mapping of options. */
 export function flagOr<P extends object>(entries: EntriesOf<P>, example: string): ValueKind<boolean | P> {
   return either<boolean | P>({ true: true, false: false }, mapping(entries, example));
 }
@@ -170,13 +171,16 @@ export function optionsOf<P extends object>(prop: boolean | P = false): Partial<
 export interface Alternatives<T> extends ValueKind<T> {
   readonly alternatives: readonly string[];
   readonly entries: AnyEntries;
-  /** Reads like `read`. `bare` lists the words that are also allowed, for the error message. */
+  /**
+   * Parses the input like `read`. `bare` lists the keywords that are allowed instead of a mapping, for the error
+   * message.
+   */
   choose(input: unknown, at: ReadContext, bare: readonly string[]): T | undefined;
 }
 
 /**
- * A mapping with exactly one of several alternative keys. Unlike a union, it reports only the errors of the chosen
- * alternative.
+ * Returns the schema of a mapping with exactly one of several alternative keys. Unlike a union, it reports only the
+ * errors of the chosen alternative.
  * @param holding the alternative keys
  * @param besides the keys that may accompany any alternative
  */

@@ -1,6 +1,6 @@
 /**
- * Returns the known name that `typed` is probably a misspelling of, or undefined if none is close. Up to a third of the
- * name's characters may differ. Case, hyphens, underscores and spaces are ignored.
+ * Suggests a correction for a misspelled name: returns the closest known name, or undefined if none is close. Up to a
+ * third of the name's characters may differ. Case, hyphens, underscores and spaces are ignored.
  */
 export function nearest(typed: string, known: readonly string[]): string | undefined {
   let best: string | undefined;

@@ -8,10 +8,13 @@ const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
   h: Duration.hours,
 };
 
-/** A number without a unit is unlikely to mean seconds if it is at least this large. */
+/**
+ * The smallest duration without a unit for which the error message suggests milliseconds. A number this large is
+ * unlikely to mean seconds.
+ */
 const MIN_MILLISECONDS = 100;
 
-/** A duration, such as `500ms`, `3s`, `5m` or `1h`. */
+/** Returns the schema of a duration, such as `500ms`, `3s`, `5m` or `1h`. */
 export function duration(example: string): ValueKind<Duration> {
   const allowed = `a duration such as ${example} (a whole number of ms, s, m or h)`;
   return {
@@ -52,7 +55,7 @@ const UNITS = [
   ['Ki', Size.kibibytes],
 ] as const;
 
-/** A size as a Kubernetes quantity, such as `512Mi` or `1.5Gi`. */
+/** Returns the schema of a size, written as a Kubernetes quantity, such as `512Mi` or `1.5Gi`. */
 export function size(example: string): ValueKind<Size> {
   const allowed = `a size such as ${example} (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000)`;
   return {
@@ -71,7 +74,8 @@ export function size(example: string): ValueKind<Size> {
 }
 
 /**
- * Returns a size in the preferred unit if that gives a whole number, otherwise in the largest binary unit that does.
+ * Converts bytes to a `Size`. It uses the `preferred` unit if the amount is then a whole number, and otherwise the
+ * largest binary unit that gives a whole number.
  */
 function sizeOf(bytes: number, preferred = ''): Size {
   const units = [...UNITS].sort(([a], [b]) => Number(b === preferred) - Number(a === preferred));
@@ -91,7 +95,7 @@ export function sizeText(bytes: number): string {
   return sizeOf(bytes).asString();
 }
 
-/** An amount of CPU, such as `100m`, `0.5` or `2`. */
+/** Returns the schema of an amount of CPU, such as `100m`, `0.5` or `2`. */
 export function cpu(): ValueKind<string> {
   return {
     example: '100m',

@@ -5,7 +5,7 @@ export interface ReadError {
   readonly path: Path;
   /** Whether the error is in the key instead of its value. */
   readonly ofKey: boolean;
-  /** The rest of a sentence that starts with the key's name. */
+  /** The error text, such as `must be a list`. The key's name is put in front of it. */
   readonly message: string;
 }
 
@@ -16,11 +16,11 @@ export interface HintSources {
    * @default - the original text is unknown
    */
   typed?(path: Path): string | undefined;
-  /** Returns advice for a key that another chart or operator has at this path. @default - no advice */
+  /** Returns advice if another Redis Helm chart or operator has a key at exactly this path. @default - no advice */
   foreign?(path: Path): string | undefined;
-  /** Returns advice for a key that is valid at another path. @default - no advice */
+  /** Returns advice if the key is valid elsewhere in a topology file. @default - no advice */
   elsewhere?(path: Path): string | undefined;
-  /** Returns advice for a key that another chart or operator has at any path. @default - no advice */
+  /** Returns advice if another Redis Helm chart or operator has a key of this name at any path. @default - no advice */
   foreignAnywhere?(path: Path): string | undefined;
 }
 
@@ -46,12 +46,12 @@ export class ReadContext {
     return this.background.typed?.(this.path);
   }
 
-  /** Advice if this key belongs to another chart or operator. */
+  /** Advice for the error message, if the key at this position belongs to another Redis Helm chart or operator. */
   get foreign(): string | undefined {
     return this.background.foreign?.(this.path);
   }
 
-  /** Advice if this key is valid at another path. */
+  /** Advice for the error message, if the key at this position is valid elsewhere in a topology file. */
   get elsewhere(): string | undefined {
     return this.background.elsewhere?.(this.path);
   }
@@ -64,12 +64,12 @@ export class ReadContext {
     return new ReadContext(this.faults, this.background, this, key);
   }
 
-  /** Records an error. Returns undefined, so that a reader can return the call. */
+  /** Records an error in the value. Returns undefined, so that a parser can write `return at.error(…)`. */
   error(message: string): undefined {
     this.faults.push({ path: this.path, ofKey: false, message });
   }
 
-  /** Records an error. Returns undefined, so that a reader can return the call. */
+  /** Records an error in the key itself, such as an unknown key. Returns undefined, like `error()`. */
   unknown(message: string): undefined {
     this.faults.push({ path: this.path, ofKey: true, message });
   }

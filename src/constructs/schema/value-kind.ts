@@ -4,7 +4,7 @@ import type { ReadContext } from './read-context.js';
 export type JsonSchema = { readonly [key: string]: unknown };
 
 /**
- * A type of value in a topology file, with its parser, JSON Schema and example. Each error message gives the allowed
+ * The schema of a value in a topology file: its parser, JSON Schema and example. Each error message gives the allowed
  * values, an example and the value that was found.
  */
 export interface ValueKind<T> {
@@ -22,7 +22,8 @@ export function required<T>(kind: ValueKind<T>): ValueKind<T> {
 }
 
 /**
- * Returns a kind that converts each valid value with `map`. Other properties of `kind`, such as its entries, are kept.
+ * Returns a schema that converts each valid value with `map`. Other properties of `kind`, such as its entries, are
+ * kept.
  */
 export function mapped<W extends ValueKind<unknown>, U>(
   kind: W,

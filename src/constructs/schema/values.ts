@@ -1,7 +1,7 @@
 import { nearest } from './nearest.js';
 import { anyOf, describeValue, isMapping, type ValueKind } from './value-kind.js';
 
-/** One of a fixed set of words. */
+/** Returns a schema that accepts one of a fixed set of words. */
 export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
   return {
     example: choices[0] ?? '',
@@ -16,7 +16,7 @@ export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
   };
 }
 
-/** One of a fixed set of words, each of which stands for a value. */
+/** Returns a schema that accepts one of the keys of `values`, and converts it to the corresponding value. */
 export function named<T>(values: Readonly<Record<string, T>>): ValueKind<T> {
   const names = choice(...Object.keys(values));
   return {
@@ -42,7 +42,7 @@ export function text(example: string): ValueKind<string> {
   };
 }
 
-/** An integer. Its range is validated separately. */
+/** Returns the schema of an integer. Its range is validated separately. */
 export function count(example: number): ValueKind<number> {
   return {
     example: String(example),
@@ -63,7 +63,7 @@ export function flag(): ValueKind<boolean> {
   };
 }
 
-/** A mapping from any names to strings, such as labels. */
+/** Returns the schema of a mapping from arbitrary names to strings, such as labels. */
 export function textsByName(example: string): ValueKind<Readonly<Record<string, string>>> {
   const value = text('"yes"');
   return {

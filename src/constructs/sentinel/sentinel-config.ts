@@ -1,7 +1,7 @@
 import type { FailoverSettings } from '../topology/props/failover.js';
 import { sentinelClientCapacity } from './sentinel-memory.js';
 
-/** Sentinel's own default. More would need a higher limit of open files. */
+/** Sentinel's default for `maxclients`. More clients would need a higher limit of open files. */
 const MAX_CLIENTS = 10_000;
 
 /** Returns Sentinel's `maxclients` for a memory limit in bytes. */
@@ -21,8 +21,8 @@ export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' 
 }
 
 /**
- * The part of `sentinel.conf` that all Sentinels share. It follows the `sentinel monitor` line, which the agent writes
- * along with addresses, IDs, epochs and passwords.
+ * The part of `sentinel.conf` that all Sentinels share. The agent puts the `sentinel monitor` line before this part,
+ * and adds the addresses, IDs, epochs and passwords.
  * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
  */
 export class SentinelConfig {

@@ -14,5 +14,8 @@ export function sentinelClientCapacity(memory: number): number {
   return Math.max(0, Math.floor((memory - BASE_BYTES) / CLIENT_BYTES));
 }
 
-/** Enough for about 2,000 clients. During an outage, all clients may connect to the last Sentinel that responds. */
+/**
+ * The smallest allowed memory limit of a Sentinel, in bytes. It is enough for about 2,000 clients. During an outage,
+ * all clients may connect to the last Sentinel that responds.
+ */
 export const MIN_SENTINEL_MEMORY = 64 * MIB;

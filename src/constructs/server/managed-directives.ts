@@ -134,7 +134,10 @@ const NEEDED_COMMANDS: ReadonlySet<string> = new Set([
   ...['sync', 'time', 'ttl', 'wait', 'waitaof'],
 ]);
 
-/** The name under which a directive is listed here. Redis also accepts `slave` for `replica`, and Valkey `primary` for `master`. */
+/**
+ * Returns the spelling of a directive that the tables in this file use. Redis also accepts `slave` for `replica`, and
+ * Valkey accepts `primary` for `master`.
+ */
 export function canonicalDirective(directive: string): string {
   return directive.replace('slave', 'replica').replace('primary', 'master');
 }
@@ -146,15 +149,18 @@ export function whyManaged(directive: string): string | undefined {
 }
 
 /**
- * Whether a managed directive is set to the value that it has anyway. This is allowed, so that users need not remove it
- * from an existing configuration.
+ * Whether `redisConfig` sets a directive that the topology manages to the same value that the topology uses. This is
+ * allowed, so that users need not remove the directive from an existing configuration.
  * @param chosen the directives that other props set, with their values
  */
 export function repeatsFixedValue(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {
   return value.toLowerCase() === (chosen[directive] ?? FIXED_VALUES[canonicalDirective(directive)]);
 }
 
-/** Returns the command that a `rename-command` value renames, if the topology needs that command. */
+/**
+ * Returns the command that a `rename-command` value would rename, if the topology's own components need that command.
+ * Otherwise, returns undefined.
+ */
 export function neededCommand(renamed: string): string | undefined {
   const [command = ''] = renamed.trim().toLowerCase().split(/\s+/);
   return NEEDED_COMMANDS.has(command) ? command.toUpperCase() : undefined;

@@ -47,6 +47,6 @@ export class Maxmemory {
     return this.size?.asString() ?? `${this.share}%`;
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -5,35 +5,41 @@ const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
 /**
- * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The empty process and the
- * writes during a fork do not shrink with the limit, so a small server needs a larger share for them. Check a change
- * to either constant with `npm run bench:memory`.
+ * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The fixed reserve covers the
+ * empty process and the writes during a fork, which do not shrink with the limit. Check a change to either constant
+ * with `npm run bench:memory`.
  */
 const MAXMEMORY_SHARE = 0.76;
 const MAXMEMORY_RESERVE = 28 * MIB;
 /**
- * The default backlog, as a fraction of the memory limit. A small server needs the room for data, and its full sync is
- * cheap.
+ * The default backlog, as a fraction of the memory limit. The fraction is low, because a small server needs its memory
+ * for data, and a full sync of little data is cheap.
  */
 const BACKLOG_SHARE = 1 / 32;
-/** Enough for a replica to avoid a full sync after a minute's absence at 1 MiB/s of writes. */
+/** A backlog size, in bytes, that lets a replica avoid a full sync after a minute's absence at 1 MiB/s of writes. */
 const AMPLE_BACKLOG = 64 * MIB;
-/** The full sync of a large server is expensive, so its backlog grows beyond `AMPLE_BACKLOG` with this fraction. */
+/**
+ * The minimum default backlog, as a fraction of the memory limit. It lets the backlog of a large server grow beyond
+ * `AMPLE_BACKLOG`, because a full sync of much data is expensive.
+ */
 const MIN_BACKLOG_SHARE = 0.01;
-/** The largest backlog, as a fraction of `maxmemory`. It is half of what the smallest budget for clients leaves. */
+/** The largest backlog, as a fraction of `maxmemory`. It is half of the 90% that remain after `MIN_CLIENTS_SHARE`. */
 const MAX_BACKLOG_SHARE = 0.45;
-/** The smallest custom `maxmemory`. Its budget for client buffers lets about 600 clients reconnect at once. */
+/**
+ * The smallest `maxmemory` that a user may set, in bytes. With it, the client buffers have room for about 600 clients
+ * that reconnect at once.
+ */
 const MIN_MAXMEMORY = 64 * MIB;
 /**
- * The fraction of the memory limit that `maxmemory` must leave for a fork, and again for replicas. With less,
- * a full sync or AOF rewrite would exceed the limit.
+ * The fraction of the memory limit that must stay free for a fork. `maxmemory` must leave the same fraction free a
+ * second time, for the replicas' buffers. With less, a full sync or AOF rewrite would exceed the limit.
  */
 const MIN_FORK_SHARE = 0.05;
 /** The minimum budget for client buffers, as a fraction of `maxmemory`. */
 const MIN_CLIENTS_SHARE = 0.1;
 /**
- * On a small server, the budget for clients grows up to this fraction of `maxmemory`, so that `MIN_CLIENTS` can
- * reconnect at once.
+ * The maximum budget for client buffers, as a fraction of `maxmemory`. A small server uses up to this fraction, so that
+ * `MIN_CLIENTS` clients can reconnect at once.
  */
 const MAX_CLIENTS_SHARE = 0.35;
 const MIN_CLIENTS = 2000;
@@ -41,7 +47,10 @@ const MIN_CLIENTS = 2000;
 const DEFAULT_MAX_CLIENTS = 10_000;
 /** Redis' default for `proto-max-bulk-len`. */
 const DEFAULT_MAX_VALUE = 512 * MIB;
-/** The largest value, as a fraction of the largest reply. The allocator rounds sizes up by at most a quarter. */
+/**
+ * The size limit of a Redis value, as a fraction of the size limit of a client's unread replies. The allocator rounds
+ * sizes up by at most a quarter.
+ */
 const VALUE_SHARE = 0.8;
 /**
  * The memory of a client for 1 to 2 s after it connects, mostly two 16 KiB buffers. All clients need this much if they
@@ -49,20 +58,23 @@ const VALUE_SHARE = 0.8;
  */
 const NEW_CLIENT_BYTES = 38 * KIB;
 /**
- * The memory of an established client with short commands and replies. Before Redis 8.0, it keeps one of the two
- * buffers.
+ * The memory of an established client with short commands and replies. Before Redis 8.0, such a client keeps one of its
+ * two initial 16 KiB buffers.
  */
 const CLIENT_BYTES = 2.5 * KIB;
 const CLIENT_BYTES_BEFORE_8 = 23 * KIB;
 /**
- * The fraction of the memory limit for writes that arrive during a full sync. Beyond it, the sync is aborted, so that
- * the master does not run out of memory.
+ * The fraction of the memory limit for buffering writes that arrive during a full sync. If they need more, the sync is
+ * aborted, so that the master does not run out of memory.
  */
 const REPLICAS_SHARE = 0.2;
-/** On a small server, that fraction grows up to `MAX_REPLICAS_SHARE`, to hold about 30 s of writes at 2 MiB/s. */
+/**
+ * The desired buffer for writes during a full sync, in bytes: about 30 s of writes at 2 MiB/s. A small server uses up
+ * to `MAX_REPLICAS_SHARE` of its memory limit to get close to this size.
+ */
 const AMPLE_REPLICA_BUFFER = 64 * MIB;
 const MAX_REPLICAS_SHARE = 0.25;
-/** An empty server uses 14 MiB, measured with Redis 8.0 and Valkey 8.1. */
+/** The allowance for the server process itself. An empty server uses 14 MiB, measured with Redis 8.0 and Valkey 8.1. */
 const EMPTY_PROCESS_BYTES = 16 * MIB;
 /**
  * The allowance for allocator fragmentation, as a fraction of `maxmemory`. Data of mixed sizes uses 3 to 10% more than
@@ -97,9 +109,9 @@ export interface MemoryBudget {
    */
   readonly backlog: number;
   /**
-   * The buffers of all clients except replicas (`maxmemory-clients`). Above this limit, Redis disconnects the largest
-   * clients, and among equals the oldest, which are the Sentinels. It therefore has room for all clients that may
-   * reconnect at once.
+   * The buffers of all clients except replicas (`maxmemory-clients`). It is sized for all clients reconnecting at once.
+   * Above this limit, Redis disconnects the clients with the largest buffers. Among equals it picks the oldest
+   * connections, which are the Sentinels'.
    */
   readonly clients: number;
   /** The replicas' output buffers beyond the backlog. */
@@ -118,7 +130,7 @@ export interface BudgetOptions {
   readonly replicationBacklog?: number;
 }
 
-/** Divides a memory limit in bytes. */
+/** Divides a server's memory limit, which is given in bytes, into the parts of `MemoryBudget`. */
 export function memoryBudget(memory: number, options: BudgetOptions = {}): MemoryBudget {
   const { maxmemory = defaultMaxmemory(memory), replicationBacklog: backlog = defaultBacklog(memory) } = options;
   const clients = clientsBudget(maxmemory);
@@ -144,7 +156,8 @@ export function memoryForData(data: number, replicationBacklog?: number): number
     return Math.max(data - budget.data, budget.backlog - largestBacklog(budget));
   };
   let memory = MIN_MEMORY;
-  // Each byte of memory adds less than one byte of data, so adding the shortfall never skips a sufficient step.
+  // One more byte of memory makes room for less than one byte of data, so adding the shortfall never overshoots the
+  // smallest sufficient limit.
   for (let missing = shortfall(memory); missing > 0; missing = shortfall(memory)) {
     memory += Math.ceil(missing / MEMORY_STEP) * MEMORY_STEP;
   }
@@ -180,7 +193,10 @@ function defaultBacklog(memory: number): number {
   return Math.floor(Math.max(memory * MIN_BACKLOG_SHARE, Math.min(memory * BACKLOG_SHARE, AMPLE_BACKLOG)));
 }
 
-/** The buffer that replicas should get during a full sync, including the backlog, if the memory limit has room. */
+/**
+ * Returns the desired size in bytes of the replicas' buffer during a full sync, including the backlog. `memoryBudget()`
+ * assigns less if the memory limit is too tight.
+ */
 function replicaBuffer(memory: number): number {
   return Math.floor(Math.max(memory * REPLICAS_SHARE, Math.min(memory * MAX_REPLICAS_SHARE, AMPLE_REPLICA_BUFFER)));
 }
@@ -196,9 +212,9 @@ export interface ClientLimits {
   readonly atOnce: number;
   /** The number of clients with short commands and replies that can stay connected (`maxclients`). */
   readonly maxClients: number;
-  /** The unread replies that one client may have, in bytes (`client-output-buffer-limit normal`). */
+  /** The maximum size of one client's unread replies, in bytes (`client-output-buffer-limit normal`). */
   readonly largestReply: number;
-  /** The largest value in bytes (`proto-max-bulk-len`). */
+  /** The maximum size of a Redis value, in bytes (`proto-max-bulk-len`). */
   readonly largestValue: number;
 }
 

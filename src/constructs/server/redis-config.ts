@@ -99,9 +99,9 @@ export class RedisConfig {
   }
 
   /**
-   * Frees memory in a background thread. Freeing a key with ten million members would otherwise block the server for 3
-   * s. In the strict profile, the agent treats that as a hang, and the next master has the same key. The memory counts
-   * as used until it is freed.
+   * Returns the directives that make the server free memory in a background thread. Otherwise, freeing a key with ten
+   * million members would block the server for 3 s. In the strict profile, the agent would treat that as a hang, and
+   * the next master would have the same key. The memory counts as used until it is freed.
    */
   private lazyFree(): Directive[] {
     return [
@@ -150,7 +150,8 @@ export class RedisConfig {
     const { save = [] } = this.props;
     const snapshots: Directive[] = save.length > 0 ? save.map((each) => ['save', each]) : [['save', '""']];
     if (this.props.fsync === 'none') {
-      // Without persistence, the dump of a full sync would occupy the node's ephemeral storage until the pod is deleted.
+      // Without persistence, the dump of a full sync would occupy the node's ephemeral storage until the pod is
+      // deleted.
       return [...snapshots, ['appendonly', 'no'], ...(save.length > 0 ? [] : [['rdb-del-sync-files', 'yes'] as const])];
     }
     return [
@@ -183,13 +184,14 @@ export class RedisConfig {
   }
 
   /**
-   * Gives a full sync its own connection. Writes during the sync then go to the replica at once, which buffers them
-   * until the dump is loaded. Otherwise, they wait on the master, and a sync that exceeds the master's buffer limit
-   * restarts, endlessly under a steady load.
+   * Returns the directives that give a full sync its own connection. Writes during the sync then go to the replica at
+   * once, which buffers them until the dump is loaded. Otherwise, the master buffers them, and restarts the sync if
+   * they exceed its buffer limit. Under a steady load, that repeats endlessly.
    *
-   * The writes during a sync may fill the buffers of both sides. In Redis, that is `replica-full-sync-buffer-limit`
-   * plus the master's limit. In Valkey, it is twice the master's limit. docs/sizing.md has the figures. A syncing
-   * replica does not fork and has no replicas, so it can use both of those reserves.
+   * The writes during a sync may fill the buffers of both the replica and the master. In Redis, the total is
+   * `replica-full-sync-buffer-limit` plus the master's limit. In Valkey, it is twice the master's limit. docs/sizing.md
+   * has the figures. A syncing replica does not fork and has no replicas, so its buffer can use both the `fork` and the
+   * `replicas` part of the memory budget.
    */
   private fullSync(): Directive[] {
     return [

@@ -35,9 +35,9 @@ export function tlsSecretOf(topology: string, { source, keys }: Tls): TlsSecret 
 }
 
 /**
- * Returns the spec of the one Certificate that all pods share. They also present it as clients, for replication and
- * between Sentinels. It omits the Services' IP addresses, which the cluster assigns, so a client that connects to one
- * must specify the name to verify.
+ * Returns the spec of the one Certificate that all pods share. The pods also use it as their client certificate, for
+ * replication and between Sentinels. It omits the Services' IP addresses, which the cluster assigns. A client that
+ * connects by IP address must therefore specify the host name to verify.
  * @see https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
  */
 function certificateSpec(

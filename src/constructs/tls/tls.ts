@@ -124,6 +124,6 @@ export class Tls {
     return this.transition !== 'accept';
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -23,13 +23,18 @@ export interface AclProps {
   readonly isMoved?: boolean;
   /** Whether the user `backup` is added. @default false */
   readonly isBackedUp?: boolean;
-  /** Whether a relay confirms replies, as the user `gateway`. @default false */
+  /**
+   * Whether the ACL user `gateway` is added. The `durable` profile uses it to check that replicas have the data before
+   * a reply is sent.
+   * @default false
+   */
   readonly holdsReplies?: boolean;
 }
 
 /**
- * An application's default commands. Function libraries are shared, so replacing one would run code as another user.
- * `SCRIPT DEBUG` is not in `@dangerous`, but it blocks the server or forks it once for each connection.
+ * An application's default commands. `FUNCTION` is denied, because all users share the function libraries, so replacing
+ * a library would run code as another user. `SCRIPT DEBUG` is denied although it is not in `@dangerous`, because it
+ * blocks the server or forks it once for each connection.
  */
 const DEFAULT_COMMANDS: readonly string[] = [
   '+@all',

@@ -3,11 +3,11 @@ import type { Construct } from 'constructs';
 import { formatInventory, INVENTORY_ANNOTATION } from '../../contract/inventory.js';
 
 /**
- * Lists every object below `scope` in an annotation of `holder`. The list is made at synth time, so it includes objects that are
- * added later.
+ * Lists every object below `scope` in an annotation of `holder`. The list is made at synth time, so it includes objects
+ * that are added later.
  *
- * Jobs are left out, because they may be deleted when they finish. So are immutable ConfigMaps, whose names change with every
- * release. `status` finds those through the pod templates that mount them.
+ * Jobs are left out, because they may be deleted when they finish. Immutable ConfigMaps are left out too, because their
+ * names change with every release. `cdkrs status` finds those ConfigMaps through the pod templates that mount them.
  */
 export function addInventory(scope: Construct, holder: ApiObject): void {
   const isListed = (object: ApiObject) =>

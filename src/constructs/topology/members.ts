@@ -37,7 +37,7 @@ export function policyOf(settings: TopologySettings): Policy {
   };
 }
 
-/** Whether a new topology waits for a mover, a restore Job or a bridge to load its data. */
+/** Whether a new topology starts read-only, and waits for a migration, a restore or the other site to load its data. */
 export function mayReceive({ migrateFrom, restore, standbyOf }: TopologySettings): boolean {
   return (migrateFrom ?? restore ?? standbyOf) !== undefined;
 }
@@ -68,7 +68,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
   };
 }
 
-/** Returns undefined if the default user is the only one. */
+/** Returns the settings for the ACL users, or undefined if the default user is the only user. */
 export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
   const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
   const { users, defaultUser = 'closed' } = auth;
@@ -80,12 +80,15 @@ export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
   return { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp, holdsReplies };
 }
 
-/** Without a password, backups connect as the default user like every other client. */
+/**
+ * Whether the ACL user `backup` exists. If the topology has no password, backups connect as the default user like every
+ * other client.
+ */
 export function hasBackupUser({ backup, auth }: TopologySettings): boolean {
   return backup !== undefined && auth.source.kind !== 'none';
 }
 
-/** Whether the Sentinels' pods run the gateway. */
+/** Whether the Sentinels' pods run the gateway, the sidecar for external clients and the `durable` profile. */
 export function hasGateway({ profile, access }: TopologySettings): boolean {
   return profile.values.holdsReplies || access.external !== undefined;
 }

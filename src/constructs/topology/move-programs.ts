@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import { holdsPrograms } from '../kube/program.js';
 
 /**
- * Recreates the ConfigMaps with programs in another chart, and removes them from the topology.
+ * Moves the ConfigMaps that hold the bundled programs from the topology to another chart.
  * @throws Error if that chart would put them into another namespace
  */
 export function movePrograms(topology: Construct, namespace: string | undefined, chart: Chart): void {

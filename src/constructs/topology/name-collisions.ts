@@ -11,8 +11,8 @@ export interface PlacedTopology extends IConstruct {
 const PLACED = new WeakMap<IConstruct, PlacedTopology[]>();
 
 /**
- * Adds a validation that fails if two topologies of an app create the same StatefulSet in the same namespace. The one
- * applied later would silently take over the other's servers and volumes.
+ * Adds a validation that fails if two topologies of an app create the same StatefulSet in the same namespace. The
+ * topology that is applied later would silently take over the other topology's servers and volumes.
  */
 export function rejectNameCollisions(topology: PlacedTopology): void {
   const { root } = topology.node;

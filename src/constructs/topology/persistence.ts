@@ -12,7 +12,7 @@ export interface AppendOnlyOptions {
   readonly fsync?: 'always' | 'everysec';
 }
 
-/** Options for each server's volume. Use the `resize` command to change them on a running topology. */
+/** Options for each server's volume. Use `cdkrs resize` to change them on a running topology. */
 export interface VolumeOptions {
   /**
    * The size of each server's volume. It must be at least twice `memory`, because rewriting the append-only file needs
@@ -73,15 +73,16 @@ export interface PersistenceOptions extends VolumeOptions {
 /**
  * The storage of the servers' data: an append-only file (AOF), RDB snapshots, both, or nothing.
  *
- * The StatefulSet creates one PVC for each server, so you can choose a `storageClass` but cannot pass an existing claim.
+ * The StatefulSet creates one PVC for each server, so you can choose a `storageClass` but cannot pass an existing
+ * claim.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { persistence: Persistence.appendOnly({ size: Size.gibibytes(20) }) });
  */
 export class Persistence {
   /**
-   * No volumes. A restarted server does a full sync from the master, and all data is lost if all servers restart at once.
-   * The strict and durable profiles refuse it.
+   * No volumes. A restarted server does a full sync from the master, and all data is lost if all servers restart at
+   * once. The strict and durable profiles do not allow this.
    */
   static none(): Persistence {
     return new Persistence({}, false);
@@ -108,6 +109,6 @@ export class Persistence {
     readonly isKept: boolean,
   ) {}
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -18,7 +18,10 @@ export interface ServerPorts {
   readonly read: number;
 }
 
-/** Returns the relay's ports in the durable profile, and the server's own port in the others. */
+/**
+ * Returns the ports on which clients reach a server. In the durable profile, they are ports of the gateway sidecar. In
+ * the other profiles, both are the server's own port.
+ */
 export function serverPortsOf({ profile }: ProfileProps): ServerPorts {
   if (profile?.values.holdsReplies) return { master: RELAY_MASTER_PORT, read: RELAY_READ_PORT };
   return { master: REDIS_PORT, read: REDIS_PORT };
@@ -34,7 +37,10 @@ const DIRECT: readonly Listener[] = [
   { port: SENTINEL_PORT, audience: ['members', 'clients'] },
 ];
 
-/** During a switch from durable to strict, the pods that have not been replaced yet still listen on these ports. */
+/**
+ * The extra ports that the strict profile keeps open. During a rolling update from durable to strict, the old pods
+ * still listen on them.
+ */
 const LEAVING_DURABLE: readonly Listener[] = [
   { port: RELAY_MASTER_PORT, audience: ['members', 'proxies', 'clients'] },
   { port: MEMBER_SENTINEL_PORT, audience: ['members', 'feeders'] },
@@ -45,10 +51,12 @@ const THROUGH_GATEWAY: readonly Listener[] = [
   { port: MEMBER_SENTINEL_PORT, audience: ['members', 'feeders'] },
   { port: RELAY_MASTER_PORT, audience: ['members', 'proxies', 'clients'] },
   { port: RELAY_READ_PORT, audience: ['members', 'proxies', 'clients'] },
-  // This name is the relay's port in a durable pod. During a switch to durable, it is the server's port in an old pod.
+  // In a durable pod, `redis` names the gateway's port for the master's clients. During a rolling update to durable, it
+  // names the server's own port in the old pods.
   { port: 'redis', audience: ['members', 'proxies', 'clients'] },
   { port: SENTINEL_PORT, audience: ['members', 'clients'] },
-  // The verification's switchover drill drains the relay.
+  // Before a test switchover, the verification Job uses this port to make the gateway send the replies that it is still
+  // delaying.
   { port: GATEWAY_PORT, audience: ['metrics', 'feeders'] },
 ];
 

@@ -3,14 +3,14 @@ import type { MaxmemoryPolicy } from '../server/redis-config.js';
 
 /** The recovery policy for a server without data, and for a topology whose last master is gone. */
 export interface Recovery {
-  /** The action of a master that has lost its data and finds no server with data: stay down, or start empty. */
+  /** What a master does if it has lost its data and finds no other server with data: it stays down, or starts empty. */
   readonly whenEmpty: 'stay-down' | 'start';
   /** The time for which the master searches for data before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
   /**
-   * The action when all servers were stopped and the last master never returns. `promote` promotes the most up-to-date
-   * server of a majority. `promote-if-certain` does so only if that server is certain to have every write that `WAIT`
-   * confirmed.
+   * What happens if all servers were stopped and the last master never returns. With `promote`, the most up-to-date
+   * server is promoted once a majority of the servers is back. With `promote-if-certain`, that server is promoted only
+   * if it is certain to have every write that `WAIT` confirmed.
    */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   /** The time for which the servers wait for the last master before `whenAbandoned` applies. */
@@ -26,19 +26,26 @@ interface ProfileValues {
   readonly maxmemoryPolicy: MaxmemoryPolicy;
   /** Whether a master that is isolated from its replicas and the Sentinels pauses writes within about a second. */
   readonly fence: boolean;
-  /** Whether a relay holds each reply until enough replicas have everything that the master did before it. */
+  /**
+   * Whether a proxy in each pod (the relay) delays every reply until enough replicas have all of the master's earlier
+   * writes.
+   */
   readonly holdsReplies: boolean;
   readonly recovery: Recovery;
 }
 
 const WAIT_FOR_DATA = Duration.seconds(30);
-/** Longer than a typical node restart, because a server that is promoted after this time may lack the last writes. */
+/**
+ * How long the servers wait for the last master after a full outage. It is longer than a typical node restart, because
+ * a server that is promoted instead may lack the last writes.
+ */
 const WAIT_FOR_MASTER = Duration.minutes(2);
 
 /**
  * A set of defaults for the trade-off between consistency, availability and performance.
  *
- * The props `writeSafety`, `persistence` and `failover` override the profile. Settings that would break its guarantee are refused.
+ * The props `writeSafety`, `persistence` and `failover` override the profile. Validation rejects settings that would
+ * break the profile's guarantee.
  *
  * @example
  * new RedisSentinel(chart, 'Orders', { profile: Profile.STRICT });
@@ -66,9 +73,9 @@ export class Profile {
   });
 
   /**
-   * For data that must not be lost. A write survives any single failure once `WAIT` has confirmed it on half of the
-   * servers (1 replica of 3 servers, 2 of 5). An isolated master stops accepting writes before another is elected. If no
-   * server is certain to have every confirmed write, the topology waits for an operator.
+   * For data that must not be lost. A write survives any single failure once `WAIT` has confirmed that enough replicas
+   * have it (1 with 3 servers, 2 with 5). An isolated master stops accepting writes before another is elected. If no
+   * server is certain to have every confirmed write, the topology waits for manual intervention.
    */
   static readonly STRICT = new Profile({
     name: 'strict',
@@ -88,13 +95,15 @@ export class Profile {
   });
 
   /**
-   * Everything in `STRICT`, and no acknowledged write is lost even if the application never calls `WAIT`. A relay in
-   * each pod holds every reply until half of the servers (1 replica of 3 servers, 2 of 5) have the data behind it. Each
-   * command, including a read, then takes one more round trip to a replica.
+   * Like `STRICT`, but no acknowledged write is lost even if the application never calls `WAIT`. A proxy in each pod
+   * delays every reply until enough replicas (1 with 3 servers, 2 with 5) have the data that the reply depends on. Each
+   * command, including a read, therefore takes one more round trip to a replica.
    */
   static readonly DURABLE = new Profile({ ...Profile.STRICT.values, name: 'durable', holdsReplies: true });
 
-  /** For data that can be recomputed. It has the fastest failover and no volumes, and evicts keys when memory is full. */
+  /**
+   * For data that can be recomputed. It has the fastest failover and no volumes, and evicts keys when memory is full.
+   */
   static readonly CACHE = new Profile({
     name: 'cache',
     downAfter: Duration.seconds(1),
@@ -117,6 +126,6 @@ export class Profile {
     readonly values: ProfileValues,
   ) {}
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -60,16 +60,23 @@ export class RedisSentinel extends Construct {
   readonly masterAddress?: string;
   /** The `host:port` of the Service that routes to the replicas. Undefined unless `access.read` is set. */
   readonly readAddress?: string;
-  /** The Secret and key with the topology's password. Undefined with `Auth.none()`. ACL users have their own passwords. */
+  /**
+   * The Secret and key with the topology's password. Undefined with `Auth.none()`. ACL users have their own passwords.
+   */
   readonly password?: NamedSecret;
   /** The Secret and key with the CA certificates for clients. Undefined unless clients connect with TLS. */
   readonly caCertificate?: NamedSecret;
   /** The labels that a client's pod needs to pass the NetworkPolicy. `bind()` sets them on a workload. */
   readonly clientLabels: Labels;
-  /** The names of the immutable ConfigMaps that the servers mount. They contain a hash, which changes with each release. */
+  /**
+   * The names of the immutable ConfigMaps that the servers mount. Each name contains a hash of the content, which
+   * changes with each release.
+   */
   readonly configMapNames: readonly string[];
 
-  /** The StatefulSet of the servers. Use `ApiObject.of()` to patch it, or any of the other parts. */
+  /**
+   * The StatefulSet of the servers. To patch it or any other part of the topology, pass the part to `ApiObject.of()`.
+   */
   readonly serverSet: Construct;
   /** The StatefulSet of the Sentinels. Undefined if the Sentinels run in the servers' pods. */
   readonly sentinelSet?: Construct;
@@ -122,7 +129,8 @@ export class RedisSentinel extends Construct {
     addServiceAccount(context);
     this.mounts = addMounts(context);
     this.configMapNames = this.mounts.configMapNames;
-    // The mount's `optional` flag is left out. In a `secretKeyRef`, it would let an application start without a password.
+    // The mount's `optional` flag is left out. In a `secretKeyRef`, it would let an application start without a
+    // password.
     const { servers } = this.mounts.secrets;
     this.password = servers && { name: servers.name, key: servers.key };
 
@@ -161,8 +169,8 @@ export class RedisSentinel extends Construct {
    *
    * The container gets the environment variables `REDIS_SENTINELS`, `REDIS_MASTER_NAME` and `REDIS_PASSWORD_FILE`, and
    * mounts the password. A workload's pods also get the client labels. If you pass only a container, add `clientLabels`
-   * to its pod yourself. You do not need `connections.allowTo()` unless the workload's own egress is restricted: it
-   * blocks all other egress of the workload, including DNS.
+   * to its pod yourself. Call `connections.allowTo()` only if the workload's own egress is already restricted, because
+   * that call blocks all other egress of the workload, including DNS.
    *
    * @param target A workload or a container from cdk8s-plus.
    * @throws `Error` if the container or the user does not exist, if the container already uses the prefix, or if the
@@ -180,7 +188,8 @@ export class RedisSentinel extends Construct {
    * the same effect.
    *
    * @returns The Job.
-   * @throws {@link TopologyValidationError} if the options are invalid, the Job already exists, or the topology has ACL users.
+   * @throws {@link TopologyValidationError} if the options are invalid, the Job already exists, or the topology has ACL
+   * users.
    *
    * @example
    * cache.addVerification({ hook: VerificationHook.argoPostSync() });
@@ -190,8 +199,9 @@ export class RedisSentinel extends Construct {
   }
 
   /**
-   * Moves the ConfigMaps with the minified programs into another chart, so that cdk8s writes them to a file of their own.
-   * Apply both files. Several topologies can share the chart. Call this after `addVerification()`, which adds a program.
+   * Moves the ConfigMaps with the minified programs into another chart, so that cdk8s writes them to a file of their
+   * own. Apply both files. Several topologies can share the chart. Call this after `addVerification()`, which adds a
+   * program.
    *
    * @throws `Error` if that chart has a namespace and the topology has none.
    *
@@ -225,12 +235,14 @@ export class RedisSentinel extends Construct {
       );
     }
     const { podSelector } = this.toNetworkPolicyPeerConfig();
-    // A view of this construct. If the topology itself were a selector, it could be isolated by mistake.
+    // Returns a derived object with the selector method. If the topology itself had that method, cdk8s-plus could
+    // isolate its pods by mistake.
     return Object.assign(Object.create(this), { toPodSelectorConfig: () => podSelector });
   }
 
   /**
-   * cdk8s-plus reads the default ports of `allowTo()` from this property. Without it, all ports would be opened.
+   * The ports that clients connect to, in the form in which cdk8s-plus reads the default ports of `allowTo()`. Without
+   * this property, all ports would be opened.
    * @internal
    */
   get containers() {

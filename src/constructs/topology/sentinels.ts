@@ -31,7 +31,9 @@ export class Sentinels {
     return new Sentinels(undefined);
   }
 
-  /** Runs the Sentinels in their own StatefulSet. Use it for an even number of servers, or for more zones than servers. */
+  /**
+   * Runs the Sentinels in their own StatefulSet. Use it for an even number of servers, or for more zones than servers.
+   */
   static separate(props: SeparateSentinelsOptions): Sentinels {
     return new Sentinels(props);
   }
@@ -44,6 +46,6 @@ export class Sentinels {
     readonly separate: SeparateSentinelsOptions | undefined,
   ) {}
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -7,9 +7,11 @@ import type { TopologySettings } from './settings.js';
 import { milliseconds } from './units.js';
 import { topologyWarnings } from './warnings.js';
 
-/** The annotation of the servers' StatefulSet that holds the summary as JSON. No pod reads it, so a change restarts none. */
+/**
+ * The annotation of the servers' StatefulSet that holds the `TopologySummary` as JSON. A change to it restarts no pods.
+ */
 export const SUMMARY_ANNOTATION = 'redis-sentinel.cdk8s.io/summary';
-/** Increase this if an older CLI would misread the summary. */
+/** The version of the `TopologySummary` format. Increase it if an older CLI would misread the summary. */
 export const SUMMARY_VERSION = 1;
 
 /**
@@ -21,7 +23,7 @@ export interface TopologySummary {
   /** A topology file with only the keys that determine failover and the proxy sidecar. */
   readonly topology: object;
   readonly client: ClientFacts;
-  /** The keys of `restore` that locate this topology's backups. Undefined without `backup`. */
+  /** The location of this topology's backups, as values for the `restore` prop. Undefined unless `backup` is set. */
   readonly backups?: { readonly from: string; readonly config?: string; readonly claim?: string };
   readonly warnings: readonly string[];
 }
@@ -41,7 +43,10 @@ export function summaryOf(settings: TopologySettings, props: RedisSentinelProps)
   };
 }
 
-/** Defaults are written out, because the CLI that reads the summary may be of a release with other defaults. */
+/**
+ * Returns a topology file with only the keys that `TopologySummary` needs. Defaults are written out, because the CLI
+ * that reads the summary may be from a release with other defaults.
+ */
 function reducedTopology(settings: TopologySettings) {
   const { name, namespace, clusterDomain, labels, annotations, servers, quorum, spread } = settings;
   const { minReplicasToWrite, pollPeriods, fsync } = settings;

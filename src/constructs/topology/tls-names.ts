@@ -36,7 +36,10 @@ export function tlsNames(settings: TopologySettings): string[] {
   ];
 }
 
-/** The IP addresses that the certificate must include. Exporters connect to their own pod. Undefined if there are none. */
+/**
+ * Returns the IP addresses that the certificate must include, or undefined if there are none. They are 127.0.0.1 if
+ * exporters are enabled, and the external host if it is an IP address.
+ */
 export function tlsAddresses({ metrics, access: { external } }: TopologySettings): string[] | undefined {
   const addresses = [
     ...(metrics.exporter ? ['127.0.0.1'] : []),

@@ -24,7 +24,10 @@ export class TopologyValidationError extends Error {
   }
 }
 
-/** Props have no line numbers, so the path is added to a message that names only the innermost prop. */
+/**
+ * Formats a violation as a list item. If the message names only the innermost prop, the full path is put in front,
+ * because props have no line numbers that could locate the error.
+ */
 function lineOf({ path, message }: Violation): string {
   const dotted = path.join('.');
   const isNamed = path.length < 2 || message.includes(`'${path[0]}.`) || message.startsWith(`'${path[0]}'`);

@@ -4,8 +4,8 @@ import { DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-
 /** Options for a failover drill. */
 export interface DrillOptions {
   /**
-   * The time from the drill's first write until the topology must be healthy again. It must be whole seconds, from 10 s
-   * to 10 min.
+   * The drill's timeout: the topology must be healthy again within this time after the drill's first write. It must be
+   * whole seconds, from 10 s to 10 min.
    * @default - `1m` for `switchover`, and `5m` for `observe`
    */
   readonly limit?: Duration;
@@ -19,8 +19,8 @@ export interface DrillOptions {
 /**
  * A failover test under load, which the verification Job runs after its health checks have passed.
  *
- * The Job writes to its own keys during the failover, and then reports the outage and any lost writes. A drill changes the
- * master of a running topology, so all clients reconnect once.
+ * The Job writes to its own keys during the failover, and then reports the outage and any lost writes. A drill changes
+ * the master of a running topology, so all clients reconnect once.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { verification: { drill: Drill.switchover() } });
@@ -31,7 +31,7 @@ export class Drill {
     return new Drill('switchover', props);
   }
 
-  /** Waits for a failover that you cause. Writes that no replica confirmed may be lost. */
+  /** Waits for a failover that you cause. The drill tolerates the loss of writes that no replica confirmed. */
   static observe(props: DrillOptions = {}): Drill {
     return new Drill('observe', props);
   }
@@ -50,6 +50,6 @@ export class Drill {
     this.writers = props.writers ?? DRILL_WRITERS.default;
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -2,7 +2,8 @@
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
 
 /**
- * The way in which a GitOps tool runs the verification Job again. Without a hook, the Job runs only when its spec changes.
+ * The way in which a GitOps tool runs the verification Job again. Without a hook, the Job runs only when its spec
+ * changes.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { verification: { hook: VerificationHook.argoPostSync() } });
@@ -29,6 +30,6 @@ export class VerificationHook {
     readonly annotations: Readonly<Record<string, string>>,
   ) {}
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
   declare private readonly brand: never;
 }

@@ -43,7 +43,8 @@ const RESOURCES: ContainerResources = {
 };
 
 /**
- * A Job's deadline counts from its creation, so it must allow for scheduling, pulling the image and starting Node.js.
+ * The extra time in the Job's deadline for scheduling, pulling the image and starting Node.js. The deadline counts from
+ * the Job's creation.
  */
 const START_ALLOWANCE = Duration.minutes(2);
 
@@ -59,7 +60,10 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    * may contain `$(NAMESPACE)`.
    */
   readonly sentinelAddresses: readonly string[];
-  /** The gateways' `host:port` for Sentinel clients, in the durable profile. @default - clients use `sentinelAddresses` */
+  /**
+   * The `host:port` at which clients reach each Sentinel in the durable profile, through the gateway sidecar.
+   * @default - clients use `sentinelAddresses`
+   */
   readonly frontAddresses?: readonly string[];
   /** The expected value of `min-replicas-max-lag`. It is ignored if `minReplicasToWrite` is 0. */
   readonly maxLagSeconds: number;
@@ -74,8 +78,9 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /**
-   * The Service of server 0, and whether the receiving phase only ends with a cutover.
-   * @default - the topology never receives data
+   * Set if a migration, restore or other site may load the topology's data. `head` is the Service of server 0, which
+   * receives the data. `awaitsCutover` is whether the topology stays read-only until `cdkrs cutover`.
+   * @default - no data is loaded from outside
    */
   readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
   /** The proxies' Services that the Job connects through. @default - none */

@@ -55,7 +55,7 @@ const DATASOURCE_VARIABLE = { name: 'datasource', label: 'Prometheus', type: 'da
 
 const TOPOLOGY_VARIABLE = variable('topology', '{namespace="$namespace"}');
 
-/** A menu with the values of a label. */
+/** Returns a dashboard variable: a drop-down menu with the values of a Prometheus label. */
 function variable(label: string, selector: string) {
   const query = `label_values(redis_sentinel_agent_build_info${selector}, ${label})`;
   return { name: label, type: 'query', datasource: DATASOURCE, query, refresh: 2, sort: 1 };

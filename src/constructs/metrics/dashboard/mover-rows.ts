@@ -1,7 +1,7 @@
 import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { type DashboardRow, graph, stat } from './panel.js';
 
-/** The panels for the mover, if the topology has one. */
+/** Returns the row with the progress of a migration, or an empty list if the topology has no migration. */
 export function moverRows(monitored: MonitoredTopology): DashboardRow[] {
   if (!monitored.hasMover) return [];
   const mover = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_mover_${name}`);

@@ -116,7 +116,7 @@ function panel(type: string, height: number, props: PanelProps, settings: object
   };
 }
 
-/** The queries of a panel with a single expression, whose series are named after one label. */
+/** Returns a list with one query, whose series are named in the legend by the value of `label`. */
 export function by(label: string, expr: string): Query[] {
   return [{ expr, legend: `{{${label}}}` }];
 }

@@ -1,7 +1,7 @@
 import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { by, type DashboardRow, graph } from './panel.js';
 
-/** The number of commands in a graph. More lines would be hard to distinguish. */
+/** The maximum number of Redis commands that one graph shows. More lines would be hard to distinguish. */
 const MAX_COMMANDS = 8;
 
 /** Returns the rows that use the exporter's metrics. */

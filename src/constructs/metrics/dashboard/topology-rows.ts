@@ -6,13 +6,13 @@ export function topologyRows(monitored: MonitoredTopology, hasAlerts: boolean): 
   return [now(monitored, hasAlerts), replication(monitored), failovers(monitored), agents(monitored)];
 }
 
-/** Green from `all`, orange from `min`, and red below it. */
+/** Returns colour thresholds: green for values of at least `all`, orange for at least `min`, and red otherwise. */
 const complete = (all: number, min: number): ThresholdSteps => [
   [null, 'red'],
   [min, 'orange'],
   [all, 'green'],
 ];
-/** Green for 0, and red otherwise. */
+/** The colour thresholds for a count that should be zero: green for 0, and red otherwise. */
 const NONE: ThresholdSteps = [
   [null, 'green'],
   [1, 'red'],

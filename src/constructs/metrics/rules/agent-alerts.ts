@@ -194,7 +194,7 @@ const MAX_CLOCK_OFFSET_S = 1;
 
 /** The fraction of a volume that must stay free. */
 const MIN_FREE_SHARE = 0.15;
-/** The backlog should cover a replica's absence of this length, such as a pod restart. */
+/** The length of a replica's absence, such as a pod restart, that the replication backlog should be able to cover. */
 const ABSENCE_SECONDS = 60;
 
 function sentinelAlerts(
@@ -269,8 +269,8 @@ function certificateAlerts(
 }
 
 /**
- * Certificates are normally renewed weeks before they expire. cert-manager does so when a third of the lifetime is
- * left.
+ * The remaining validity of a certificate below which an alert fires. Certificates are normally renewed weeks before
+ * they expire. cert-manager renews them when a third of the lifetime is left.
  */
 const MIN_VALIDITY_DAYS = 14;
 
@@ -316,7 +316,12 @@ function agentHealthAlerts(
   ];
 }
 
-/** Longer than a candidate waits for a missing master (2 minutes) and for its peers to start. */
+/**
+ * How long a server, Sentinel or agent may wait before an alert fires. It exceeds the normal wait after a full outage:
+ * 2 minutes for the last master to return, plus the time for the other pods to start.
+ */
 const LONG_WAIT_SECONDS = 300;
-/** The fraction of time for which an agent may be stalled. Less is normal on a busy node. */
+/**
+ * The fraction of time for which an agent may be stalled without an alert. A smaller fraction is normal on a busy node.
+ */
 const MAX_STALLED_SHARE = 0.1;

@@ -16,13 +16,16 @@ export interface AlertProps {
   readonly name: string;
   readonly severity: AlertSeverity;
   readonly expr: string;
-  /** The shared rule applies only to topologies that record this setting. @default - all that use the shared rules */
+  /**
+   * Restricts the cluster-wide version of this alert to topologies that export this setting as a threshold metric.
+   * @default - all topologies that use the shared rules
+   */
   readonly requires?: ThresholdName;
   /** The number of seconds for which the condition must hold (`for`). */
   readonly forSeconds: number;
   /** Whether the alert is about one pod instead of the whole topology. */
   readonly isPerPod?: boolean;
-  /** The rest of a sentence that starts with the name of the topology or pod. */
+  /** The alert's summary, such as `has no master`. The name of the topology or pod is put in front of it. */
   readonly summary: string;
   readonly description: string;
 }
@@ -37,7 +40,7 @@ export const ALERT_PREFIX = 'RedisSentinel';
 
 /**
  * Returns the Prometheus rule for an alert.
- * @param runbooks the URL of the runbooks page. @default - the alert has the text of its section alone
+ * @param runbooks the URL of the runbooks page. Without it, the alert has the text of its runbook, but no link.
  */
 export function alert(props: AlertProps, topology: string, runbooks?: string): Alert {
   const { severity, expr, forSeconds: lasting, isPerPod: ofPod = false, summary, description } = props;

@@ -11,7 +11,7 @@ import { siteAlerts } from './site-alerts.js';
 /**
  * Returns a topology's alerts, grouped by the source of their metrics. Alerts that do not apply to the topology are
  * omitted.
- * @param runbooks the URL of the runbooks page. @default - alerts have the text of their section alone
+ * @param runbooks the URL of the runbooks page. Without it, each alert has the text of its runbook, but no link.
  */
 export function alertGroups(monitored: MonitoredTopology, runbooks?: string): RuleGroup[] {
   const groups: readonly (readonly [string, AlertProps[]])[] = [

@@ -51,7 +51,10 @@ function limitOf(name: ThresholdName): string {
   return `max by (namespace, cronjob, topology) (${thresholdSeries(name)})`;
 }
 
-/** The CronJobs of all topologies whose last success is older than that topology's limit. */
+/**
+ * Returns PromQL that finds overdue CronJobs across all topologies. A CronJob is overdue if its last success is older
+ * than its topology's threshold `name`.
+ */
 function sharedTooOld(name: ThresholdName): string {
   const age = `time() - max by ${BY_CRON_JOB} (kube_cronjob_status_last_successful_time or kube_cronjob_created)`;
   return `(${age}) > on ${BY_CRON_JOB} group_left (topology) ${limitOf(name)}`;

@@ -12,22 +12,26 @@ export class AlertDurations {
   constructor(private readonly monitored: MonitoredTopology) {}
 
   /**
-   * For alerts about the master: 2 minutes, or more with a long `downAfter` or scrape interval. A failover takes
-   * `downAfter` plus 1 to 2 s, and a switchover less than a second, but each pod's metrics can be two scrapes old.
+   * How long a problem with the master must last before an alert fires: 2 minutes, or more with a long `downAfter` or
+   * scrape interval. A failover takes `downAfter` plus 1 to 2 s, and a switchover less than a second, but each pod's
+   * metrics can be two scrapes old.
    */
   get forMaster(): number {
     const { downAfter, interval } = this.monitored;
     return roundUp(Math.max(120, MIN_SCRAPES * interval + 2 * downAfter));
   }
 
-  /** For alerts about one pod: 5 minutes. Replacing a pod takes less than 2 minutes if its image is on the node. */
+  /**
+   * How long a problem with one pod must last before an alert fires: at least 5 minutes. Replacing a pod takes less
+   * than 2 minutes if its image is on the node.
+   */
   get forPod(): number {
     return this.atLeast(300);
   }
 
   /**
-   * For alerts about the topology: 15 minutes. This covers a rolling update of five pods or moving a node's pods,
-   * during which one pod is always down.
+   * How long a problem with the whole topology must last before an alert fires: at least 15 minutes. This covers a
+   * rolling update of five pods or moving a node's pods, during which one pod is always down.
    */
   get forTopology(): number {
     return this.atLeast(900);
@@ -38,7 +42,7 @@ export class AlertDurations {
     return Math.max(seconds, MIN_SCRAPES * this.monitored.interval);
   }
 
-  /** The range of `rate()`. */
+  /** The time range for PromQL's `rate()`, in seconds. */
   get window(): number {
     return Math.max(300, MIN_RATE_SCRAPES * this.monitored.interval);
   }

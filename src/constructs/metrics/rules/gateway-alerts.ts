@@ -3,7 +3,10 @@ import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.j
 import { type AlertProps, BY_POD, promDuration } from './alert.js';
 import { AlertDurations } from './durations.js';
 
-/** The alerts of a topology with gateways. The agents do not monitor the gateway, so their alerts miss its failures. */
+/**
+ * Returns the alerts for the gateway sidecars. The agents do not monitor the gateways, so the alerts on the agents'
+ * metrics miss gateway failures.
+ */
 export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
   if (!monitored.hasGateway) return [];
   const series = new SeriesSelectors(monitored);

@@ -2,19 +2,29 @@ import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.j
 import type { AlertProps } from './alert.js';
 import { AlertDurations } from './durations.js';
 
-/** The topologies in which a member is receiving data and no member is active. */
+/**
+ * Returns PromQL that selects the topologies that a migration, restore or other site is still loading. In those
+ * topologies, at least one agent reports the phase `receiving`, and no agent reports `active`.
+ */
 function receiving(monitored: MonitoredTopology): string {
   const inPhase = (phase: string) =>
     `max by (namespace, topology) (${new SeriesSelectors(monitored).agent('phase', { phase })}) == 1`;
   return `${inPhase('receiving')} unless ${inPhase('active')}`;
 }
 
-/** Silences an alert while the topology is receiving data, because it has no master and no Sentinels by design. */
+/**
+ * Wraps an alert's expression so that it does not fire while a migration, restore or other site is loading the
+ * topology's data. The topology then has no master and no Sentinels by design.
+ */
 export function unlessReceiving(expr: string, monitored: MonitoredTopology): string {
   return `(${expr}) unless on (namespace, topology) (${receiving(monitored)})`;
 }
 
-/** These exist for every topology without `standbyOf`, because the phase is stored on the volumes and outlives the key that started it. */
+/**
+ * Returns the alerts for a migration or restore that is unfinished or has failed. Every topology without `standbyOf`
+ * gets them, because the read-only state is stored on the volumes and persists after `migrateFrom` or `restore` is
+ * removed.
+ */
 export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.
   if (monitored.isSite) return [];

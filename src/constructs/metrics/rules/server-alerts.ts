@@ -62,7 +62,7 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
   ];
 }
 
-/** A fraction of `maxmemory`. */
+/** The fraction of `maxmemory` above which the alert `MemoryNearLimit` fires. */
 const NEARLY_FULL = 0.9;
 
 /** Returns the alerts that use the proxies' metrics. */

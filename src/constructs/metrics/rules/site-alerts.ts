@@ -3,7 +3,10 @@ import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.j
 import { type AlertProps, BY_TOPOLOGY } from './alert.js';
 import { AlertDurations } from './durations.js';
 
-/** The alerts of a topology with `standbyOf`. Each site has its own, because the sites may not share a Prometheus. */
+/**
+ * Returns the alerts for one site of an active-standby pair (`standbyOf`). Each site has its own alerts, because the
+ * sites may use different Prometheus servers.
+ */
 export function siteAlerts(monitored: MonitoredTopology): AlertProps[] {
   if (!monitored.isSite) return [];
   const series = new SeriesSelectors(monitored);

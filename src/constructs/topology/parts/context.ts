@@ -17,7 +17,7 @@ export interface TopologyContext {
   readonly settings: TopologySettings;
   readonly names: Names;
   readonly part: PartProps;
-  /** The roles that have a Service with proxies behind it. */
+  /** The proxy Services that are enabled: `master`, `read`, both or neither. */
   readonly proxyRoles: readonly ProxyRole[];
 }
 
@@ -54,7 +54,11 @@ export function connectionProps({ settings, part }: TopologyContext, { secrets, 
   };
 }
 
-/** TLS verifies fully qualified names. If the namespace is unknown at synth time, the pod fills it in. */
+/**
+ * Returns the `host:port` of each Sentinel, for the topology's own pods. With TLS, the hosts are always fully
+ * qualified, for certificate verification. If the namespace is unknown at synth time, they then contain `$(NAMESPACE)`,
+ * which Kubernetes expands in the pod.
+ */
 export function sentinelAddresses(settings: TopologySettings): readonly string[] {
   const { namespace, clusterDomain, tls } = settings;
   const { sentinels } = clientFacts(settings);
@@ -62,7 +66,10 @@ export function sentinelAddresses(settings: TopologySettings): readonly string[]
   return sentinels.map((address) => address.replace(':', `.$(NAMESPACE).svc.${clusterDomain}:`));
 }
 
-/** The Service of each server, in the same form as `sentinelAddresses()`. */
+/**
+ * Returns the host name of each server's Service. The names are fully qualified if the namespace is known or TLS is
+ * used, as in `sentinelAddresses()`.
+ */
 export function serverHosts(settings: TopologySettings): readonly string[] {
   const { namespace, clusterDomain, tls } = settings;
   if (!tls?.isSpoken && namespace === undefined) return serverPods(settings);

@@ -12,7 +12,10 @@ import { bytes } from '../units.js';
 import { connectionProps, type Mounts, serverHosts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 
-/** A receiving topology replicates from a feeder on this port. */
+/**
+ * The port on which a migration, bridge or restore pod acts as a master. Server 0 loads the topology's data by
+ * replicating from it.
+ */
 const FEED_LISTENER: Listener = { port: FEED_PORT, audience: ['members'] };
 
 export function addMover(context: TopologyContext, mounts: Mounts): void {
@@ -91,7 +94,10 @@ function feederProps(context: TopologyContext, mounts: Mounts): Omit<FeederProps
   };
 }
 
-/** While users are being rolled out (`defaultUser: used`), some servers only have the default user. */
+/**
+ * Whether the topology's own components log in as ACL users. It is false while users are being rolled out
+ * (`defaultUser: used`), because some servers then have only the default user.
+ */
 function usesAclUsers({ auth }: TopologySettings): boolean {
   return auth.users !== undefined && auth.defaultUser !== 'used';
 }

@@ -19,7 +19,7 @@ interface PolicyOptions {
   readonly reaches: readonly EgressTarget[];
 }
 
-/** Adds the NetworkPolicy of some components, unless the topology has `network: none`. */
+/** Adds a NetworkPolicy for the pods of `options.components`, unless the topology has `network: none`. */
 export function addPolicy(context: TopologyContext, id: string, options: PolicyOptions): Construct | undefined {
   const { scope, settings, part, proxyRoles } = context;
   if (settings.network.mode === 'none') return undefined;

@@ -42,8 +42,9 @@ export interface AccessOptions {
    */
   readonly sentinel?: SentinelServiceOptions;
   /**
-   * Makes the Sentinels and servers reachable from outside the cluster, at one host. Sentinel returns external addresses
-   * to external clients only. Replication, failover and in-cluster clients keep using in-cluster addresses.
+   * Makes the Sentinels and servers reachable from outside the cluster, under one host name or IP address. Sentinel
+   * returns external addresses to external clients only. Replication, failover and in-cluster clients keep using
+   * in-cluster addresses.
    * @default - Sentinel is only usable inside the cluster
    */
   readonly external?: ExternalAccessOptions;
@@ -60,13 +61,13 @@ export interface AccessProps {
 
 /** `AccessOptions` with all defaults filled in. */
 export interface AccessServices {
-  /** Undefined if the Service is not created. */
+  /** The settings of the Service `<name>-master`. Undefined if it is not created. */
   readonly master?: ServiceOptions;
-  /** Undefined if the Service is not created. */
+  /** The settings of the Service `<name>-read`. Undefined if it is not created. */
   readonly read?: ServiceOptions;
   /** The settings of the Sentinel Service, which always exists. */
   readonly sentinel: SentinelServiceOptions;
-  /** Undefined unless Sentinel serves clients outside the cluster. */
+  /** The settings for clients outside the cluster. Undefined unless `access.external` is set. */
   readonly external?: ExternalAccessOptions;
   /** The number of proxy pods. */
   readonly proxies: number;
@@ -127,7 +128,8 @@ function withoutReplicas({ replicas: _, ...service }: ProxyServiceOptions): Serv
 }
 
 /**
- * Each proxy runs two health checks against every agent at a time, and an agent accepts only a few hundred connections.
+ * The maximum number of proxy pods. Each proxy runs two concurrent health checks against every agent, and an agent
+ * accepts only a few hundred connections.
  */
 const MAX_PROXIES = 20;
 
@@ -138,7 +140,7 @@ export function* accessRules(
   const { master, read, sentinel, external } = settings.access;
   const services = { master, read };
   if (external) yield* externalAccessRules(external, settings, { master: master?.nodePort, read: read?.nodePort });
-  // JavaScript callers are not stopped by the type.
+  // The TypeScript type has no `type` field, but JavaScript callers can still pass one.
   if (((sentinel as ServiceOptions).type ?? 'ClusterIP') !== 'ClusterIP') {
     yield {
       path: ['access', 'sentinel', 'type'],

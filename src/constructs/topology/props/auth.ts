@@ -22,14 +22,15 @@ import { userKeys, userRules } from './users.js';
 /** The props for authentication. */
 export interface AuthProps {
   /**
-   * The source of the password. `none` is allowed only on a closed network, or with `allowInsecureAuth`.
+   * The source of the password. `none` is allowed only if `network` restricts the clients, or with `allowInsecureAuth`.
    * @default - the key `password` of the Secret `<name>-auth`, which must exist
    * @example
    * Auth.fromSecret(secret, { key: 'password', users: [{ name: 'shop' }] })
    */
   readonly auth?: Auth;
   /**
-   * Allows a literal password, or no password on an open network. Use it only for development and tests.
+   * Allows a literal password, or no password even though `network` does not restrict the clients. Use it only for
+   * development and tests.
    * @default false
    */
   readonly allowInsecureAuth?: boolean;
@@ -50,13 +51,13 @@ interface SentinelSecretFields extends SecretKeyOptions {
 type ExternalSecretFields = Omit<ExternalSecretOptions, keyof AuthOptions>;
 type GeneratedFields = Omit<GeneratedSecretOptions, keyof AuthOptions>;
 
-/** `SentinelAuth` in a topology file. */
+/** The keys that represent the class `SentinelAuth` in a topology file. */
 interface SentinelAuthFields {
   /** Reads the Sentinels' password from an existing Secret. */
   readonly secret?: SentinelSecretFields;
 }
 
-/** `Auth` in a topology file. */
+/** The keys that represent the class `Auth` in a topology file. */
 interface AuthFields extends AuthOptions {
   /** Reads the password from an existing Secret. */
   readonly secret?: SecretFields;

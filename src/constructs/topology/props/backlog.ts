@@ -22,7 +22,9 @@ export interface BacklogProps {
 
 export const backlogKeys: EntriesOf<BacklogProps> = { replicationBacklog: size('64Mi') };
 
-/** The backlog in bytes. Undefined if the memory budget sets it. */
+/**
+ * Returns the `replicationBacklog` prop in bytes, or undefined if it is not set and is derived from `memory` instead.
+ */
 export function backlogBytes({ replicationBacklog }: BacklogProps): number | undefined {
   return replicationBacklog && bytes(replicationBacklog);
 }

@@ -6,7 +6,7 @@ import type { BackupSettings } from './backup.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule, kubernetesRules } from './kubernetes.js';
 
-/** A pod needs about this long to be scheduled and to start. */
+/** The smallest allowed `backup.timeout`. A pod needs about this long to be scheduled and to start. */
 const MIN_TIMEOUT_SECONDS = 30;
 const MAX_KEEP = 100_000;
 const CRON = 'a five-field cron expression that matches at least one date';

@@ -15,7 +15,7 @@ import { count, flag, listOf, text, textsByName } from '../../schema/values.js';
 import { bytes, milliseconds } from '../units.js';
 import { egressRule } from './kubernetes.js';
 
-/** How pods reach the bucket. */
+/** The settings that pods need to access the bucket or PVC with the backups. */
 export interface BackupStoreOptions {
   /**
    * The Secret whose key `rclone.conf` configures the remote, its credentials and any encryption. If the
@@ -24,7 +24,7 @@ export interface BackupStoreOptions {
    */
   readonly config?: NameOrResource;
   /**
-   * A PVC that holds the backups instead of a remote. It is mounted at `/backups`.
+   * A PVC to store the backups on, instead of an rclone remote. It is mounted at `/backups`.
    * @default - none
    */
   readonly claim?: NameOrResource;
@@ -34,7 +34,7 @@ export interface BackupStoreOptions {
    */
   readonly serviceAccount?: BackupServiceAccountOptions;
   /**
-   * NetworkPolicy egress rules that lead to the bucket. DNS and the topology itself are always allowed.
+   * NetworkPolicy egress rules that allow access to the bucket. DNS and the topology itself are always allowed.
    * @default - any destination, or none if `claim` is set
    */
   readonly egress?: readonly NetworkEgressRule[];
@@ -55,11 +55,23 @@ export interface BackupOptions extends BackupStoreOptions {
   readonly to: string;
   /** The number of most recent backups to keep. @default 14 */
   readonly keep?: number;
-  /** The number of days for which the day's last backup is also kept. @default 0 */
+  /**
+   * The number of daily backups to keep, even if `keep` no longer covers them. A daily backup is the last backup of a
+   * day.
+   * @default 0
+   */
   readonly keepDaily?: number;
-  /** The number of weeks for which the week's last backup is also kept. Weeks start on Monday. @default 0 */
+  /**
+   * The number of weekly backups to keep, even if `keep` no longer covers them. A weekly backup is the last backup of a
+   * week. Weeks start on Monday.
+   * @default 0
+   */
   readonly keepWeekly?: number;
-  /** The number of months for which the month's last backup is also kept. @default 0 */
+  /**
+   * The number of monthly backups to keep, even if `keep` no longer covers them. A monthly backup is the last backup of
+   * a month.
+   * @default 0
+   */
   readonly keepMonthly?: number;
   /**
    * Whether old backups are deleted. Disable this if the bucket has lifecycle rules or an object lock.
@@ -94,7 +106,8 @@ export interface RestoreOptions extends BackupStoreOptions {
   /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
   readonly from: string;
   /**
-   * The ID of the incarnation to restore from, as listed by the `backups` command.
+   * The ID of the incarnation (installation of the source topology) to restore from, as listed by the `backups`
+   * command.
    * @default - the only incarnation from the same namespace. If there are several, the restore fails and lists them.
    */
   readonly incarnation?: string;
@@ -115,14 +128,14 @@ export interface RestoreOptions extends BackupStoreOptions {
    */
   readonly beforeFlush?: string;
   /**
-   * Restores even if this topology has newer backups of its own. Without it, a `restore` key that stays in the file
-   * cannot bring back old data after a later disaster.
+   * Restores even if this topology has newer backups of its own. By default the restore then fails, so that a `restore`
+   * key that was left in the file cannot bring back old data after a later disaster.
    * @default false
    */
   readonly ignoreNewerBackups?: boolean;
   /**
-   * Accepts `FUNCTION LOAD` and `FUNCTION RESTORE` in the archive. They are refused by default, because anyone who can
-   * write to the bucket could add code this way.
+   * Accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes that the restore replays. They are refused
+   * by default, because anyone who can write to the bucket could add code this way.
    * @default false
    */
   readonly allowFunctions?: boolean;
@@ -194,9 +207,15 @@ export const backupKeys: EntriesOf<BackupProps> = {
 };
 
 const DEFAULT_KEEP = 14;
-/** A test needs the memory of a server for a few minutes, so it runs at a quiet time. */
+/**
+ * The default schedule of restore tests. A test needs as much memory as a server for a few minutes, so it runs at a
+ * quiet time.
+ */
 const DEFAULT_RESTORE_TEST = '0 5 * * 0';
-/** The base outlasts a bucket outage of ten minutes. The rest allows for an upload speed of only 3.5 MiB/s. */
+/**
+ * The default deadline of a backup Job. `base` outlasts a bucket outage of ten minutes. `perGibibyte` is added for each
+ * GiB of memory, and allows for an upload speed of only 3.5 MiB/s.
+ */
 const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 
 export function resolveBackup(

@@ -11,9 +11,9 @@ const MIB = 2 ** 20;
 /** The prop that sizes the servers by their data. */
 export interface DataSizeProps {
   /**
-   * The amount of data that each server must be able to hold, as `used_memory` in `INFO memory` reports it. Without
-   * `memory`, the servers get the smallest memory that holds this amount, in steps of 64Mi. With `memory`, the topology is
-   * refused if the data does not fit.
+   * The amount of data that each server must be able to hold, as `used_memory` in `INFO memory` reports it. If `memory`
+   * is not set, the servers get the smallest multiple of 64Mi that holds this amount. If `memory` is set, validation
+   * fails if the data does not fit.
    * @default - `memory` determines how much data fits
    */
   readonly dataSize?: Size;
@@ -21,7 +21,7 @@ export interface DataSizeProps {
 
 export const dataSizeKeys: EntriesOf<DataSizeProps> = { dataSize: size('2Gi') };
 
-/** The servers' memory for `dataSize`. Undefined if it is not set. */
+/** Returns the memory limit that a server needs to hold `dataSize`, or undefined if `dataSize` is not set. */
 export function memoryOfDataSize(props: DataSizeProps & BacklogProps): Size | undefined {
   if (props.dataSize === undefined) return undefined;
   const mebibytes = memoryForData(bytes(props.dataSize), backlogBytes(props)) / MIB;

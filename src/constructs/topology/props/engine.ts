@@ -8,8 +8,8 @@ import { type Violation, violation } from '../violation.js';
 /** Replacements for the default images, each with a tag or a digest. */
 export interface ImageOptions {
   /**
-   * The image of the servers and Sentinels, also for Valkey. The version in `engine` still determines which features
-   * are used.
+   * The image of the servers and Sentinels, whether they run Redis or Valkey. The version in `engine` still determines
+   * which features are used.
    * @default - the image of `engine`
    */
   readonly redis?: string;
@@ -40,8 +40,8 @@ export interface ImageOptions {
    */
   readonly shell?: string;
   /**
-   * An image of your own with this release's programs and scripts, which `cdkrs export-programs` writes. Pods refuse to
-   * start if it holds other files.
+   * An image that you build with this release's programs and scripts. `cdkrs export-programs` writes those files. Pods
+   * refuse to start if the files in the image differ from this release's.
    * @default - programs and scripts are in ConfigMaps
    */
   readonly programs?: string;
@@ -104,7 +104,7 @@ export const engineKeys: EntriesOf<EngineProps> = {
   ),
 };
 
-/** `Engine` in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
+/** The keys that represent the class `Engine` in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
 interface EngineFields extends EngineDetails {
   /** Runs this version of Redis. Put the version in quotes. It is also the tag of the image. */
   readonly redis?: string;

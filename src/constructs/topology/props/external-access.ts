@@ -14,8 +14,8 @@ export interface ExternalAccessOptions {
    */
   readonly host: string;
   /**
-   * The first external port. Each pod takes three consecutive ports: for its Sentinel, for its server, and for reads
-   * from a replica in the `durable` profile.
+   * The first external port. Each pod takes three consecutive ports: one for its Sentinel, one for its server, and one
+   * that the `durable` profile uses for reads from a replica.
    */
   readonly firstPort: number;
   /**
@@ -36,7 +36,7 @@ export interface ExternalAccessOptions {
 export const NODE_PORTS = { min: 30_000, max: 32_767 } as const;
 const TCP_PORTS = { min: 1, max: 65_535 } as const;
 
-/** The alternative to exposing the Service `<name>-sentinel`. */
+/** The advice in the error message for an attempt to expose the Service `<name>-sentinel` outside the cluster. */
 export const USE_EXTERNAL_ACCESS =
   "Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30100 } }' instead.";
 
@@ -72,7 +72,7 @@ export function* externalAccessRules(
       message: `'access.${name}.nodePort' is ${port}, but 'access.external' reserves ${firstPort} to ${lastPort}. Choose a port outside this range.`,
     };
   }
-  // A gateway in front of ClusterIP Services is a pod, which can carry the client label.
+  // ClusterIP Services are reached through a TCP gateway, whose pods can have the client label.
   if (type !== 'ClusterIP' && network.mode === 'clients' && !network.from.some(({ ipBlock }) => ipBlock)) {
     yield {
       path: PATH,

@@ -9,14 +9,15 @@ import { secretRules } from './secret.js';
 /** The props that migrate data into or out of a topology. */
 export interface ExternalProps {
   /**
-   * The Redis or Valkey to migrate from. A new topology replicates from it and is read-only until you run `cdkrs cutover`.
-   * After the cutover, writes are copied back to the source until you remove this prop, so that you can roll back. A topology
-   * that has ever accepted writes is never overwritten.
+   * The Redis or Valkey to migrate from. A new topology replicates from it and is read-only until you run
+   * `cdkrs cutover`. After the cutover, writes are copied back to the source until you remove this prop, so that you
+   * can roll back. A topology that has ever accepted writes is never overwritten.
    * @default - the topology starts empty
    */
   readonly migrateFrom?: ExternalRedis;
   /**
-   * An empty Redis or Valkey to migrate to. The topology's data is copied there, and `cdkrs cutover` moves the writes.
+   * An empty Redis or Valkey to migrate to. The topology's data is copied there, and `cdkrs cutover` makes it the side
+   * that accepts writes.
    * @default - no migration
    */
   readonly migrateTo?: ExternalRedis;
@@ -67,7 +68,7 @@ interface CommonFields extends Pick<ExternalRedisOptions, 'user'> {
   readonly tls?: CertificateReference;
 }
 
-/** `ExternalRedis` in a topology file. */
+/** The keys that represent the class `ExternalRedis` in a topology file. */
 interface ExternalRedisFields extends CommonFields {
   /** The address of a server, or of a Service in front of it, as `host` or `host:port`. */
   readonly server?: string;

@@ -53,9 +53,9 @@ export interface FailoverOptions {
    */
   readonly parallelSyncs?: number;
   /**
-   * Replaces a master whose node is lost after one second instead of `downAfter`. The master then holds a lease that
-   * its agent renews, and briefly rejects writes if the agent stalls for 0.7 s. It requires a Sentinel in each server's
-   * pod and `minReplicasToWrite` of at least 1.
+   * Replaces a master whose node is lost after one second instead of `downAfter`. The master then accepts writes only
+   * while its agent keeps renewing a lease, so it briefly rejects writes if the agent stalls for 0.7 s. This option
+   * requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
    * @default false
    */
   readonly detectNodeLoss?: boolean;
@@ -168,9 +168,9 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       path: ['tiltPeriod'],
       value: settings.tiltPeriod,
       min: 1000,
-      // Sentinel does not promote a replica whose link has been down for 10 × downAfter longer than the master has been
-      // marked as down. TILT mode delays that mark. The remaining 4 × downAfter allow for the stall that caused TILT
-      // mode.
+      // Sentinel refuses to promote a replica whose link went down more than 10 × downAfter before Sentinel marked the
+      // master as down. TILT mode delays that marking, so it may last only 6 × downAfter. The remaining 4 × downAfter
+      // allow for the stall that caused TILT mode.
       max: 6 * downAfter,
       why: "After a TILT period of more than 6 × 'downAfter', a Sentinel may never find an eligible replica.",
     },

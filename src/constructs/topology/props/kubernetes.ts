@@ -129,7 +129,10 @@ export const egressRule = kubernetesType<NetworkEgressRule>(
 
 const TUNNEL_RULE = '{ ports: [{ protocol: TCP, port: 15008 }] }';
 
-/** Kubernetes treats an empty rule, and an empty list in a rule, as "allow everything". */
+/**
+ * Returns an error message if a NetworkPolicy rule is empty or has an empty list, and otherwise false. Kubernetes
+ * treats an empty rule, and an empty list in a rule, as "allow everything".
+ */
 function checkRestricts(rule: object): string | false {
   const lists: unknown[][] = Object.values(rule).filter((list) => list !== undefined);
   const allowsAll = lists.length === 0 || lists.some((list) => list.length === 0);
@@ -145,7 +148,9 @@ export const extraIngressRule = kubernetesType<NetworkIngressRule>(
   checkRestricts,
 );
 
-/** Applies the checks of a topology file to a prop, because TypeScript's types cannot express all of them. */
+/**
+ * Validates a prop with the schema of its key in a topology file, because TypeScript's types cannot express all checks.
+ */
 export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>, value?: T): Generator<Violation> {
   if (value === undefined) return;
   const context = ReadContext.begin();
@@ -160,7 +165,10 @@ export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>,
 /** Returns the error message for an invalid value, or false. */
 type Check<T> = (value: T) => string | false;
 
-/** A Kubernetes type. Its fields are in the JSON Schema, but the documentation lists it as a single key. */
+/**
+ * Returns the schema of a type from the Kubernetes API. The JSON Schema includes the type's fields, but the reference
+ * documentation does not list them as separate keys.
+ */
 function kubernetesType<T extends object>(title: string, example: string, fields: EntriesOf<T>, check?: Check<T>) {
   const { schema, read } = mapping<T>(fields, example);
   return checked<T>({ example, schema: () => ({ title, ...schema() }), read }, check);

@@ -33,7 +33,7 @@ export interface MemberSettings extends Required<Omit<MemberProps, 'sentinels'>>
   readonly hasSeparateSentinels: boolean;
 }
 
-/** `Sentinels` in a topology file. */
+/** The keys that represent the class `Sentinels` in a topology file. */
 interface SentinelsFields {
   /** Runs the Sentinels in their own pods. The `strict` profile does not allow this. */
   readonly separate?: SeparateSentinelsOptions;
@@ -67,9 +67,9 @@ export function majority(sentinels: number): number {
 }
 
 /**
- * Returns the number of replicas that form a majority of the servers together with the master. Any majority that elects
- * a new master includes a server with every write that this many replicas confirmed. A master with fewer replicas is on
- * the minority side of a partition.
+ * Returns the number of replicas that form a majority of the servers together with the master. If this many replicas
+ * have confirmed a write, every majority that can elect a new master includes a server with that write. A master with
+ * fewer replicas is on the minority side of a partition.
  */
 export function majorityOfReplicas(servers: number): number {
   return Math.floor(servers / 2);
@@ -83,9 +83,10 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
     servers,
     sentinels,
     hasSeparateSentinels: separate !== undefined,
-    // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, Sentinel
-    // could therefore lose writes that were confirmed since. With fencing, the quorum is all Sentinels, and an agent
-    // starts the failover after it has queried the replicas (programs/agent/decide/failover.ts).
+    // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, a failover
+    // by Sentinel could therefore lose the writes that were confirmed in that second. The strict and durable profiles
+    // prevent this by making all Sentinels the quorum. An agent then starts the failover, after it has queried the
+    // replicas (programs/agent/decide/failover.ts).
     quorum: props.quorum ?? (profile.values.fence ? sentinels : majority(sentinels)),
   };
 }

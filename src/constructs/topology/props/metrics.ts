@@ -53,13 +53,13 @@ export interface MetricsProps {
 
 /** `MetricsOptions` with all defaults filled in. */
 export interface ResolvedMetrics {
-  /** Undefined if disabled. */
+  /** The settings of the exporters. Undefined if they are disabled. */
   readonly exporter?: ExporterSettings;
-  /** Undefined if disabled. */
+  /** The settings of the PodMonitor or ServiceMonitor. Undefined if it is disabled. */
   readonly monitor?: ResolvedMonitor;
-  /** Undefined if disabled. */
+  /** The settings of the alert rules. Undefined if they are disabled. */
   readonly rules?: AlertRuleOptions;
-  /** Undefined if disabled. */
+  /** The settings of the Grafana dashboard. Undefined if it is disabled. */
   readonly dashboard?: DashboardOptions;
 }
 

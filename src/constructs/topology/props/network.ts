@@ -26,7 +26,7 @@ export type NetworkSettings = Required<NetworkProps>;
 
 type ClientFields = Pick<ClientNetworkOptions, 'namespaces'>;
 
-/** `Network` in a topology file. */
+/** The keys that represent the class `Network` in a topology file. */
 interface NetworkFields extends Omit<ClientNetworkOptions, 'namespaces'> {
   /**
    * The namespaces from which pods with the client label may connect. `any` allows all clients, like `network: open`.

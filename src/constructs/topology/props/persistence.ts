@@ -40,13 +40,16 @@ export interface PersistenceSettings {
   readonly fsync: 'always' | 'everysec' | 'none';
   /** The `save` rules for RDB snapshots. Empty if snapshots are disabled. */
   readonly save: readonly string[];
-  /** The profile's recovery policy, adjusted for a topology without volumes. */
+  /**
+   * The profile's policy for recovering from lost data or a lost master. Without volumes, a master that finds no data
+   * starts empty.
+   */
   readonly recovery: Recovery;
 }
 
 const SNAPSHOTS = ['3600 1', '300 100', '60 10000'];
 
-/** `Persistence` in a topology file. */
+/** The keys that represent the class `Persistence` in a topology file. */
 type PersistenceFields = PersistenceOptions;
 
 const claimMetadata = textsByName('{ backup: daily }');
@@ -119,8 +122,9 @@ export function* persistenceRules(
 ): Generator<Violation> {
   const { storageClass, claim = {}, snapshots } = props.persistence?.props ?? {};
   if (settings.storage) {
-    // The volume must hold the old base file, as much again in appended writes, and the new base file. The data that
-    // the default budget guarantees is up to about two thirds of the memory.
+    // During an AOF rewrite, the volume must hold three things of about the size of the data: the old base file, the
+    // writes appended since, and the new base file. The default memory budget guarantees room for data of up to about
+    // two thirds of the memory, so twice the memory is needed.
     const why =
       settings.fsync === 'none'
         ? "A new snapshot is written next to the old one, which needs up to twice 'memory'."

@@ -104,7 +104,10 @@ export function resolvePods({ pod = {}, spread = {}, podTemplate }: PodProps): P
   return { pod, spread: { nodes, zones }, podTemplate, grace };
 }
 
-/** The server's shutdown may take 35 s. The rest of the grace period is for the switchover. */
+/**
+ * The smallest allowed termination grace period. The server's shutdown may take 35 s, and the rest is for the
+ * switchover.
+ */
 const MIN_GRACE_S = 45;
 const MAX_GRACE_S = 3600;
 const MAX_USER_ID = 2 ** 31 - 1;

@@ -35,7 +35,10 @@ export interface ContainerResourceOptions extends ResourceAmounts {
   readonly cpu?: string | CpuAmount;
   /** The memory request and limit, set to the same value. @default - the container's default */
   readonly memory?: Size;
-  /** The container's resource requests. @default - the container's defaults, or as much memory as a limit that you set */
+  /**
+   * The container's resource requests.
+   * @default - the container's defaults, or as much memory as a limit that you set
+   */
   readonly requests?: ResourceAmounts;
   /**
    * The container's resource limits. Avoid CPU limits: a throttled Sentinel can mark a healthy master as down.
@@ -45,7 +48,8 @@ export interface ContainerResourceOptions extends ResourceAmounts {
   /**
    * The request and limit of the container's ephemeral storage. The pod is evicted if it uses more than the sum of its
    * containers' limits.
-   * @default - none, except for a container whose data is on the node's disk: that volume's size plus 50Mi per container
+   * @default - none, except for a container whose data is on the node's disk: that volume's size plus 50Mi per
+   * container
    */
   readonly ephemeralStorage?: Size;
 }
@@ -65,13 +69,14 @@ export interface ResourceOptions {
   readonly sentinel?: ContainerResourceOptions;
   /**
    * Resources of the agent's container in each pod.
-   * @default - 50m CPU, and a memory request of 32Mi with a limit of 128Mi. During a `tls.transition`, the agent forwards
-   * all connections and requests 200m and 128Mi
+   * @default - 50m CPU, and a memory request of 32Mi with a limit of 128Mi. During a `tls.transition`, the agent
+   * forwards all connections and requests 200m and 128Mi
    */
   readonly agent?: ContainerResourceOptions;
   /**
    * Resources of the gateway's container, which exists with the `durable` profile or with `access.external`. Its memory
-   * must be at least 160Mi, and limits the number of clients of each Sentinel.
+   * must be at least 160Mi. The memory also determines how many clients can connect to each Sentinel through the
+   * gateway.
    * @default { cpu: '100m', memory: Size.mebibytes(256) }
    */
   readonly gateway?: ContainerResourceOptions;
@@ -94,7 +99,8 @@ export interface ResourceOptions {
    */
   readonly backup?: ContainerResourceOptions;
   /**
-   * Resources of the container of the mover or of a standby's bridge. It needs room for the largest value, which may be copied as a whole.
+   * Resources of the container that copies data during a migration (the mover) or between two sites (the bridge). It
+   * needs enough memory for the largest Redis value, which may be copied as a whole.
    * @default { cpu: '100m', memory: Size.mebibytes(512) }
    */
   readonly mover?: ContainerResourceOptions;
@@ -116,8 +122,9 @@ export interface ResourceProps extends DataSizeProps {
    */
   readonly resources?: ResourceOptions;
   /**
-   * The CPU limit of every container that has none in `resources`, for a ResourceQuota that requires `limits.cpu`. A
-   * container that requests more gets its request as the limit. Use at least 1, so that Sentinels are not throttled.
+   * The CPU limit of every container that has no CPU limit in `resources`. Set it if a ResourceQuota requires
+   * `limits.cpu`. A container that requests more CPU gets its request as the limit. Use at least 1, so that Sentinels
+   * are not throttled.
    * @default - no CPU limits
    */
   readonly defaultCpuLimit?: string | CpuAmount;
@@ -127,7 +134,7 @@ export interface ResourceProps extends DataSizeProps {
 export type ResolvedResources = Readonly<Record<keyof ResourceOptions, ContainerResources>>;
 
 export interface ResourceSettings extends Required<Omit<ResourceProps, 'defaultCpuLimit' | 'dataSize'>> {
-  /** The CPU limit of containers that have none. */
+  /** The CPU limit of containers without a CPU limit of their own. */
   readonly defaultCpuLimit?: string;
   readonly resources: ResolvedResources;
 }
@@ -168,25 +175,35 @@ export const resourceKeys: EntriesOf<ResourceProps> = {
 
 const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 
-/** The request fits 2,000 clients on one Sentinel, and the limit 4,000 (sentinel-memory.ts). */
+/**
+ * A Sentinel's default resources. The memory request is enough for 2,000 clients, and the limit for 4,000
+ * (sentinel-memory.ts).
+ */
 const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
-/** The request covers the peak in `npm run bench:memory`. The limit also covers Node.js' program file in the page cache. */
+/**
+ * An agent's default resources. The memory request covers the peak in `npm run bench:memory`. The limit also covers the
+ * Node.js executable in the page cache.
+ */
 const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
 
 /**
- * During a TLS transition, all traffic passes through the agent. With the usual CPU request, the agent stalled for a
- * third of the time on a busy node, and the master was fenced repeatedly.
+ * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through
+ * the agent. With the usual CPU request, the agent stalled for a third of the time on a busy node, and the master was
+ * fenced repeatedly.
  */
 const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 
-/** See gateway/connection-limits.ts for the use of this memory. */
+/** The gateway's default resources. gateway/connection-limits.ts derives its connection limits from the memory. */
 const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256) };
 
-/** The exporter uses 15 to 25 MiB, and needs CPU only during a scrape. */
+/** The exporter's default resources. It uses 15 to 25 MiB, and needs CPU only during a scrape. */
 const EXPORTER_DEFAULTS = { cpu: '10m', memory: Size.mebibytes(64) };
 
-/** Enough for Node.js with a heap of 256 MiB, and for the buffers of a replication stream. */
+/**
+ * The default resources for backups, migrations and the bridge between sites. The memory is enough for Node.js with a
+ * heap of 256 MiB, and for the buffers of a replication stream.
+ */
 const DATA_COPY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(512) };
 
 export function resolveResources(props: ResourceProps & BacklogProps & TlsProps): ResourceSettings {
@@ -242,12 +259,15 @@ function millicores(cpu: string): number {
 }
 
 const MIB = 2 ** 20;
-/** Node.js itself uses 45 MiB. The rest is twice the heap that the agent or a Job needs. */
+/**
+ * The smallest memory limit of a Node.js container, in bytes. Node.js itself uses 45 MiB. The rest is twice the heap
+ * that the agent or a Job needs.
+ */
 const MIN_NODE_MEMORY = 96 * MIB;
 const MIN_EXPORTER_MEMORY = 32 * MIB;
-/** Enough for about 800 clients. */
+/** The smallest memory limit of a proxy, in bytes. It is enough for about 800 clients. */
 const MIN_PROXY_MEMORY = 64 * MIB;
-/** An upper bound that no node reaches, to catch a wrong unit. */
+/** The largest memory limit of a server, in bytes. No node has this much, so the check only catches a wrong unit. */
 const MAX_MEMORY = 64 * 2 ** 40;
 
 /** Validates the requests and limits of every container, including the minimum memory that each needs. */

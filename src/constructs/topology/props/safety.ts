@@ -37,7 +37,7 @@ export interface SafetyProps {
   readonly writeSafety?: WriteSafetyOptions;
 }
 
-/** `maxLag` is 0 if `minReplicasToWrite` is 0. */
+/** `WriteSafetyOptions` with all defaults filled in. `maxLag` is 0 if `minReplicasToWrite` is 0. */
 export type SafetySettings = Required<WriteSafetyOptions>;
 
 export const safetyKeys: EntriesOf<SafetyProps> = {
@@ -144,7 +144,10 @@ export function* strictRules(
   }
 }
 
-/** The gateway of the durable profile serves either plain text or TLS on a port, never both. */
+/**
+ * Rejects `tls.transition` in the durable profile, because the gateway cannot serve both plain text and TLS on one
+ * port.
+ */
 export function* durableRules({ profile, tls }: ProfileSettings & TlsSettings): Generator<Violation> {
   if (!profile.values.holdsReplies || !tls?.transition) return;
   yield {

@@ -17,7 +17,7 @@ export interface OtherSiteTls extends CertificateReference {
   readonly serverName?: string;
 }
 
-/** The connection between this topology and the other site. */
+/** The connection to the other site: the second topology of an active-standby pair, usually in another cluster. */
 export interface OtherSite {
   /** The address of the other site's Service `<name>-bridge`, as `host` or `host:port`. The default port is 8390. */
   readonly server: string;
@@ -25,18 +25,25 @@ export interface OtherSite {
   readonly password?: PasswordReference;
   /** Connects to the other site with TLS. Set it if the other site has `tls`. @default - no encryption */
   readonly tls?: OtherSiteTls;
-  /** Settings of this site's Service `<name>-bridge`, which the other site connects to. @default - a ClusterIP Service */
+  /**
+   * Settings of this site's Service `<name>-bridge`, which the other site connects to.
+   * @default - a ClusterIP Service
+   */
   readonly service?: ServiceOptions;
-  /** The NetworkPolicy peers that may connect to this site's bridge. @default - any address, with the password */
+  /**
+   * The NetworkPolicy peers that may connect to this site's Service `<name>-bridge`.
+   * @default - any address, with the password
+   */
   readonly from?: readonly NetworkPeer[];
 }
 
 /** The props for disaster recovery in a second cluster. */
 export interface StandbyProps {
   /**
-   * The other site of an active-standby pair. Set it on both sites, each with the address of the other. A new topology starts
-   * as a read-only standby, and a running one stays active. Only `cdkrs promote` changes the roles, so the files stay the same.
-   * To keep a site without the other one, set `none`. If the key is only removed, the servers of an active site do not start.
+   * The other site of an active-standby pair. Set it on both sites, each with the address of the other. A new topology
+   * starts as a read-only standby, and a running one stays active. Only `cdkrs promote` changes the roles, so the
+   * topology files stay the same. To run a site on its own again, set `none`. If you remove the key instead, the
+   * servers of an active site do not start.
    * @default - no second site
    */
   readonly standbyOf?: OtherSite | 'none';
@@ -44,7 +51,7 @@ export interface StandbyProps {
 
 export interface StandbySettings {
   readonly standbyOf?: OtherSite;
-  /** The topology has `standbyOf: none`. */
+  /** Whether the topology has left an active-standby pair (`standbyOf: none`). */
   readonly isFormerSite: boolean;
 }
 

@@ -36,7 +36,7 @@ interface TlsSecretFields extends Pick<TlsSecretOptions, 'keys'> {
 
 type IssuedProps = Omit<CertManagerOptions, keyof TlsOptions>;
 
-/** `Tls` in a topology file. */
+/** The keys that represent the class `Tls` in a topology file. */
 interface TlsFields extends TlsOptions {
   /** Reads the certificate from an existing Secret. */
   readonly secret?: TlsSecretFields;
@@ -76,7 +76,7 @@ export const tlsKeys: EntriesOf<TlsProps> = {
   ),
 };
 
-/** The minimum that cert-manager accepts. */
+/** The shortest certificate lifetime that cert-manager accepts. */
 const MIN_DURATION_S = 3600;
 const MIN_RENEWAL_S = 300;
 

@@ -33,7 +33,9 @@ export const userKeys: EntriesOf<Pick<AuthOptions, 'users' | 'defaultUser'>> = {
   defaultUser: choice(...DEFAULT_USERS),
 };
 
-/** The number of users is limited, because every pod polls each user's password file once a second. */
+/**
+ * The maximum number of ACL users. There is a limit because every pod polls each user's password file once a second.
+ */
 const MAX_USERS = 50;
 
 /** The ACL categories of Redis 7.0 and newer, its bundled modules, and Valkey. */

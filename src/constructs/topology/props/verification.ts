@@ -22,11 +22,13 @@ export interface VerificationSettings {
   readonly verification?: VerificationOptions;
 }
 
-/** `Drill` in a topology file. */
+/** The keys that represent the class `Drill` in a topology file. */
 interface DrillFields {
-  /** Makes the Job trigger a switchover. No acknowledged write may be lost. */
+  /** Makes the Job trigger a switchover. The Job fails if any acknowledged write is lost. */
   readonly switchover?: DrillOptions;
-  /** Makes the Job wait for a failover that you cause. Writes that no replica confirmed may be lost. */
+  /**
+   * Makes the Job wait for a failover that you cause. The Job tolerates the loss of writes that no replica confirmed.
+   */
   readonly observe?: DrillOptions;
 }
 
