@@ -1,5 +1,5 @@
-// The public API. Everything else is internal and may change without notice. `npm run docs` fails if an export mentions a
-// type that is missing here.
+// The public API. Everything else is internal and may change without notice. `npm run docs` fails if an export mentions
+// a type that is missing here.
 
 export type { BindableContainer, BindableWorkload, BindOptions } from './constructs/access/bindable.js';
 export type { ServiceOptions } from './constructs/access/services.js';
