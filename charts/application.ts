@@ -2,13 +2,16 @@ import { ApiObject, type App, Chart, JsonPatch, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { RedisSentinel } from '../src/index.js';
 
-/** Stands in for an application: prints what `bind()` gave it, and stays. */
+/** A placeholder application. It prints the variables that `bind()` sets, and then keeps running. */
 const PRINT_WHAT_IS_BOUND = `const { REDIS_SENTINELS, REDIS_MASTER_NAME, REDIS_PASSWORD_FILE } = process.env;
 console.log('master', REDIS_MASTER_NAME, 'of', REDIS_SENTINELS, 'with the password in', REDIS_PASSWORD_FILE);
 setInterval(() => {}, 2 ** 30);
 `;
 
-/** A topology and an application that uses it. A real one gives the three values to a client that knows Sentinel. */
+/**
+ * Returns a chart with a topology and an application that is bound to it. A real application passes the Sentinels'
+ * addresses, the master name and the password to a Redis client with Sentinel support.
+ */
 export default function application(app: App): Chart {
   const chart = new Chart(app, 'application');
   const cache = new RedisSentinel(chart, 'cache', { name: 'application' });
@@ -32,7 +35,7 @@ export default function application(app: App): Chart {
       },
     ],
   });
-  // Pod Security 'restricted' demands both, and the classes of cdk8s-plus have no prop for either.
+  // The `restricted` Pod Security Standard requires both fields, and cdk8s-plus has no props for them.
   ApiObject.of(deployment).addJsonPatch(
     JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
     JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),

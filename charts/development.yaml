@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
-# For a laptop or a test cluster: everything as in production but small, and with a password that is no secret.
+# A small topology for a laptop or a test cluster. Its password is in this file, so do not use it in production.
 #
-# The name of the file is the topology's name; every object's name begins with it. `npm run synth` makes
-# dist/development/ of this; `npm run rehearse` runs it on this machine without Kubernetes.
+# The file name is the topology's name, and the prefix of every object's name. `npm run synth` writes the manifests to
+# dist/development/. `npm run rehearse` runs the topology as local processes, without Kubernetes.
 
-# Three servers (one master, two replicas) with a Sentinel beside each are the default, as is Redis.
+# These are the defaults: Redis, and three servers (one master and two replicas), each with a Sentinel in its pod.
 engine: redis
 servers: 3
 
@@ -16,13 +16,13 @@ allowInsecureAuth: true
 auth:
   literal: development
 
-# Two servers may share a node, since a laptop's cluster has only one.
+# Lets servers share a node, because a laptop's cluster has only one node.
 spread: preferred
 
-# The data is on a volume, as in production, so that a restart behaves the same.
+# The data is stored on volumes, so that restarts behave as they do in production.
 persistence:
   size: 1Gi
 
-# A Job that tries everything out, as an application would. To wait for it after `kubectl apply`:
+# A Job that connects like an application and checks that the topology is healthy. To wait for it after `kubectl apply`:
 #   kubectl wait job --for=condition=complete --timeout=10m -l app.kubernetes.io/component=verification
 verification: true

@@ -1,22 +1,24 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
-# Data that must not be lost: what a client had confirmed by `WAIT 1` survives any single failure, and where only a guess
-# could go on, the topology waits for a person.
+# A topology for data that must not be lost. A write that `WAIT 1` has confirmed survives any single failure. If no
+# server is certain to have every confirmed write, the topology waits for manual intervention.
 profile: strict
 
 engine: redis
 memory: 1Gi
 
-# The password is in this Secret, which must be there before the pods start. To create one:
+# The Secret with the password. It must exist before the pods start. To create it:
 #   kubectl create secret generic production-auth --from-literal=password="$(openssl rand -hex 32)"
-# Other ways: `generated: {}` (a Job in the cluster makes it) and `externalSecret` (External Secrets Operator).
+# Alternatives: `generated: {}` (a Job creates the Secret) and `externalSecret` (External Secrets Operator).
 auth:
   secret: { name: production-auth, key: password }
 
-# Each server's volume. Three times the memory, at least: the file is rewritten while the old one is still there.
+# Each server's volume. Allow at least three times `memory`, because a rewrite of the append-only file needs space for
+# both the old and the new file.
 persistence:
   size: 8Gi
 
-# A node's failure takes one server, never two: without three nodes, pods stay pending.
+# Runs each server on a different node, so that a node failure affects only one server. With fewer than three nodes,
+# some pods stay pending.
 spread: required
 
 verification: true

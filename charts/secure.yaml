@@ -1,21 +1,20 @@
 # yaml-language-server: $schema=../docs/topology.schema.json
-# As production, and nothing of it can be read on its way, or done by whoever is not meant to: docs/security.md says how to make
-# the Secrets.
+# Like production.yaml, but with TLS and ACL users. docs/security.md explains how to create the Secrets.
 profile: strict
 
 engine: redis
 memory: 1Gi
 
-# TLS on every connection, and nobody listens without it. The Secret has the keys tls.crt, tls.key and ca.crt; the certificate
-# holds the full names of all Services (`secure-0.NAMESPACE.svc.cluster.local` and so on), and for the exporters the address
-# 127.0.0.1. It is renewed while all runs.
-# cert-manager makes one by itself: `certManager: { issuer: { name: … } }`. Clients with certificates of their own alone:
-# `clients: required`.
+# Requires TLS on every connection. The Secret needs the keys tls.crt, tls.key and ca.crt. The certificate must include
+# the fully qualified name of every Service (such as `secure-0.NAMESPACE.svc.cluster.local`), and the address 127.0.0.1
+# for the exporters. It can be renewed without a restart.
+# To let cert-manager issue the certificate, use `certManager: { issuer: { name: … } }` instead of `secret`.
+# To require client certificates, add `clients: required`.
 tls:
   secret: { name: secure-tls }
 
-# Each application has a user of its own, and so has each part of the topology. The Secret has the keys password, shop and
-# verification.
+# Each application and each component of the topology logs in as its own ACL user. The Secret needs the keys password,
+# shop and verification.
 auth:
   secret: { name: secure-auth }
   users:
@@ -28,7 +27,7 @@ persistence:
 
 spread: required
 
-# redis_exporter asks over TLS too, as a user that may do nothing else.
+# redis_exporter also connects with TLS, as an ACL user that may only read metrics.
 metrics: { exporter: true }
 
 verification: true
