@@ -19,7 +19,7 @@ const planned = (): Guarantees => ({ ...switchedOver(), healthy: 60 });
 export const CHANGES: readonly CatalogueFault[] = [
   {
     name: 'password changed and pods rolled',
-    does: 'another password is written into the Secret; when all pods use it, they are rolled',
+    does: 'Changes the password in the Secret, and starts a rolling restart once all pods use the new password.',
     needs: 'nothing',
     promises: planned,
     async inject(target) {
@@ -36,7 +36,7 @@ export const CHANGES: readonly CatalogueFault[] = [
   },
   {
     name: 'scaled from 3 to 5 and back',
-    does: 'the manifest for five servers is applied, and when that is healthy the one for three again',
+    does: 'Scales the topology to five servers, waits until it is healthy, and scales it back to three.',
     needs: 'nothing',
     // Five pods must fit on three nodes.
     shape: { spread: Spread.PREFERRED },

@@ -22,7 +22,7 @@ const whilePersistent =
 export const DISKS: readonly CatalogueFault[] = [
   {
     name: 'disk of the master full',
-    does: `the volume of the master is filled to the last byte, and has room again ${FULL_SECONDS} s after another is master`,
+    does: `Fills the master's volume, and frees the space ${FULL_SECONDS} s after the failover.`,
     needs: 'nothing',
     shape: { volume: 'small' },
     promises: whilePersistent(silent),
@@ -35,7 +35,7 @@ export const DISKS: readonly CatalogueFault[] = [
   },
   {
     name: 'disk of a replica full',
-    does: `the volume of a replica is filled to the last byte for ${FULL_SECONDS} s`,
+    does: `Fills a replica's volume for ${FULL_SECONDS} s.`,
     needs: 'nothing',
     shape: { volume: 'small' },
     promises: whilePersistent(undisturbed),

@@ -20,7 +20,7 @@ const slowed = (outage: number) => (): Guarantees => ({ ...undisturbed(), outage
 
 const lossy = (name: string, loss: number): CatalogueFault => ({
   name,
-  does: `of the packets that the servers' pods send, ${loss} % are lost, for ${DISTURBANCE_SECONDS} s`,
+  does: `Drops ${loss}% of the packets from the servers' pods for ${DISTURBANCE_SECONDS} s.`,
   needs: 'agents',
   promises: slowed(AS_LONG_AS_IT_LASTS),
   async inject(target) {
@@ -42,7 +42,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
   lossy('one packet in 5 lost', 20),
   {
     name: 'answers late by 300 ms',
-    does: `what the servers' pods send arrives 150 ms later, up to 50 ms more or less, for ${DISTURBANCE_SECONDS} s`,
+    does: `Delays each packet from the servers' pods by 150 ms, with 50 ms of jitter, for ${DISTURBANCE_SECONDS} s.`,
     needs: 'agents',
     promises: slowed(AS_LONG_AS_IT_LASTS),
     async inject(target) {
@@ -53,7 +53,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
   },
   {
     name: 'agents pause',
-    does: `SIGSTOP to all agents for ${AGENT_PAUSE.pause} s, then SIGCONT, every 3 s, for ${DISTURBANCE_SECONDS} s`,
+    does: `Suspends all agents for ${AGENT_PAUSE.pause} s every 3 s, for ${DISTURBANCE_SECONDS} s in total.`,
     needs: 'agents',
     promises: slowed(1000),
     async inject(target) {
@@ -65,7 +65,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
   },
   {
     name: 'node of the master pauses',
-    does: "the master's node is silent and its programs stand still for a second, as while a virtual machine is moved",
+    does: "Isolates the master's node and suspends its pod for 1 s, like the live migration of a virtual machine.",
     needs: 'nodes',
     // The guarantees of an isolated master apply, whether or not it is replaced in that second.
     promises: (facts) => ({ ...isolated(facts), clingingClients: undefined }),
@@ -81,7 +81,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
   },
   {
     name: 'files of 4 GB rewritten',
-    does: `every server rewrites its append-only file of 4 GB again and again, for ${DISTURBANCE_SECONDS} s`,
+    does: `Makes every server repeatedly rewrite its 4 GB append-only file for ${DISTURBANCE_SECONDS} s.`,
     needs: 'nothing',
     shape: { memory: 8 },
     promises: (facts) => (facts.persistent ? { ...undisturbed(), healthy: 300 } : undefined),

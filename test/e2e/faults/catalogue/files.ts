@@ -29,7 +29,7 @@ async function killDamaged(target: ClusterTarget, pod: Pod): Promise<void> {
 /** Expects exactly one damaged copy on the pod's volume. */
 async function isPutAside(target: ClusterTarget, pod: Pod): Promise<void> {
   const kept = await target.inPod(pod, 'redis', 'put-aside.sh');
-  if (kept.trim().split('\n').length !== 1 || kept.trim() === '') throw new Error(`put aside is not one: [${kept}]`);
+  if (kept.trim().split('\n').length !== 1 || kept.trim() === '') throw new Error(`Expected exactly one damaged copy of the AOF, found [${kept}]`);
 }
 
 /** Starts a slow AOF rewrite, and waits for its temporary file. */
@@ -50,7 +50,7 @@ async function rewriting(target: ClusterTarget, pod: Pod): Promise<void> {
 export const FILES: readonly CatalogueFault[] = [
   {
     name: 'append-only file of a replica damaged',
-    does: "4 KiB in the middle of a replica's append-only file overwritten, then SIGKILL to it: it cannot load what it has",
+    does: "Corrupts 4 KiB in the middle of a replica's append-only file, and then kills that replica.",
     needs: 'agents',
     promises: whilePersistent(undisturbed),
     prepare: async (target) => void (await fill(target)),
@@ -60,7 +60,7 @@ export const FILES: readonly CatalogueFault[] = [
   },
   {
     name: 'append-only file of the master damaged',
-    does: 'the same of the master: when it comes back as a replica, it cannot load what it has',
+    does: "Corrupts 4 KiB in the middle of the master's append-only file, and then kills the master.",
     needs: 'agents',
     promises: whilePersistent(killed),
     prepare: async (target) => void (await fill(target)),
@@ -70,7 +70,7 @@ export const FILES: readonly CatalogueFault[] = [
   },
   {
     name: 'replica killed while it rewrites its file',
-    does: 'SIGKILL to a replica in the midst of a rewrite of its append-only file: temporary files of the size of the data are left',
+    does: 'Kills a replica during a rewrite of its append-only file, which leaves temporary files on the volume.',
     needs: 'agents',
     promises: whilePersistent(undisturbed),
     prepare: async (target) => void (await fill(target)),
@@ -80,7 +80,7 @@ export const FILES: readonly CatalogueFault[] = [
     },
     async inspect(target) {
       const left = await target.inPod(target.replica, 'redis', 'leftovers.sh');
-      if (left.trim() !== '') throw new Error(`left for ever: ${left}`);
+      if (left.trim() !== '') throw new Error(`Temporary files were not removed: ${left}`);
     },
     tidy: empty,
   },

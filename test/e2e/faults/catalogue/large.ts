@@ -13,7 +13,7 @@ const SECONDS = 25;
 export const LARGE: readonly CatalogueFault[] = [
   {
     name: 'master with 1,500 clients killed',
-    does: `SIGKILL to a master with 256Mi of memory and ${CLIENTS} clients, which all come back at once`,
+    does: `Kills a master that has 256Mi of memory and ${CLIENTS} clients. All clients reconnect at once.`,
     needs: 'agents',
     shape: { memory: 0.25 },
     promises: killed,
@@ -37,7 +37,7 @@ export const LARGE: readonly CatalogueFault[] = [
   },
   {
     name: 'key of 10 million members expires',
-    does: 'a sorted set of 10 million members is filled by scripts, and expires',
+    does: 'Fills a sorted set with 10 million members, and then expires the key.',
     needs: 'nothing',
     shape: { memory: 4 },
     promises: () => ({ ...undisturbed(), outage: UNNOTICED }),

@@ -22,7 +22,7 @@ async function policy(target: ClusterTarget, names: boolean): Promise<void> {
 export const NAMES: readonly CatalogueFault[] = [
   {
     name: 'DNS dead then master killed',
-    does: "no name resolves in the topology's pods (its NetworkPolicy lets no question through) while the master is killed",
+    does: "Blocks the DNS queries of the topology's pods with their NetworkPolicy, and then kills the master.",
     needs: 'agents',
     promises: killed,
     async inject(target) {

@@ -16,7 +16,7 @@ const busy = (): Guarantees => ({ ...undisturbed(), outage: 5000 });
 export const NEIGHBORS: readonly CatalogueFault[] = [
   {
     name: 'node of the master busy',
-    does: `a pod on the master's node that takes all it gets of the processors, ${LOOPS_PER_PROCESSOR} loops for each, for ${DISTURBANCE_SECONDS} s`,
+    does: `Runs a pod with ${LOOPS_PER_PROCESSOR} busy loops per CPU on the master's node for ${DISTURBANCE_SECONDS} s.`,
     needs: 'nothing',
     promises: busy,
     inject: (target) => target.busy(LOOPS_PER_PROCESSOR, DISTURBANCE_SECONDS),
@@ -24,7 +24,7 @@ export const NEIGHBORS: readonly CatalogueFault[] = [
   },
   {
     name: 'client does not read its answers',
-    does: `a client asks for ${TIMES} times ${LARGE_VALUE / 1e6} MB, and does not read them for ${DEAF_SECONDS} s`,
+    does: `A client requests a ${LARGE_VALUE / 1e6} MB value ${TIMES} times, and reads no reply for ${DEAF_SECONDS} s.`,
     needs: 'nothing',
     promises: undisturbed,
     async prepare(target) {
@@ -38,7 +38,7 @@ export const NEIGHBORS: readonly CatalogueFault[] = [
   },
   {
     name: 'maxclients reached then pod of the master deleted',
-    does: 'the master accepts no connection any more, not even from its own pod; then kubectl delete pod',
+    does: "Sets maxclients to 1 so that the master refuses new connections, and then deletes the master's pod.",
     needs: 'nothing',
     // Clients that are already connected are not affected.
     promises: switchedOver,

@@ -7,7 +7,7 @@ const ISOLATION_SECONDS = numbered('FAULT_SECONDS', 30);
 export const NODES: readonly CatalogueFault[] = [
   {
     name: 'node of the master crashes',
-    does: "the master's node loses power, and comes back when another server is master",
+    does: "Crashes the master's node, and starts the node again after the failover.",
     needs: 'nodes',
     // A pinned client would die with the master's node.
     pinned: false,
@@ -21,7 +21,7 @@ export const NODES: readonly CatalogueFault[] = [
   },
   {
     name: 'node of a replica crashes',
-    does: "a replica's node loses power, and comes back after 20 s",
+    does: "Crashes a replica's node, and starts the node again after 20 s.",
     needs: 'nodes',
     promises: () => ({ ...undisturbed(), healthy: 120 }),
     async inject(target) {
@@ -32,7 +32,7 @@ export const NODES: readonly CatalogueFault[] = [
   },
   {
     name: 'node of the master isolated',
-    does: "the master's node, and a client on it, cannot reach the others for 30 s",
+    does: `Cuts the master's node, including one client, off from the other nodes for ${ISOLATION_SECONDS} s.`,
     needs: 'nodes',
     promises: isolated,
     async inject(target) {
@@ -43,7 +43,7 @@ export const NODES: readonly CatalogueFault[] = [
   },
   {
     name: 'node of a replica isolated',
-    does: 'a replica and its Sentinel cannot reach the others for 30 s',
+    does: `Cuts a replica's node off from the other nodes for ${ISOLATION_SECONDS} s.`,
     needs: 'nodes',
     promises: undisturbed,
     async inject(target) {

@@ -10,28 +10,28 @@ async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
 export const PODS: readonly CatalogueFault[] = [
   {
     name: 'pod of the master deleted',
-    does: 'kubectl delete pod, as an eviction does',
+    does: "Deletes the master's pod with its normal grace period, as an eviction does.",
     needs: 'nothing',
     promises: switchedOver,
     inject: (target) => target.delete(target.master),
   },
   {
     name: 'pod of a replica deleted',
-    does: 'kubectl delete pod',
+    does: "Deletes a replica's pod with its normal grace period.",
     needs: 'nothing',
     promises: undisturbed,
     inject: (target) => target.delete(target.replica),
   },
   {
     name: 'pod of the master deleted by force',
-    does: 'kubectl delete pod --force --grace-period=0: its kubelet leaves two seconds to it',
+    does: "Force-deletes the master's pod. The kubelet gives the containers two seconds to stop.",
     needs: 'nothing',
     promises: (facts) => ({ ...silent(facts), goal: switchedOver().goal }),
     inject: (target) => target.deleteByForce(target.master),
   },
   {
     name: 'rolling restart',
-    does: 'kubectl rollout restart, until it is over',
+    does: 'Runs kubectl rollout restart, and waits until all pods are replaced.',
     needs: 'nothing',
     // Each pod adds 15 s of minReadySeconds.
     promises: () => ({ ...switchedOver(), healthy: 60 }),
@@ -43,7 +43,7 @@ export const PODS: readonly CatalogueFault[] = [
   },
   {
     name: 'node of the master drained',
-    does: 'kubectl drain of the pods of the topology, and uncordon when they are gone',
+    does: "Drains the topology's pods from the master's node, and then uncordons the node.",
     needs: 'nothing',
     promises: switchedOver,
     async inject(target) {
@@ -60,7 +60,7 @@ export const PODS: readonly CatalogueFault[] = [
   },
   {
     name: 'all pods deleted at once',
-    does: 'all servers killed and all pods deleted, the master not being the first server',
+    does: 'Kills all servers and deletes all pods, while a server other than the first is the master.',
     needs: 'agents',
     promises: fullOutage,
     prepare: masterIsNotFirst,

@@ -11,14 +11,14 @@ const LARGE = { keys: 100_000, bytes: 10_000 };
 export const SERVERS: readonly CatalogueFault[] = [
   {
     name: 'master killed',
-    does: 'SIGKILL to the Redis server that is master, as the kernel does when memory runs out',
+    does: "Kills the master's server process with SIGKILL, as the OOM killer does.",
     needs: 'agents',
     promises: killed,
     inject: (target) => target.signal('KILL', 'redis', target.master),
   },
   {
     name: 'master hangs',
-    does: 'SIGSTOP to the Redis server that is master for 30 s, then SIGCONT',
+    does: `Suspends the master's server process with SIGSTOP for ${HANG_SECONDS} s.`,
     needs: 'agents',
     promises: hung,
     async inject(target) {
@@ -29,14 +29,14 @@ export const SERVERS: readonly CatalogueFault[] = [
   },
   {
     name: 'replica killed',
-    does: 'SIGKILL to the Redis server of a replica',
+    does: "Kills a replica's server process with SIGKILL.",
     needs: 'agents',
     promises: undisturbed,
     inject: (target) => target.signal('KILL', 'redis', target.replica),
   },
   {
     name: 'replica hangs',
-    does: 'SIGSTOP to the Redis server of a replica for 30 s, then SIGCONT',
+    does: `Suspends a replica's server process with SIGSTOP for ${HANG_SECONDS} s.`,
     needs: 'agents',
     promises: undisturbed,
     async inject(target) {
@@ -47,7 +47,7 @@ export const SERVERS: readonly CatalogueFault[] = [
   },
   {
     name: 'master of 1 GB killed',
-    does: 'SIGKILL to a master that holds 1 GB in 100,000 keys',
+    does: 'Kills a master that holds 1 GB in 100,000 keys.',
     needs: 'agents',
     // The old master must read and write 1 GB, from its own files or from a full sync.
     promises: (facts) => ({ ...killed(facts), healthy: 180 }),
@@ -61,7 +61,7 @@ export const SERVERS: readonly CatalogueFault[] = [
   },
   {
     name: 'replica starved then master killed',
-    does: 'a replica gets a twentieth of a processor and falls behind; after 10 s the master is killed',
+    does: 'Lets a replica run only 5% of the time so that it lags, and kills the master after 10 s.',
     needs: 'agents',
     // If the lagging replica is promoted, that shows as lost writes. A new master that requires a replica has only the
     // starved one, or the killed master, which the kubelet may restart only after 10 s.
@@ -75,7 +75,7 @@ export const SERVERS: readonly CatalogueFault[] = [
   },
   {
     name: 'replica gone then master killed',
-    does: 'a replica is killed and its pod deleted, and at once the master killed',
+    does: 'Kills a replica and deletes its pod, and then immediately kills the master.',
     needs: 'agents',
     promises: twoAtOnce,
     async inject(target) {

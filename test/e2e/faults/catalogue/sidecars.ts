@@ -10,14 +10,14 @@ const MIDST_SECONDS = 0.04;
 const part = (name: 'sentinel' | 'agent'): readonly CatalogueFault[] => [
   {
     name: `${name} killed`,
-    does: `SIGKILL to the master's ${name}`,
+    does: `Kills the ${name} process in the master's pod with SIGKILL.`,
     needs: 'agents',
     promises: undisturbed,
     inject: (target) => target.signal('KILL', name, target.master),
   },
   {
     name: `${name} hangs`,
-    does: `SIGSTOP to the master's ${name} for ${HANG_SECONDS} s, then SIGCONT`,
+    does: `Suspends the ${name} process in the master's pod with SIGSTOP for ${HANG_SECONDS} s.`,
     needs: 'agents',
     promises: undisturbed,
     async inject(target) {
@@ -39,7 +39,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
   ...part('agent'),
   {
     name: 'agent hangs then master killed',
-    does: "SIGSTOP to the master's agent, then SIGKILL to the master: only down-after is left",
+    does: "Suspends the master's agent, and then kills the master. The failover must wait for down-after.",
     needs: 'agents',
     promises: silent,
     async inject(target) {
@@ -51,7 +51,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
   },
   {
     name: 'agent killed during a hand-over',
-    does: 'kubectl delete pod of the master, and SIGKILL to its agent in the midst of the hand-over',
+    does: "Deletes the master's pod, and kills its agent in the middle of the switchover.",
     needs: 'agents',
     promises: halfHandedOver,
     async inject(target) {
@@ -61,7 +61,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
   },
   {
     name: 'Sentinels restarted twice then master killed',
-    does: 'all Sentinels killed, and again when they are back; then the master',
+    does: 'Kills all Sentinels twice, waiting for their restart each time, and then kills the master.',
     needs: 'agents',
     // The election may have to wait for the last Sentinel's restart back-off of 10 s.
     promises: (facts) => ({ ...killed(facts), outage: 30_000 }),
@@ -74,7 +74,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
   },
   {
     name: 'Sentinels stall then master killed',
-    does: 'all Sentinels stopped for 3 s, so that they enter TILT, just before the master is killed',
+    does: `Suspends all Sentinels for ${TILT_SECONDS} s so that they enter TILT mode, and then kills the master.`,
     needs: 'agents',
     // TILT lasts 5 s (3 s in the cache profile), and a Sentinel discards its earlier observations.
     promises: (facts) => ({ ...silent(facts), outage: facts.downAfter + 10_000 }),
@@ -88,7 +88,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
   },
   {
     name: 'Sentinels crash when elected',
-    does: 'SENTINEL SIMULATE-FAILURE crash-after-election on every Sentinel, then the master is killed: each that is elected dies',
+    does: 'Configures every Sentinel to crash if it wins an election, and then kills the master.',
     needs: 'agents',
     // Up to two leaders crash after their election. Each retry waits for twice failover-timeout (10 s).
     promises: (facts) => ({ ...killed(facts), outage: 60_000, goal: undefined, healthy: 90 }),

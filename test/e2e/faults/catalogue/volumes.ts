@@ -48,7 +48,7 @@ const ELECTION_SECONDS = 60;
 export const VOLUMES: readonly CatalogueFault[] = [
   {
     name: 'last master lost as it loads after a stop of all',
-    does: 'all servers killed and all pods deleted; the master starts first, as it must, and its node takes no pod any more while it loads',
+    does: "Crashes all pods. While the last master reloads its data, cordons its node and force-deletes its pod.",
     needs: 'agents',
     promises: withoutMaster,
     async prepare(target) {
@@ -67,7 +67,7 @@ export const VOLUMES: readonly CatalogueFault[] = [
   },
   {
     name: 'all pods deleted and the volume of the master lost',
-    does: 'all servers killed and all pods deleted; the master comes back with an empty volume',
+    does: "Kills all servers, and deletes all pods and the master's volume.",
     needs: 'agents',
     promises: withoutMaster,
     async inject(target) {
@@ -77,14 +77,14 @@ export const VOLUMES: readonly CatalogueFault[] = [
   },
   {
     name: 'volume of the master lost',
-    does: 'the master killed and its pod deleted, and its volume with it',
+    does: 'Kills the master, and deletes its pod and its volume.',
     needs: 'agents',
     promises: (facts) => ({ ...killed(facts), outage: facts.downAfter + 2000, goal: undefined }),
     inject: (target) => target.loseVolume(target.master),
   },
   {
     name: 'master killed while a replica synchronises',
-    does: "a replica's volume is lost; the master is killed in the midst of that replica's first synchronisation",
+    does: "Deletes a replica's volume, and kills the master during that replica's full sync.",
     needs: 'agents',
     promises: twoAtOnce,
     prepare: slowSynchronisation,
@@ -95,7 +95,7 @@ export const VOLUMES: readonly CatalogueFault[] = [
   },
   {
     name: 'master killed while its only replica synchronises',
-    does: 'the same while the other replica hangs: the empty one is the only one that could be promoted',
+    does: "Deletes a replica's volume. During its full sync, suspends the other replica and kills the master.",
     needs: 'agents',
     // The master itself must return, and without persistence it would have no data.
     promises: (facts) => (facts.persistent ? { ...twoAtOnce(facts), outage: 60_000 } : undefined),
