@@ -29,7 +29,8 @@ async function killDamaged(target: ClusterTarget, pod: Pod): Promise<void> {
 /** Expects exactly one damaged copy on the pod's volume. */
 async function isPutAside(target: ClusterTarget, pod: Pod): Promise<void> {
   const kept = await target.inPod(pod, 'redis', 'put-aside.sh');
-  if (kept.trim().split('\n').length !== 1 || kept.trim() === '') throw new Error(`Expected exactly one damaged copy of the AOF, found [${kept}]`);
+  if (kept.trim().split('\n').length !== 1 || kept.trim() === '')
+    throw new Error(`Expected exactly one damaged copy of the AOF, found [${kept}]`);
 }
 
 /** Starts a slow AOF rewrite, and waits for its temporary file. */

@@ -48,7 +48,7 @@ const ELECTION_SECONDS = 60;
 export const VOLUMES: readonly CatalogueFault[] = [
   {
     name: 'last master lost as it loads after a stop of all',
-    does: "Crashes all pods. While the last master reloads its data, cordons its node and force-deletes its pod.",
+    does: 'Crashes all pods. While the last master reloads its data, cordons its node and force-deletes its pod.',
     needs: 'agents',
     promises: withoutMaster,
     async prepare(target) {
