@@ -3,14 +3,20 @@ import { DRAIN_PATH } from '../../contract/relay.js';
 import type { Address } from '../../redis/address.js';
 
 /**
+ * A drain takes a few milliseconds, but far longer on a busy node. This timeout leaves the agent half of its 2 seconds
+ * for pausing the master.
+ */
+const DRAIN_TIMEOUT_MS = 1000;
+
+/**
  * Asks the gateway of a `durable` master to deliver the replies that it still holds, before a switchover. Never
  * rejects. If the request fails, the switchover continues, and the affected clients get errors instead of their
  * replies.
  * @param token the relay's secret, which is required unless the gateway is in this pod. See `RELAY_CLIENT_PREFIX`.
  */
-export function drainRelay(gateway: Address, timeoutMs: number, token?: string): Promise<void> {
+export function drainRelay(gateway: Address, token?: string): Promise<void> {
   const path = token === undefined ? DRAIN_PATH : `${DRAIN_PATH}/${token}`;
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.timeout(DRAIN_TIMEOUT_MS);
   return new Promise((resolve) => {
     request({ ...gateway, path, method: 'POST', agent: false, signal }, (response) => response.resume())
       .on('error', () => {})

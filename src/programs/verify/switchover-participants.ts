@@ -13,11 +13,6 @@ import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey } from './survey.js';
 
 const MAX_PAUSE_MS = 5000;
-/**
- * The timeout for the gateway of a `durable` master to deliver its held replies. The gateway resumes forwarding
- * requests after 250 ms, so waiting any longer would be useless.
- */
-const DRAIN_TIMEOUT_MS = 250;
 
 /**
  * The steps of a drill's switchover, as commands to the servers and Sentinels. Each request uses a new connection,
@@ -60,7 +55,7 @@ export class Participants {
     return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {
       const clients = this.settings.fronts ? String(await master.call('CLIENT', 'LIST')) : '';
       const token = new RegExp(` name=${RELAY_CLIENT_PREFIX}([\\w-]+) `).exec(clients)?.[1];
-      if (token) await drainRelay({ host: this.master.host, port: GATEWAY_PORT }, DRAIN_TIMEOUT_MS, token);
+      if (token) await drainRelay({ host: this.master.host, port: GATEWAY_PORT }, token);
       return master.call('CLIENT', ...pauseArguments(ms));
     });
   }

@@ -191,4 +191,18 @@ describe('the relay', () => {
     await Promise.all(writers);
     expect(Number(await master.ask('GET', 'counter'))).toBe(acknowledged);
   });
+
+  it('forwards no request during a slow drain, or right after it', async () => {
+    const { master, replica, relay, connection } = await relayedMaster();
+    await connection.ready;
+    await stall(replica);
+    const drained = relay.drain();
+    const write = connection.send(['SET', 'key', 'late']);
+    await sleep(400);
+    await resume(replica);
+    await drained;
+    expect(await master.ask('EXISTS', 'key')).toBe(0);
+    // No switchover follows, so the relay resumes by itself.
+    expect(await write).toMatchObject({ reply: 'OK' });
+  });
 });

@@ -31,10 +31,10 @@ it('passes its verification, and reports every executed write as done in a switc
   const writer = rehearsal.writer({ perSecond: 0, writers: 8, timeoutMs: 10_000 });
   await acknowledged(rehearsal, writer, 200);
   await rehearsal.deletePod(master);
-  const heir = await rehearsal.masterOtherThan(master);
+  const newMaster = await rehearsal.masterOtherThan(master);
   await acknowledged(rehearsal, writer, 200);
   const report = await writer.report();
-  const executed = await rehearsal.view.redis(heir, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
+  const executed = await rehearsal.view.redis(newMaster, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
   expect(report).toMatchObject({ lost: 0, acknowledged: executed });
 });
 
@@ -72,8 +72,8 @@ it('reports every executed write as done in a switchover drill', { tags: 'long',
   const verified = await rehearsal.verify();
   expect(verified?.code, verified?.output).toBe(0);
   const report = await writer.report();
-  const heir = await rehearsal.masterOtherThan(master);
-  const executed = await rehearsal.view.redis(heir, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
+  const newMaster = await rehearsal.masterOtherThan(master);
+  const executed = await rehearsal.view.redis(newMaster, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
   expect(report).toMatchObject({ lost: 0, acknowledged: executed });
 });
 

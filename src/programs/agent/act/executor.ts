@@ -20,11 +20,6 @@ import { resultOf } from './result-of.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
 
-/**
- * In the durable profile, how long a switchover waits for the gateway to release the replies that it is holding back.
- */
-const DRAIN_TIMEOUT_MS = 100;
-
 /** The timeout for a command to a server. */
 const COMMAND_TIMEOUT_MS = 1000;
 
@@ -138,7 +133,7 @@ export class Executor {
     const { local, gatewayPort } = this.context.settings;
     const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);
     if (gatewayPort === undefined || number === undefined) pause();
-    else void drainRelay({ host: local, port: gatewayPort }, DRAIN_TIMEOUT_MS).then(pause);
+    else void drainRelay({ host: local, port: gatewayPort }).then(pause);
   }
 
   private follow(server: MemberAddress, master: MemberAddress | undefined, number: number | undefined): void {

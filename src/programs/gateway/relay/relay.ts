@@ -11,8 +11,8 @@ import { sourceAddress } from './source-address.js';
 
 /** Above this total, each session reads only one chunk at a time. Above twice this total, the largest is closed. */
 const TOTAL_BYTES = 16 * 1024 * 1024;
-/** The time for which a drain suspends requests. The agent pauses the master well within it. */
-const DRAIN_MS = 250;
+/** How long requests stay suspended after a drain, unless the server is demoted. The agent pauses the master meanwhile. */
+const SUSPEND_MS = 1000;
 
 /** `master` serves only a confirmed master. `read` also serves a replica that is connected to its master. */
 export type RelayPort = 'master' | 'read';
@@ -51,7 +51,8 @@ export class Relay implements SessionOwner {
   private term?: string;
   private next?: Batch;
   private running?: Promise<void>;
-  private draining?: NodeJS.Timeout;
+  private isSuspended = false;
+  private resumeTimer?: NodeJS.Timeout;
 
   constructor(private readonly options: RelayOptions) {}
 
@@ -68,19 +69,16 @@ export class Relay implements SessionOwner {
    * cannot confirm anything, so without this the last writes before a switchover would be reported as failed.
    */
   async drain(): Promise<void> {
-    const suspend = (isSuspended: boolean) => {
-      clearTimeout(this.draining);
-      this.draining = isSuspended ? setTimeout(() => suspend(false), DRAIN_MS) : undefined;
-      for (const session of this.sessions) session.suspend(isSuspended);
-    };
-    suspend(true);
+    this.suspend(true);
     // Requests may still be on their way to the server. Their replies arrive during this confirmation.
     this.nextBatch();
     await this.running;
+    clearTimeout(this.resumeTimer);
+    this.resumeTimer = setTimeout(() => this.suspend(false), SUSPEND_MS);
   }
 
   close(): void {
-    clearTimeout(this.draining);
+    clearTimeout(this.resumeTimer);
     this.confirmer?.close();
     for (const session of this.sessions) session.destroy();
   }
@@ -103,6 +101,12 @@ export class Relay implements SessionOwner {
 
   ended(session: Session): void {
     this.sessions.delete(session);
+  }
+
+  private suspend(isSuspended: boolean): void {
+    clearTimeout(this.resumeTimer);
+    this.isSuspended = isSuspended;
+    for (const session of this.sessions) session.suspend(isSuspended);
   }
 
   private nextBatch(): Batch {
@@ -129,6 +133,7 @@ export class Relay implements SessionOwner {
       const { role, term } = await this.confirm(since);
       if (term !== this.term) this.closeSessions('role-changed', 'the role or the replication ID has changed');
       this.term = term;
+      if (role === 'replica' && this.isSuspended) this.suspend(false);
       for (const session of sessions) this.release(session);
       if (role === 'master') report.confirmed((performance.now() - since) / 1000);
       for (const [client, port] of newClients) this.admit(client, port, role);
@@ -181,7 +186,7 @@ export class Relay implements SessionOwner {
     const localAddress = sourceAddress(this.admitted++);
     const session = new Session(client, { ...this.options.server, localAddress }, this);
     this.sessions.add(session);
-    if (this.draining) session.suspend(true);
+    if (this.isSuspended) session.suspend(true);
   }
 
   private closeSessions(reason: CloseReason, message: string): void {
