@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { KubectlProps } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { withTargetFlags } from '../shared/suggested.js';
@@ -30,6 +31,7 @@ export interface Comparison {
 }
 
 export interface TopologyPair {
+  /** The topology's ID, such as `prod/shop`. */
   readonly topology: string;
   /** The objects before the change. @default - the topology is new */
   readonly before?: readonly KubeObject[];
@@ -62,7 +64,13 @@ const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
 export function compare({ topology, before = [], after = [], given, isLive = false, place }: TopologyPair): Comparison {
-  const sides = { before: new TopologyManifest(topology, before), after: new TopologyManifest(topology, after), given };
+  const name = posix.basename(topology);
+  const sides = {
+    before: new TopologyManifest(name, before),
+    after: new TopologyManifest(name, after),
+    given,
+    id: topology,
+  };
   const objects = isLive ? NO_OBJECTS : differences(before, after);
   if (before.length === 0 || after.length === 0) {
     const findings = after.length === 0 ? [removed(sides.before)] : [];

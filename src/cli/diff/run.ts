@@ -64,7 +64,7 @@ function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
 function compared(before: DiffSide, after: DiffSide, given: (id: string) => string): Comparison[] {
   return [...new Set([...after.keys(), ...before.keys()])].map((id) => {
     const pair = { before: before.get(id), after: after.get(id), given: nameable(given(id), id) };
-    return { ...compare({ ...pair, topology: basename(id) }), topology: id };
+    return compare({ ...pair, topology: id });
   });
 }
 
@@ -80,7 +80,7 @@ async function live(
     const place = { namespace: namespaceOf(objects, value('--namespace')), context: value('--context') };
     const before = (await running(topology, new Kubectl(place), signal)).map(withoutNamespace);
     const pair = { before, after: objects.map(withoutNamespace), given: nameable(given(id), id) };
-    found.push({ ...compare({ ...pair, topology, isLive: true, place }), topology: id });
+    found.push(compare({ ...pair, topology: id, isLive: true, place }));
   }
   return found;
 }

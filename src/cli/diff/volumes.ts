@@ -89,10 +89,10 @@ function rulesOf(component: Kept): DiffRule[] {
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function appearance(isKept: boolean, component: Kept, { after }: DiffSides): Omit<DiffFinding, 'area' | 'field'> {
+function appearance(isKept: boolean, component: Kept, { after, id }: DiffSides): Omit<DiffFinding, 'area' | 'field'> {
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
-  const apply = `kubectl apply -f dist/${after.name}`;
+  const apply = `kubectl apply -f dist/${id}`;
   if (!isKept) {
     return {
       kind: 'refused',

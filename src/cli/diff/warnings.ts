@@ -7,11 +7,11 @@ import { objectsTogether, topologiesIn } from './objects.js';
  * Returns the warnings that `synth` prints for changes that are dangerous or that Kubernetes would reject.
  * @param before the texts of the previously generated manifest files
  */
-export function warnings(before: readonly string[], { source, objects }: ManifestFile): string[] {
+export function warnings(before: readonly string[], { id, source, objects }: ManifestFile): string[] {
   const old = topologiesIn(objectsTogether(before));
   return [...topologiesIn(objects)].flatMap(([topology, after]) => {
     if (!old.has(topology)) return [];
-    const { findings } = compare({ topology, before: old.get(topology), after, given: source });
+    const { findings } = compare({ topology: id, before: old.get(topology), after, given: source });
     return findings
       .filter(({ kind }) => kind !== 'change')
       .map(({ what, instead, commands = [] }) => {

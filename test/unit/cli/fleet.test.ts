@@ -30,6 +30,14 @@ test('the fleet of docs/fleets.md gets a folder per environment, and diff shows 
   expect(run(['diff', 'prod/shop'], { cwd }).stdout).toMatch(/^prod\/shop: changed\n.*shop-2, shop-1/s);
 });
 
+test('diff and synth suggest applying the output folder of a topology in a subfolder', () => {
+  const cwd = folderWith({ 'charts/prod/shop.yaml': 'memory: 1Gi\n' });
+  run(['synth'], { cwd });
+  writeFileSync(join(cwd, 'charts/prod/shop.yaml'), 'memory: 1Gi\npersistence: none\n');
+  expect(run(['diff'], { cwd }).stdout).toContain('kubectl apply -f dist/prod/shop');
+  expect(run(['synth'], { cwd }).stderr).toContain('kubectl apply -f dist/prod/shop');
+});
+
 test('synth removes only the topology whose file is gone, and refuses a move to another folder', () => {
   const cwd = folderWith({
     'charts/a/cache.yaml': 'memory: 1Gi\n',
