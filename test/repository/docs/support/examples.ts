@@ -1,0 +1,22 @@
+import { read } from './pages.js';
+
+/** Returns the shell blocks of a page, including those in list items, but not those of the generated CLI reference. */
+function examplesOf(page: string): string[] {
+  const handWritten = read(page).replace(/<!-- commands -->.*?<!-- end -->/s, '');
+  return [...handWritten.matchAll(/^( *)```sh\b.*\n([\s\S]*?)^\1```$/gm)].map(([, indent = '', text = '']) =>
+    text.replace(new RegExp(`^${indent}`, 'gm'), ''),
+  );
+}
+
+/**
+ * Returns the shortest shell block of a page that contains `fragment`. `shell-coverage.test.ts` finds the calls of this
+ * function in the tests' source, so the first two arguments must be string literals.
+ * @param values the real value for each placeholder in the block
+ */
+export function example(page: string, fragment: string, values: Readonly<Record<string, string>> = {}): string {
+  const [block] = examplesOf(page)
+    .filter((text) => text.includes(fragment))
+    .sort((one, other) => one.length - other.length);
+  if (block === undefined) throw new Error(`${page} has no shell block that contains '${fragment}'`);
+  return Object.entries(values).reduce((text, [placeholder, value]) => text.replaceAll(placeholder, value), block);
+}
