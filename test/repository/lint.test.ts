@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -19,7 +19,7 @@ function runScript(args: readonly string[], files: Record<string, string>) {
     writeFileSync(join(folder, path), `${text}\n`);
   }
   const { status, stdout, stderr } = spawnSync('npm', ['run', '-s', ...args], { cwd: folder, encoding: 'utf8' });
-  return { status, output: stdout + stderr, folder };
+  return { status, output: stdout + stderr };
 }
 
 it('rejects forbidden imports, including type imports, subfolders and indirect imports', () => {
@@ -76,19 +76,22 @@ it('rejects clocks, timers, randomness and process in decisions, and import cycl
   expect(status).not.toBe(0);
 });
 
-describe('the committed number of prose findings', () => {
-  const COUNT_FILE = 'tools/lint/prose-count.txt';
-  const THREE_FINDINGS = {
-    'docs/page.md': 'A replica takes a full copy.',
-    'src/cli/run.ts': "// Whoever asks.\nexport const message = 'it failed in vain';",
-  };
+describe('the prose check', () => {
+  it('fails and prints each finding, in pages, comments and messages', () => {
+    const { status, output } = runScript(['lint:prose'], {
+      'docs/page.md': 'A replica takes a full copy.',
+      'src/cli/run.ts': "// Whoever asks.\nexport const message = 'it failed in vain';",
+    });
+    expect(output.match(/(docs|src)\/\S+?:\d+/g)?.sort()).toEqual([
+      'docs/page.md:1',
+      'src/cli/run.ts:1',
+      'src/cli/run.ts:2',
+    ]);
+    expect(status).toBe(1);
+  });
 
-  it.each([
-    { case: 'is not raised', before: 2, status: 1, after: 2 },
-    { case: 'is lowered', before: 4, status: 0, after: 3 },
-  ])('$case by --write', ({ before, status, after }) => {
-    const result = runScript(['lint:prose', '--', '--write'], { ...THREE_FINDINGS, [COUNT_FILE]: String(before) });
-    expect(result.status, result.output).toBe(status);
-    expect(readFileSync(join(result.folder, COUNT_FILE), 'utf8')).toBe(`${after}\n`);
+  it('passes if there is no finding', () => {
+    const result = runScript(['lint:prose'], { 'docs/page.md': 'A replica needs a full sync.' });
+    expect(result).toEqual({ status: 0, output: '' });
   });
 });

@@ -46,7 +46,7 @@ export function withAlertTable(page: string): string {
   const rows = [...alertGroups(EVERYTHING), ...ofSites].flatMap(({ name, rules }) =>
     rules.map((alert) => rowOf(alert, SOURCES[name.split('.').at(-1) ?? ''] ?? '')),
   );
-  const table = ['| alert | severity | after | tells | from |', '|---|---|---|---|---|', ...rows].join('\n');
+  const table = ['| alert | severity | after | meaning | from |', '|---|---|---|---|---|', ...rows].join('\n');
   return page.replace(MARKED, () => `<!-- alerts -->\n\n${table}\n\n<!-- end -->`);
 }
 

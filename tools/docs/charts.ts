@@ -22,15 +22,15 @@ const BUSY: UrlState = { ...DEFAULT_URL_STATE, rate: 1000 };
 export const CHARTS: readonly DocsChart[] = [
   {
     name: 'failover',
-    title: 'A failover: the master is killed, and a replica promoted by its agent',
+    title: 'A failover: the master is killed, and its agent promotes a replica',
     address: { ...BUSY, acts: acts('master-killed') },
     before: 150,
     after: 350,
     slotMs: 5,
   },
   {
-    name: 'hand-over',
-    title: 'A hand-over: the pod of the master is deleted, and loses no write',
+    name: 'switchover',
+    title: 'A switchover: the pod of the master is deleted, and no write is lost',
     address: { ...BUSY, acts: acts('pod-of-the-master-deleted') },
     before: 150,
     after: 350,
@@ -38,7 +38,8 @@ export const CHARTS: readonly DocsChart[] = [
   },
   {
     name: 'partition',
-    title: 'A partition in the profile default: for some seconds the cut-off master takes writes that will be lost',
+    title:
+      'A partition with the default profile: for a few seconds, the isolated master accepts writes that will be lost',
     address: { ...DEFAULT_URL_STATE, profile: 'default', acts: acts('node-of-the-master-isolated') },
     before: 1000,
     after: 8000,

@@ -17,7 +17,8 @@ export const cli: Command = {
       name: '--user',
       value: 'USER',
       example: 'shop',
-      meaning: "one of auth.users; default: the default user, or the read-only 'exporter' if that is closed",
+      meaning:
+        "one of auth.users; default: the default user, or the read-only 'exporter' if the default user is disabled",
     },
     ...IN_CLUSTER,
   ],

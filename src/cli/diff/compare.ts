@@ -102,7 +102,7 @@ function applyRules(
   if (from === to) return [];
   const result = describe(to, from, sides);
   if (result === undefined) return [];
-  return [{ area, kind: 'change', field, ...(typeof result === 'string' ? { what: result } : result) }];
+  return [{ area, kind: 'change', field, ...(typeof result === 'string' ? { message: result } : result) }];
 }
 
 function removed(topology: TopologyManifest): DiffFinding {
@@ -111,8 +111,8 @@ function removed(topology: TopologyManifest): DiffFinding {
     area: 'topology',
     kind: 'danger',
     field: 'metadata.name',
-    what: `The topology '${topology.name}' is removed. Pruning (Argo CD, Flux) deletes its servers${hasVolumes ? ', and leaves their volumes' : ' with their data'}`,
-    instead: `If you only renamed or moved it, set \`name: ${topology.name}\` in its file or its props`,
+    message: `The topology '${topology.name}' is removed. Pruning (Argo CD, Flux) deletes its servers${hasVolumes ? ', and leaves their volumes' : ' with their data'}`,
+    advice: `If you only renamed or moved it, set \`name: ${topology.name}\` in its file or its props`,
   };
 }
 

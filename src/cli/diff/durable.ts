@@ -30,8 +30,8 @@ function holdsReplies(topology: TopologyManifest): string | undefined {
 
 function switchedOn(): RuleFinding {
   return {
-    what: `Sentinels send clients to the ports ${RELAY_MASTER_PORT} and ${RELAY_READ_PORT} instead of 6379. Reads from a replica can fail until its pod is replaced`,
-    instead: `First allow these ports in the applications' own NetworkPolicies. ${RESTART_SIDECARS}`,
+    message: `Sentinels send clients to the ports ${RELAY_MASTER_PORT} and ${RELAY_READ_PORT} instead of 6379. Reads from a replica can fail until its pod is replaced`,
+    advice: `First allow these ports in the applications' own NetworkPolicies. ${RESTART_SIDECARS}`,
   };
 }
 
@@ -39,12 +39,13 @@ function switchedOff(after: TopologyManifest): RuleFinding {
   if (after.profile !== 'strict') {
     return {
       kind: 'danger',
-      what: 'The Services lose the ports that the old pods use, so clients and Sentinels cannot reach these pods during the update',
-      instead: 'Switch to `profile: strict` first, and wait until every pod is replaced',
+      message:
+        'The Services lose the ports that the old pods use, so clients and Sentinels cannot reach these pods during the update',
+      advice: 'Switch to `profile: strict` first, and wait until every pod is replaced',
     };
   }
   return {
-    what: 'Sentinels send clients to port 6379 again. Reads from a replica can fail until the last pod is replaced',
-    instead: RESTART_SIDECARS,
+    message: 'Sentinels send clients to port 6379 again. Reads from a replica can fail until the last pod is replaced',
+    advice: RESTART_SIDECARS,
   };
 }

@@ -17,9 +17,9 @@ export interface DiffFinding {
   /** The manifest field that causes the finding. */
   readonly field: string;
   /** A description of the effect. */
-  readonly what: string;
+  readonly message: string;
   /** What to do instead of, or before, applying the change. @default - no advice beyond `commands` */
-  readonly instead?: string;
+  readonly advice?: string;
   /** The shell commands that carry out the advice. @default - none */
   readonly commands?: readonly string[];
 }

@@ -43,11 +43,11 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
       .replaceAll(/\S+\.ya?ml\b/g, 'FILE')
       .replaceAll(/(?<= -n )\S+/g, 'NAMESPACE')
       .replaceAll(/(?<= )\S+/g, (word) => (word === 'cdk8s-redis-sentinel' ? word : word.replaceAll(asWord, 'NAME')));
-  const finding = ({ field, what, instead, commands, ...rest }: DiffFinding): DiffFinding => ({
+  const finding = ({ field, message, advice, commands, ...rest }: DiffFinding): DiffFinding => ({
     ...rest,
     field: text(field),
-    what: text(what),
-    instead: instead && text(instead),
+    message: text(message),
+    advice: advice && text(advice),
     commands: commands?.map(command),
   });
   // Objects are only shown for a change without findings.

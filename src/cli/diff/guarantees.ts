@@ -41,13 +41,13 @@ export const GUARANTEES: readonly DiffRule[] = [
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
     describe: ifBoth((to, from, { after }) => {
-      const what = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
-      if (Number(to) > Number(from)) return what;
+      const message = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
+      if (Number(to) > Number(from)) return message;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it evicts keys';
       return {
         kind: 'danger',
-        what: `${what}. If it has more data than that, ${then}`,
-        instead: 'First check the memory in use with `INFO memory`',
+        message: `${message}. If it has more data than that, ${then}`,
+        advice: 'First check the memory in use with `INFO memory`',
       };
     }),
   },

@@ -8,16 +8,16 @@ export interface ImmutableField {
   readonly field: string;
   /** The condition under which the field is immutable. @default - always */
   readonly when?: (before: KubeObject, after: KubeObject) => boolean;
-  readonly remedy: (name: string) => Pick<RuleFinding, 'instead' | 'commands'>;
+  readonly remedy: (name: string) => Pick<RuleFinding, 'advice' | 'commands'>;
 }
 
 const KEEP_PODS = 'Delete the StatefulSet without its pods, and apply. The new StatefulSet adopts the pods';
 const withoutPods = (name: string) => ({
-  instead: KEEP_PODS,
+  advice: KEEP_PODS,
   commands: [`kubectl delete statefulset ${name} --cascade=orphan`],
 });
 const again = (kind: string, meanwhile: string) => (name: string) => ({
-  instead: `Delete it, and apply: ${meanwhile}`,
+  advice: `Delete it, and apply: ${meanwhile}`,
   commands: [`kubectl delete ${kind} ${name}`],
 });
 
@@ -33,7 +33,7 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
     kind: 'StatefulSet',
     field: 'spec.selector',
     remedy: () => ({
-      instead: 'Keep the old selector. A StatefulSet does not adopt pods that do not match its selector',
+      advice: 'Keep the old selector. A StatefulSet does not adopt pods that do not match its selector',
     }),
   },
   { kind: 'Deployment', field: 'spec.selector', remedy: again('deployment', 'its pods are gone until then') },
@@ -69,8 +69,8 @@ export function immutableFieldFindings(before: KubeObject | undefined, after: Ku
     if (textOf(fieldOf(before, field)) === textOf(fieldOf(after, field))) return [];
     if (when && !when(before, after)) return [];
     const { name } = after.metadata;
-    const what = `Kubernetes refuses to change \`${field}\` in the ${kind} ${name}`;
-    return [{ area: 'topology', kind: 'refused', field: `${kind} ${field}`, what, ...remedy(name) }];
+    const message = `Kubernetes refuses to change \`${field}\` in the ${kind} ${name}`;
+    return [{ area: 'topology', kind: 'refused', field: `${kind} ${field}`, message, ...remedy(name) }];
   });
 }
 

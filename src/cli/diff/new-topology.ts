@@ -18,8 +18,9 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     describe: (to) =>
       to && {
         kind: 'danger',
-        what: '`restore` and `migrateFrom` only load data into a new topology. This one keeps its data, and nothing is loaded',
-        instead: `Set the key in a topology with another name. ${RESTORE_IN_PLACE}`,
+        message:
+          '`restore` and `migrateFrom` only load data into a new topology. This one keeps its data, and nothing is loaded',
+        advice: `Set the key in a topology with another name. ${RESTORE_IN_PLACE}`,
       },
   },
   {
@@ -31,8 +32,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     },
     describe: ifBoth(() => ({
       kind: 'danger',
-      what: '`restore` selects another backup. It is not loaded if the first restore has already finished',
-      instead: RESTORE_IN_PLACE,
+      message: '`restore` selects another backup. It is not loaded if the first restore has already finished',
+      advice: RESTORE_IN_PLACE,
     })),
   },
   {
@@ -41,8 +42,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => variableOf(passwordJobOf(topology), 'PASSWORD_LENGTH'),
     describe: ifBoth((to) => ({
       kind: 'danger',
-      what: `The password is generated only once, so the existing password does not get ${to} characters`,
-      instead: 'To change the password, see "Rotate passwords" in docs/day-2.md',
+      message: `The password is generated only once, so the existing password does not get ${to} characters`,
+      advice: 'To change the password, see "Rotate passwords" in docs/day-2.md',
     })),
   },
   {
@@ -56,8 +57,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (!passwordJobOf(after) || !existed || added.length === 0) return;
       return {
         kind: 'danger',
-        what: `The Secret ${secret} is generated only once, so it gets no password for ${listed(added)}`,
-        instead: 'Add each missing key before you apply',
+        message: `The Secret ${secret} is generated only once, so it gets no password for ${listed(added)}`,
+        advice: 'Add each missing key before you apply',
         commands: added.map(
           (key) => `kubectl patch secret ${secret} -p '{"stringData":{"${key}":"'"$(openssl rand -hex 32)"'"}}'`,
         ),
@@ -70,8 +71,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      what: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, the data is not loaded`,
-      instead: 'Take a backup, and apply this change as a rolling update, never with downtime',
+      message: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, the data is not loaded`,
+      advice: 'Take a backup, and apply this change as a rolling update, never with downtime',
     })),
   },
   {
@@ -85,8 +86,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (!to || !from || !hasVolumes || !keepsGroup) return;
       return {
         kind: 'danger',
-        what: `The servers run as user ${to}, but only user ${from} can read the files on their volumes`,
-        instead: 'Change `pod.securityContext.fsGroup` too, so that Kubernetes updates the permissions',
+        message: `The servers run as user ${to}, but only user ${from} can read the files on their volumes`,
+        advice: 'Change `pod.securityContext.fsGroup` too, so that Kubernetes updates the permissions',
       };
     },
   },
@@ -99,8 +100,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (removed.length === 0) return;
       return {
         kind: 'danger',
-        what: `Servers no longer load ${listed(removed)}. They cannot load data that contains the types of a missing module`,
-        instead: "First delete the module's keys and indexes, and run `BGREWRITEAOF` on every server",
+        message: `Servers no longer load ${listed(removed)}. They cannot load data that contains the types of a missing module`,
+        advice: "First delete the module's keys and indexes, and run `BGREWRITEAOF` on every server",
       };
     },
   },

@@ -86,7 +86,7 @@ function causes(before: Workload, after: Workload, sides: DiffSides): string[] {
     else for (const cause of causesIn(other, container)) found.add(`${cause} of ${name}`);
   }
   for (const name of old.keys()) if (!now.has(name)) found.add(`the removal of the container ${name}`);
-  for (const file of ['redis.conf', 'sentinel.conf', 'users.acl', 'sentinel-users.acl', 'launch.sh', 'hand-over.sh']) {
+  for (const file of ['redis.conf', 'sentinel.conf', 'users.acl', 'sentinel-users.acl', 'launch.sh', 'switchover.sh']) {
     const [from, to] = [sides.before.configuration(file), sides.after.configuration(file)];
     if (textOf(from) !== textOf(to))
       found.add(file.endsWith('.conf') ? `${file} (${directives(from, to).join(', ')})` : file);

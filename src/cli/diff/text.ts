@@ -26,11 +26,10 @@ export function comparisonText({ topology, change, findings, objects, members }:
   ].join('\n');
 }
 
-function findingLines({ kind, area, what, instead, commands = [] }: DiffFinding): string[] {
-  const [first = '', ...others] = wrapped(plain(what), WIDTH - MARGIN);
+function findingLines({ kind, area, message, advice, commands = [] }: DiffFinding): string[] {
+  const [first = '', ...others] = wrapped(plain(message), WIDTH - MARGIN);
   const mark = kind === 'change' ? area.padEnd(MARGIN) : colored(KINDS[kind], kind.padEnd(MARGIN));
-  const then =
-    instead === undefined ? [] : wrapped(`${plain(instead)}${commands.length > 0 ? ':' : ''}`, WIDTH - MARGIN);
+  const then = advice === undefined ? [] : wrapped(`${plain(advice)}${commands.length > 0 ? ':' : ''}`, WIDTH - MARGIN);
   const below = [...others, ...then, ...commands.map((command) => `  ${asInvoked(command)}`)];
   return [`${mark}${first}`, ...below.map((line) => `${' '.repeat(MARGIN)}${line}`)];
 }
@@ -55,8 +54,8 @@ function section(title: string, findings: readonly DiffFinding[]): string[] {
     '',
     `**${title}**`,
     '',
-    ...findings.flatMap(({ what, instead, commands = [] }) => [
-      `- ${what}.${instead === undefined ? '' : ` ${instead}${commands.length > 0 ? ':' : '.'}`}`,
+    ...findings.flatMap(({ message, advice, commands = [] }) => [
+      `- ${message}.${advice === undefined ? '' : ` ${advice}${commands.length > 0 ? ':' : '.'}`}`,
       ...(commands.length > 0
         ? ['', '  ```sh', ...commands.map((command) => `  ${asInvoked(command)}`), '  ```', '']
         : []),

@@ -14,8 +14,8 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
     describe: (to, from) => ({
       kind: 'danger',
-      what: `The topology is in the namespace ${to} instead of ${from}: if they differ, this creates a new, empty topology, and pruning deletes the one with the data`,
-      instead: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
+      message: `The topology is in the namespace ${to} instead of ${from}: if they differ, this creates a new, empty topology, and pruning deletes the one with the data`,
+      advice: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
     }),
   },
   {
@@ -46,8 +46,8 @@ export const TOPOLOGY: readonly DiffRule[] = [
     },
     describe: ifBoth((to) => ({
       kind: 'danger',
-      what: `Servers require ${to === 'true' ? 'a' : 'no'} password. During a rolling update, pods with and without a password cannot connect to each other`,
-      instead: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
+      message: `Servers require ${to === 'true' ? 'a' : 'no'} password. During a rolling update, pods with and without a password cannot connect to each other`,
+      advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
     })),
   },
   {
@@ -56,8 +56,8 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.setting('MASTER_NAME'),
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      what: `The master is called \`${to}\` instead of \`${from}\`. During a rolling update, the Sentinels use two names, so they can lose their majority`,
-      instead: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
+      message: `The master is called \`${to}\` instead of \`${from}\`. During a rolling update, the Sentinels use two names, so they can lose their majority`,
+      advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
     })),
   },
   {
@@ -66,8 +66,8 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server') && String(topology.workload('sentinel')?.spec.replicas ?? 0),
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      what: `There are ${to} Sentinels in separate pods instead of ${from}. This change has not been tested while clients write`,
-      instead: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
+      message: `There are ${to} Sentinels in separate pods instead of ${from}. This change has not been tested while clients write`,
+      advice: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
     })),
   },
 ];
@@ -87,12 +87,12 @@ function stages(field: string, names: readonly string[], stageOf: (of: Setting) 
     field,
     read,
     describe: ifBoth((to, from) => {
-      const what = `The topology changes from ${names[Number(from)]} to ${names[Number(to)]}`;
-      if (Math.abs(Number(to) - Number(from)) === 1) return `${what}. Old and new pods are compatible`;
+      const message = `The topology changes from ${names[Number(from)]} to ${names[Number(to)]}`;
+      if (Math.abs(Number(to) - Number(from)) === 1) return `${message}. Old and new pods are compatible`;
       return {
         kind: 'danger',
-        what: `${what} in one step. During a rolling update, old and new pods cannot connect to each other`,
-        instead: `Apply one stage at a time. See "${section}" in docs/day-2.md`,
+        message: `${message} in one step. During a rolling update, old and new pods cannot connect to each other`,
+        advice: `Apply one stage at a time. See "${section}" in docs/day-2.md`,
       };
     }),
   };
@@ -112,14 +112,14 @@ function engineOf(topology: TopologyManifest): string | undefined {
 function otherEngine(to: string, from: string): string | RuleFinding {
   const [kind = '', version = ''] = to.split(' ');
   const [oldKind = '', old = ''] = from.split(' ');
-  const what = `The engine becomes ${to} instead of ${from}`;
+  const message = `The engine becomes ${to} instead of ${from}`;
   const isOlder = kind === oldKind && !isAtLeast(lineOf(version), lineOf(old));
   const isForeign = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, FIRST_INCOMPATIBLE_REDIS));
-  if (!isOlder && !isForeign) return what;
+  if (!isOlder && !isForeign) return message;
   return {
     kind: 'danger',
-    what: `${what}. The new engine cannot read the existing data files, so the rolling update stalls at the first pod`,
-    instead: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
+    message: `${message}. The new engine cannot read the existing data files, so the rolling update stalls at the first pod`,
+    advice: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
   };
 }
 

@@ -48,8 +48,8 @@ function rulesOf(component: Kept): DiffRule[] {
         const why = grows ? 'Kubernetes refuses that in an existing StatefulSet' : 'Volumes cannot shrink';
         return {
           kind: 'refused',
-          what: `The volume ${whose} becomes ${size} instead of ${oldSize}. ${why}`,
-          instead: grows
+          message: `The volume ${whose} becomes ${size} instead of ${oldSize}. ${why}`,
+          advice: grows
             ? 'Expand the volumes first, without downtime; then apply'
             : `Set \`persistence.size\` to ${oldSize}, or replace the volumes one at a time with the commands that \`resize\` prints`,
           commands: [resize(sides)],
@@ -62,8 +62,8 @@ function rulesOf(component: Kept): DiffRule[] {
       ({ spec }) => spec.storageClassName,
       (to, from, sides) => ({
         kind: 'refused',
-        what: `The volume ${whose} uses ${className(to)} instead of ${className(from)}. The storage class of a volume cannot change`,
-        instead: 'Keep the storage class, or replace the volumes one at a time with the commands that `resize` prints',
+        message: `The volume ${whose} uses ${className(to)} instead of ${className(from)}. The storage class of a volume cannot change`,
+        advice: 'Keep the storage class, or replace the volumes one at a time with the commands that `resize` prints',
         commands: [resize(sides)],
       }),
     ),
@@ -73,8 +73,8 @@ function rulesOf(component: Kept): DiffRule[] {
       ({ metadata: { labels, annotations } }) => textOf({ labels, annotations }),
       (_, __, sides) => ({
         kind: 'refused',
-        what: `The PVCs ${whose} get different labels or annotations. Kubernetes refuses that in an existing StatefulSet`,
-        instead: 'Update the PVCs first, without downtime; then apply',
+        message: `The PVCs ${whose} get different labels or annotations. Kubernetes refuses that in an existing StatefulSet`,
+        advice: 'Update the PVCs first, without downtime; then apply',
         commands: [resize(sides)],
       }),
     ),
@@ -96,16 +96,16 @@ function appearance(isKept: boolean, component: Kept, { after, id }: DiffSides):
   if (!isKept) {
     return {
       kind: 'refused',
-      what: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
-      instead: 'Delete the StatefulSet without its pods, and apply. The PVCs stay until you delete them',
+      message: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
+      advice: 'Delete the StatefulSet without its pods, and apply. The PVCs stay until you delete them',
       commands: [replace, apply],
     };
   }
   const pods = Array.from({ length: after.workload(component)?.spec.replicas ?? 0 }, (_, i) => `${name}-${i}`);
   return {
     kind: 'refused',
-    what: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
-    instead:
+    message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
+    advice:
       'Delete the StatefulSet without its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each',
     commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],
   };
@@ -130,7 +130,7 @@ export const VOLUMES: readonly DiffRule[] = [
       to === 'Delete'
         ? {
             kind: 'danger',
-            what: 'The volumes are deleted with the StatefulSet: deleting the topology deletes its data',
+            message: 'The volumes are deleted with the StatefulSet: deleting the topology deletes its data',
           }
         : 'The volumes stay when the StatefulSet is deleted',
   },

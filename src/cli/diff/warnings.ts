@@ -14,9 +14,9 @@ export function warnings(before: readonly string[], { id, source, objects }: Man
     const { findings } = compare({ topology: id, before: old.get(topology), after, given: source });
     return findings
       .filter(({ kind }) => kind !== 'change')
-      .map(({ what, instead, commands = [] }) => {
-        const remedy = [instead, commands.map(asInvoked).join('; ')].filter((part) => part).join(': ');
-        return `warning: ${source}: ${what}. ${remedy}`.replaceAll('`', '');
+      .map(({ message, advice, commands = [] }) => {
+        const remedy = [advice, commands.map(asInvoked).join('; ')].filter((part) => part).join(': ');
+        return `warning: ${source}: ${message}. ${remedy}`.replaceAll('`', '');
       });
   });
 }

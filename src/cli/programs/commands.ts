@@ -10,7 +10,7 @@ const DEFAULT_FOLDER = 'programs-image';
 
 export const exportPrograms: Command = {
   name: 'export-programs',
-  summary: 'Writes the in-pod programs and a Dockerfile, for an image of your own',
+  summary: 'Writes the in-pod programs and a Dockerfile, for a custom image',
   usage: '[-o FOLDER]',
   notes: [
     'Build and push the image, and set images.programs to it. The pods then run no code from ConfigMaps. Build a new image for each version of this project.',

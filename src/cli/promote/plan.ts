@@ -73,7 +73,7 @@ function wait(reason: string): SiteSwitchStep {
 /** Describes the writes that could be lost if this standby is promoted with `--force`. */
 export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): string {
   const sentences = [`This site has ${site?.keys ?? 0} keys.`];
-  if (lagSeconds === undefined) sentences.push("It is not known to have the other site's data.");
+  if (lagSeconds === undefined) sentences.push("It may not have the other site's data.");
   else {
     sentences.push(`The writes of the last ${lagSeconds} s may be missing, and any that the other site still accepts.`);
     // The lag was measured on server 0, and a restart can take that server back to older files.

@@ -148,7 +148,7 @@ export class RehearsalView {
 
   private async sentinelProblem(pod: string, master: string): Promise<string[]> {
     const { servers, sentinels } = this.sites;
-    const { master: named = 'nobody', view } = await this.sentinelView(pod);
+    const { master: named = 'no server', view } = await this.sentinelView(pod);
     if (!view) return [`the Sentinel of ${pod} does not reply`];
     const flags = view.master.flags.join(',');
     const wrong = view.otherSentinelCount !== sentinels.length - 1 || view.replicaCount !== servers.length - 1;

@@ -6,12 +6,12 @@ import type { Pvc, Workload } from '../shared/kubernetes.js';
 /** One change that `resize` makes in the cluster. */
 export type ResizeStep =
   /** Patches a PVC's size, labels or annotations. */
-  | { readonly do: 'change-claim'; readonly name: string; readonly what: string; readonly patch: string }
+  | { readonly do: 'change-claim'; readonly name: string; readonly message: string; readonly patch: string }
   /** Recreates a StatefulSet with new PVC templates, without restarting its pods. */
   | {
       readonly do: 'replace-set';
       readonly name: string;
-      readonly what: string;
+      readonly message: string;
       readonly set: Workload;
       readonly manager: FieldManager;
     };
@@ -63,13 +63,13 @@ export function planOf(
     const names = [set, there].map((each) => [...claimsOf(each).keys()].join());
     if (names[0] !== names[1]) {
       const [isKept, wasKept] = names.map((each) => each !== '');
-      const what =
+      const message =
         isKept && !wasKept
           ? 'has no volumes yet'
           : wasKept && !isKept
             ? 'would lose its volumes'
             : 'has different volumes';
-      throw new Error(`The StatefulSet ${name} ${what}, so there is nothing to resize. Run diff to see what to do.`);
+      throw new Error(`The StatefulSet ${name} ${message}, so there is nothing to resize. Run diff to see what to do.`);
     }
     return [...claimsOf(set)].map(([volume, claim]) => planOfClaim(there, volume, claim, claims, newVolumes));
   });
@@ -95,8 +95,8 @@ function planOfClaim(
     each.metadata.name === volume ? wanted : each,
   );
   const replaced: Workload = { ...withoutServerFields(set), spec: { ...set.spec, volumeClaimTemplates } };
-  const what = `replace the StatefulSet ${name}, whose pods stay as they are`;
-  const replacement = { do: 'replace-set' as const, name, what, set: replaced, manager: managerOf(set) };
+  const message = `replace the StatefulSet ${name}, whose pods stay as they are`;
+  const replacement = { do: 'replace-set' as const, name, message, set: replaced, manager: managerOf(set) };
   return {
     steps: [
       ...(isMoved ? [] : own.flatMap((claim) => changeOf(claim, wanted))),
@@ -125,11 +125,11 @@ function changeOf(claim: Pvc, wanted: Pvc): ResizeStep[] {
     ...(to > from && { spec: { resources: { requests: spec.resources?.requests } } }),
   };
   if (Object.keys(patch).length === 0) return [];
-  const what = [
+  const message = [
     ...(to > from ? [`enlarge ${name} from ${roughly(from)} to ${roughly(to)}`] : []),
     ...(labels || annotations ? [`label ${name}`] : []),
   ].join(', and ');
-  return [{ do: 'change-claim', name, what, patch: JSON.stringify(patch) }];
+  return [{ do: 'change-claim', name, message, patch: JSON.stringify(patch) }];
 }
 
 type Texts = Readonly<Record<string, string>>;

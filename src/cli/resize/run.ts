@@ -27,7 +27,7 @@ export interface ResizeOptions {
 /** The result of resizing one topology. */
 export interface ResizeResult {
   readonly topology: string;
-  readonly steps: readonly Pick<ResizeStep, 'do' | 'name' | 'what'>[];
+  readonly steps: readonly Pick<ResizeStep, 'do' | 'name' | 'message'>[];
   /** The commands that the user must still run to replace volumes. */
   readonly byHand: readonly string[];
 }
@@ -58,18 +58,18 @@ async function resizeOne(
     throw new Error(`The servers of '${topology}' have no volumes, so there is nothing to resize.`);
   const { sets, claims } = await observe(topology, kubectl, signal);
   const { steps, byHand } = planOf(wanted, sets, claims, newVolumes);
-  const summaries = steps.map(({ do: kind, name, what }) => ({ do: kind, name, what }));
+  const summaries = steps.map(({ do: kind, name, message }) => ({ do: kind, name, message }));
   if (steps.length === 0 && byHand.length === 0) line(`${topology}: nothing to do, its volumes match the manifests`);
   // Dry-run all PVC patches first, so that the API server checks the storage class, quotas and permissions before
   // anything changes.
   for (const step of steps) if (step.do === 'change-claim') await change(step, kubectl, signal, true);
   if (steps.length > 0) {
     line(`Context: ${await contextOf(kubectl)}. Namespace: ${sets[0]?.metadata.namespace}.`);
-    if (isDry || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.what}`);
+    if (isDry || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.message}`);
     if (!isDry && !isConfirmed) await confirm();
   }
   for (const step of isDry ? [] : steps) {
-    line(`${topology}: ${step.what}`);
+    line(`${topology}: ${step.message}`);
     signal.throwIfAborted();
     if (step.do === 'change-claim') await change(step, kubectl, signal, false);
     else await replace(step, kubectl);

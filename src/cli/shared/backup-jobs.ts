@@ -194,5 +194,5 @@ export function finalEventOf({ status }: Pod): BackupEvent | undefined {
 export function stuckReason(pod: Pod): string | undefined {
   const { name } = pod.metadata;
   const problem = podProblem(pod, true);
-  return problem && problem.kind !== 'stopping' ? `Pod ${name} ${described(name, problem).what}` : undefined;
+  return problem && problem.kind !== 'stopping' ? `Pod ${name} ${described(name, problem).message}` : undefined;
 }

@@ -11,8 +11,8 @@ import type { ManifestFile } from './manifests.js';
 export function imageWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects'>[], today: string): string[] {
   const sourcesByWarning = new Map<string, string[]>();
   for (const { source, objects } of manifests) {
-    for (const { image, what, remedy } of outdatedImages(objects.flatMap(imagesOf), today)) {
-      const warning = `${image}: ${what} (as known on ${LAST_CHECKED}): ${remedy}`;
+    for (const { image, message, remedy } of outdatedImages(objects.flatMap(imagesOf), today)) {
+      const warning = `${image}: ${message} (as known on ${LAST_CHECKED}): ${remedy}`;
       sourcesByWarning.set(warning, [...(sourcesByWarning.get(warning) ?? []), source]);
     }
   }

@@ -47,7 +47,7 @@ function unknown(topology: string) {
     topology,
     verdict: 'unknown',
     servers: [],
-    findings: [{ kind: 'unclear', what: message, fix: 'Run this command again with a longer --timeout.' }],
+    findings: [{ kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' }],
   });
 }
 
@@ -55,6 +55,6 @@ const HEADERS = ['NAMESPACE', 'NAME', 'STATUS', 'MASTER', 'SERVERS', 'CAUSE'];
 
 function cellsOf({ namespace, topology, verdict, master, servers, findings }: Row): string[] {
   const up = servers.filter(({ role, link }) => role === 'master' || link === 'up').length;
-  const [cause = '-'] = findings.find(({ kind }) => kind !== 'warning')?.what.split('\n') ?? [];
+  const [cause = '-'] = findings.find(({ kind }) => kind !== 'warning')?.message.split('\n') ?? [];
   return [namespace, topology, verdict, master ?? '-', servers.length > 0 ? `${up}/${servers.length}` : '-', cause];
 }

@@ -35,7 +35,7 @@ export function* backupFindings(
   if (!seen) return;
   if ('error' in seen) {
     const fix = 'Ask for permission to list CronJobs, Jobs and Deployments.';
-    yield { kind: 'unclear', what: `The state of the backups is unknown: ${seen.error}`, fix };
+    yield { kind: 'unknown', message: `The state of the backups is unknown: ${seen.error}`, fix };
     return;
   }
   const { backup, restoreTest, archive } = seen;
@@ -44,7 +44,7 @@ export function* backupFindings(
   if (backupProblem !== undefined) {
     yield {
       kind: 'degraded',
-      what: `Backups are failing: ${backupProblem}`,
+      message: `Backups are failing: ${backupProblem}`,
       fix: `Remove the cause, then run ${backUp}`,
       about: [componentSubject('backup')],
     };
@@ -53,30 +53,31 @@ export function* backupFindings(
     const fix = `The archiver keeps retrying. For details, run kubectl logs deployment/${topology}-archive -c backup`;
     yield {
       kind: 'degraded',
-      what: `Recent writes are not archived: ${archive.problem}`,
+      message: `Recent writes are not archived: ${archive.problem}`,
       fix,
       about: [componentSubject('archive'), componentSubject('server'), MISSING_WORKLOAD],
     };
   }
   if (archive?.isSilent) {
     yield {
-      kind: 'unclear',
-      what: 'The archiver did not reply in time.',
+      kind: 'unknown',
+      message: 'The archiver did not reply in time.',
       fix: 'Run this command again with a longer --timeout.',
     };
   }
   const testProblem = restoreTest && problemText(restoreTest);
   if (testProblem !== undefined) {
     const fix = `Remove the cause, then run kubectl create job --from=cronjob/${topology}-restore-test retest`;
-    yield { kind: 'degraded', what: `The restore test is failing: ${testProblem}`, fix };
+    yield { kind: 'degraded', message: `The restore test is failing: ${testProblem}`, fix };
   }
   if (backup.success?.event !== 'taken') return;
   const { incarnation, warnings } = backup.success;
-  for (const what of warnings) yield { kind: 'warning', what, fix: `see cdk8s-redis-sentinel backups ${topology}` };
+  for (const message of warnings)
+    yield { kind: 'warning', message, fix: `see cdk8s-redis-sentinel backups ${topology}` };
   if (running !== undefined && incarnation !== running) {
     yield {
       kind: 'warning',
-      what: `the last good backup belongs to the earlier incarnation ${incarnation}`,
+      message: `the last good backup belongs to the earlier incarnation ${incarnation}`,
       fix: backUp,
     };
   }

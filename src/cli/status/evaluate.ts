@@ -49,7 +49,7 @@ export function evaluate(observation: Observation): Evaluation {
     const view = views[i]?.view;
     const pod = podOf(address, 'sentinel');
     return view
-      ? { pod, names: podOf(view.master, 'server'), epoch: view.epoch, flags: flagsOf(view) }
+      ? { pod, master: podOf(view.master, 'server'), epoch: view.epoch, flags: flagsOf(view) }
       : { pod, flags: [] };
   });
   const waiting = pods.flatMap(waitsOf);
@@ -74,7 +74,7 @@ export function evaluate(observation: Observation): Evaluation {
     ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
     ...connectionFindings(observation.connections, objects, masterPod),
     ...clientFindings(agents),
-    ...transferFindings(observation.moving),
+    ...transferFindings(observation.transfer),
     ...siteFindings(topology, observation.bridge, incarnation?.site),
     ...(isReceiving(incarnation) && !incarnation?.site
       ? []
@@ -95,8 +95,8 @@ export function evaluate(observation: Observation): Evaluation {
     topology,
     verdict,
     incarnation,
-    moving: observation.moving?.text,
-    movingPhase: observation.moving?.phase,
+    transfer: observation.transfer?.text,
+    transferPhase: observation.transfer?.phase,
     site: siteOf(observation.bridge),
     backups: observation.backups && describeBackups(observation.backups),
     master: masterPod,
@@ -111,8 +111,8 @@ export function evaluate(observation: Observation): Evaluation {
 
 function verdictOf(findings: readonly Finding[], hasAgents: boolean): StatusVerdict {
   const has = (kind: Finding['kind']) => findings.some((finding) => finding.kind === kind);
-  if (has('wrong')) return 'unhealthy';
-  if (has('unclear') || !hasAgents) return 'unknown';
+  if (has('error')) return 'unhealthy';
+  if (has('unknown') || !hasAgents) return 'unknown';
   return has('degraded') ? 'degraded' : 'healthy';
 }
 
@@ -189,7 +189,7 @@ function serverRow(
     offset: info.offset,
     behind: master && Math.max(0, master.offset - info.offset),
     lagMs: lag?.lagMs,
-    link: info.syncing || info.loading ? 'copying' : info.linkUp ? 'up' : 'down',
+    link: info.syncing || info.loading ? 'syncing' : info.linkUp ? 'up' : 'down',
     priority: info.priority,
   };
 }
@@ -201,10 +201,10 @@ function waitsOf({ name, agent }: ObservedPod): Wait[] {
     // The agent reports all waits of its decision logic under the key `server`. In a pod without a server, those waits
     // concern the Sentinel.
     const decided = part === 'server';
-    const who = decided && known?.plan.hasServer === false ? 'sentinel' : part;
-    if (!known) return [{ pod: name, who, reason: wait.reason }];
+    const waiter = decided && known?.plan.hasServer === false ? 'sentinel' : part;
+    if (!known) return [{ pod: name, process: waiter, reason: wait.reason }];
     // Decisions are timed with a clock that pauses while the agent is stalled. All other waits use real time.
     const since = (decided ? known.now : known.realNow) - wait.since;
-    return [{ pod: name, who, reason: wait.reason, seconds: Math.max(0, Math.round(since / 1000)) }];
+    return [{ pod: name, process: waiter, reason: wait.reason, seconds: Math.max(0, Math.round(since / 1000)) }];
   });
 }

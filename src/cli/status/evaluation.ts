@@ -20,8 +20,8 @@ export interface ServerRow {
   readonly behind?: number;
   /** The time since a replica last acknowledged to the master, in milliseconds. */
   readonly lagMs?: number;
-  /** The state of a replica's replication link. `copying` means a full sync. */
-  readonly link?: 'up' | 'down' | 'copying';
+  /** The state of a replica's replication link. `syncing` means a full sync. */
+  readonly link?: 'up' | 'down' | 'syncing';
   /** The replica priority. Sentinel never promotes a replica with priority 0. */
   readonly priority?: number;
   /** Whether the agent has paused writes on this server because it is an isolated master. */
@@ -34,7 +34,7 @@ export interface SentinelRow {
    * The pod that this Sentinel reports as master, or the master's address if it is not a known pod.
    * @default - the Sentinel does not reply
    */
-  readonly names?: string;
+  readonly master?: string;
   readonly epoch?: number;
   /** The master's state according to this Sentinel: `s_down`, `o_down` or `failover`. */
   readonly flags: readonly string[];
@@ -43,7 +43,7 @@ export interface SentinelRow {
 /** A report from an agent that a component of its pod, such as the server or the Sentinel, is waiting, and why. */
 export interface Wait {
   readonly pod: string;
-  readonly who: string;
+  readonly process: string;
   readonly reason: string;
   /** How long the wait has lasted. @default - the agent does not report it */
   readonly seconds?: number;
@@ -52,7 +52,7 @@ export interface Wait {
 /** The rotation state of one password across the pods. */
 export interface PasswordRow {
   /** The user or component that the password belongs to. */
-  readonly of: string;
+  readonly owner: string;
   /** Each reported state, with the pods that report it. */
   readonly states: readonly (PasswordStatus & { readonly pods: readonly string[] })[];
 }
@@ -60,13 +60,13 @@ export interface PasswordRow {
 export interface Finding {
   /**
    * The effect on the topology's overall health:
-   * - `wrong` makes it unhealthy.
-   * - `unclear` makes it unknown.
+   * - `error` makes it unhealthy.
+   * - `unknown` makes it unknown.
    * - `degraded` makes it degraded.
    * - `warning` has no effect.
    */
-  readonly kind: 'wrong' | 'degraded' | 'unclear' | 'warning';
-  readonly what: string;
+  readonly kind: 'error' | 'degraded' | 'unknown' | 'warning';
+  readonly message: string;
   readonly fix: string;
   /**
    * The pods, Services or components that this problem concerns. If an earlier problem lists any of them in `explains`,
@@ -97,9 +97,9 @@ export interface Evaluation {
   /** The earliest expiry among the pods' certificates, in ISO 8601 format. @default - the topology does not use TLS */
   readonly certificateExpires?: string;
   /** A description of the migration or restore in progress. @default - no data is being copied */
-  readonly moving?: string;
+  readonly transfer?: string;
   /** The phase of the migration or restore. @default - no data is being copied */
-  readonly movingPhase?: MoverStatus['phase'];
+  readonly transferPhase?: MoverStatus['phase'];
   /** The last good backup, the recovery window and the last restore test. @default - there are no backups */
   readonly backups?: string;
   readonly servers: readonly ServerRow[];

@@ -12,8 +12,8 @@ export function* clientFindings(agents: readonly AgentView[]): Generator<Finding
       if (at === undefined || known.now - at > DISCONNECT_REPORT_MS) continue;
       const minutes = Math.ceil((known.now - at) / 60_000);
       yield {
-        kind: 'wrong',
-        what: `The server of ${pod.name} has disconnected or rejected clients in the last ${minutes} min because of ${limit}.`,
+        kind: 'error',
+        message: `The server of ${pod.name} has disconnected or rejected clients in the last ${minutes} min because of ${limit}.`,
         fix: 'See docs/runbooks.md#redissentinelclientsdisconnected',
       };
     }
@@ -32,8 +32,8 @@ export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Fin
   }
   for (const [stage, names] of found) {
     yield {
-      kind: 'wrong',
-      what: `Plain text is still accepted by ${names.join(', ')} (tls.transition: ${stage}).`,
+      kind: 'error',
+      message: `Plain text is still accepted by ${names.join(', ')} (tls.transition: ${stage}).`,
       fix: 'Finish or roll back the transition. See docs/day-2.md#turn-tls-on-or-off',
     };
   }
@@ -49,8 +49,8 @@ const AFFECTED_KUBERNETES_VERSIONS = /^v1\.35\.[0-3](?!\d)/;
 export function* versionFindings({ kubernetes = '', pods }: Observation): Generator<Finding> {
   if (!AFFECTED_KUBERNETES_VERSIONS.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
   yield {
-    kind: 'wrong',
-    what: `Kubernetes ${kubernetes} does not restart a crashed server after a restart of the kubelet.`,
+    kind: 'error',
+    message: `Kubernetes ${kubernetes} does not restart a crashed server after a restart of the kubelet.`,
     fix: 'Upgrade the nodes to 1.35.4 or newer. Until then, delete any pod whose server does not restart.',
   };
 }
@@ -63,8 +63,8 @@ export function* memoryFindings(pods: readonly ObservedPod[]): Generator<Finding
       (bytes) => `${Math.round(bytes / 2 ** 20)}Mi`,
     );
     yield {
-      kind: 'wrong',
-      what: `The memory limit of ${name} was lowered from ${planned} to ${limit}, so its next fork may be OOM-killed.`,
+      kind: 'error',
+      message: `The memory limit of ${name} was lowered from ${planned} to ${limit}, so its next fork may be OOM-killed.`,
       fix: `Exclude its memory from autoscaling (docs/configuration.md#autoscalers), then run kubectl delete pod ${name}`,
     };
   }
@@ -82,8 +82,8 @@ export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding>
     if (Math.abs(clockAheadMs) < MAX_CLOCK_OFFSET_MS) continue;
     const seconds = Math.abs(clockAheadMs / 1000).toFixed(1);
     yield {
-      kind: 'wrong',
-      what: `The clock of ${name} is ${seconds} s ${clockAheadMs > 0 ? 'ahead of' : 'behind'} the other servers.`,
+      kind: 'error',
+      message: `The clock of ${name} is ${seconds} s ${clockAheadMs > 0 ? 'ahead of' : 'behind'} the other servers.`,
       fix: `Enable NTP on node ${node}. Otherwise keys expire too ${clockAheadMs > 0 ? 'early' : 'late'} after a failover.`,
     };
   }
@@ -112,8 +112,8 @@ export function* trustFindings(
       const whose = `The ${kind === 'server' ? 'server' : 'Sentinel'} of ${podOf(address, kind)}`;
       const who = by.map(({ pod }) => pod.name).join(', ');
       yield {
-        kind: 'wrong',
-        what: `${whose} and the agent${by.length > 1 ? 's' : ''} of ${who} reject each other's certificates.`,
+        kind: 'error',
+        message: `${whose} and the agent${by.length > 1 ? 's' : ''} of ${who} reject each other's certificates.`,
         fix: `A renewed certificate takes up to two minutes to reach all pods. After that, see ${RENEWAL_PAGE}`,
       };
     }
@@ -134,8 +134,8 @@ export function* certificateFindings(pods: readonly ObservedPod[]): Generator<Fi
   }
   for (const [text, names] of found) {
     yield {
-      kind: 'wrong',
-      what: `The certificate of ${names.join(', ')} ${text}.`,
+      kind: 'error',
+      message: `The certificate of ${names.join(', ')} ${text}.`,
       fix: `Put a valid certificate into its Secret. See ${RENEWAL_PAGE}`,
     };
   }
@@ -143,9 +143,9 @@ export function* certificateFindings(pods: readonly ObservedPod[]): Generator<Fi
 
 /** Reports outdated images. These are only warnings, because an outdated image still works. */
 export function imageFindings({ images, day }: Observation): Finding[] {
-  return outdatedImages(images, day).map(({ what, remedy }) => ({
+  return outdatedImages(images, day).map(({ message, remedy }) => ({
     kind: 'warning',
-    what,
+    message,
     fix: `${remedy} ("engine" or "images")`,
   }));
 }

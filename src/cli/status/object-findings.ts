@@ -17,7 +17,7 @@ export function applyAgain(topology: string): string {
  * clients are not affected, and `wrong` otherwise.
  */
 export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
-  return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'wrong';
+  return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'error';
 }
 
 export function componentOf({ metadata }: KubeObject): string | undefined {
@@ -54,8 +54,8 @@ function* missingFindings(topology: string, seen: ObservedObjects): Generator<Fi
   // An agent does not start until the Services of all server and Sentinel pods resolve in DNS.
   const blocksAgents = namesOf('Service').some((name) => /-\d+$/.test(name));
   yield {
-    kind: 'wrong',
-    what: `${missing.map(({ kind, name }) => `${kind} ${name}`).join(', ')} ${missing.length > 1 ? 'are' : 'is'} missing.`,
+    kind: 'error',
+    message: `${missing.map(({ kind, name }) => `${kind} ${name}`).join(', ')} ${missing.length > 1 ? 'are' : 'is'} missing.`,
     fix: applyAgain(topology),
     explains: [
       ...missing.map(referenceOf),
@@ -79,7 +79,7 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
     if (replicas >= Math.max(1, members.length)) continue;
     yield {
       kind: severityOf([componentOf(workload)]),
-      what: `${kind} ${metadata.name} is scaled to ${replicas}.`,
+      message: `${kind} ${metadata.name} is scaled to ${replicas}.`,
       fix:
         members.length > 0
           ? `kubectl scale statefulset ${metadata.name} --replicas=${members.length}`
@@ -114,15 +114,15 @@ function* referenceFindings(topology: string, seen: ObservedObjects): Generator<
 function referenceProblem(topology: string, reference: Reference, seen: ObservedObjects) {
   const { kind, name, keys } = reference;
   if (isMissing(reference, seen)) {
-    const what = `${kind} ${name} is missing.`;
-    if (kind === 'Secret') return { what, ...secretFix(topology, reference, seen) };
-    return { what, fix: kind === 'ConfigMap' ? applyAgain(topology) : `Create the ${kind} ${name}.` };
+    const message = `${kind} ${name} is missing.`;
+    if (kind === 'Secret') return { message, ...secretFix(topology, reference, seen) };
+    return { message, fix: kind === 'ConfigMap' ? applyAgain(topology) : `Create the ${kind} ${name}.` };
   }
   const object = findObject(seen.found, reference);
   const absent = keys.filter((key) => object && !Object.hasOwn(object.data as object, key));
   if (absent.length === 0) return undefined;
   return {
-    what: `${kind} ${name} has no value for the key ${absent.join(', ')}.`,
+    message: `${kind} ${name} has no value for the key ${absent.join(', ')}.`,
     fix: `Add the key: kubectl edit ${kind.toLowerCase()} ${name}`,
   };
 }
@@ -155,13 +155,13 @@ function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding
   if (forbidden.length > 0) {
     yield {
       kind: 'warning',
-      what: `These kinds were not checked, because you may not read them: ${forbidden.join(', ')}.`,
+      message: `These kinds were not checked, because you may not read them: ${forbidden.join(', ')}.`,
       fix: 'Ask for the `get` permission on them.',
     };
   }
   const [failed] = kinds.filter((kind) => !forbidden.includes(kind));
   if (failed !== undefined) {
-    const what = `The topology's objects could not be read: ${unreadable[failed]}`;
-    yield { kind: 'unclear', what, fix: 'Run this command again with a longer --timeout.' };
+    const message = `The topology's objects could not be read: ${unreadable[failed]}`;
+    yield { kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.' };
   }
 }

@@ -49,7 +49,7 @@ export interface Observation {
   readonly sets: readonly ObservedStatefulSet[];
   readonly pods: readonly ObservedPod[];
   /** The state of the migration or restore in progress, if any. */
-  readonly moving?: ObservedTransfer;
+  readonly transfer?: ObservedTransfer;
   /** The status of the pod that connects to the other disaster recovery site. Undefined without `standbyOf`. */
   readonly bridge?: ObservedBridge;
   /** The state of the backup CronJobs. Undefined if the topology has no backups. */
@@ -105,7 +105,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   if (objects.found.length === 0 && pods.length === 0) {
     throw new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
   }
-  const [connections, kubernetes, moving, bridge, revertedServices, backups] = await Promise.all([
+  const [connections, kubernetes, transfer, bridge, revertedServices, backups] = await Promise.all([
     observeConnections(new Names(name), pods, objects, kubectl, options),
     pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
     observeTransfer(allPods, kubectl, options),
@@ -119,7 +119,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
     objects,
     connections,
     kubernetes,
-    moving,
+    transfer,
     bridge,
     revertedServices,
     backups,

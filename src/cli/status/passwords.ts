@@ -6,12 +6,12 @@ import { componentSubject } from './root-causes.js';
 export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
   const rows = new Map<string, Map<string, PasswordRow['states'][number]>>();
   for (const { name, agent } of pods) {
-    for (const [of, status] of Object.entries(agent?.passwords ?? {})) {
-      const states = rows.get(of) ?? new Map();
-      rows.set(of, states.set(status.text, { ...status, pods: [...(states.get(status.text)?.pods ?? []), name] }));
+    for (const [owner, status] of Object.entries(agent?.passwords ?? {})) {
+      const states = rows.get(owner) ?? new Map();
+      rows.set(owner, states.set(status.text, { ...status, pods: [...(states.get(status.text)?.pods ?? []), name] }));
     }
   }
-  return [...rows].map(([of, states]) => ({ of, states: [...states.values()] }));
+  return [...rows].map(([owner, states]) => ({ owner, states: [...states.values()] }));
 }
 
 /** The passwords that are not stable on all pods, for example during a rotation. */
@@ -20,12 +20,12 @@ export function changing(rows: readonly PasswordRow[]): PasswordRow[] {
 }
 
 export function* passwordFindings(rows: readonly PasswordRow[]): Generator<Finding> {
-  for (const { of, states } of rows) {
+  for (const { owner, states } of rows) {
     const { pods = [] } = states.find(({ state }) => state === 'missing') ?? {};
     if (pods.length === 0) continue;
     yield {
-      kind: 'wrong',
-      what: `The user '${of}' has no password on ${pods.join(', ')}, so it cannot log in.`,
+      kind: 'error',
+      message: `The user '${owner}' has no password on ${pods.join(', ')}, so it cannot log in.`,
       fix: `Correct the user's Secret. For the reason, run kubectl logs ${pods[0]} -c agent | grep user-password`,
       about: [componentSubject('server')],
     };

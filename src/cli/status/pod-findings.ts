@@ -11,8 +11,8 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
     if (missing.length === 0) continue;
     const subject = componentSubject(component);
     yield {
-      kind: 'wrong',
-      what: `StatefulSet ${name} has not created the pod ${missing.join(', ')}.`,
+      kind: 'error',
+      message: `StatefulSet ${name} has not created the pod ${missing.join(', ')}.`,
       fix: `kubectl describe statefulset ${name}`,
       about: [subject],
       explains: [...missing, subject],
@@ -22,10 +22,10 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
   const broken = pods.flatMap(({ name, problem }) =>
     problem && problem.kind !== 'not-ready' ? [{ pod: name, ...described(name, problem) }] : [],
   );
-  for (const { pods: names, first } of groupBy(broken, ({ what }) => what)) {
+  for (const { pods: names, first } of groupBy(broken, ({ message }) => message)) {
     yield {
-      kind: 'wrong',
-      what: `${podsText(names)} ${first.what}.`,
+      kind: 'error',
+      message: `${podsText(names)} ${first.message}.`,
       fix: first.fix,
       about: names,
       explains: names,
@@ -36,9 +36,9 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
 
 /** Reports what the agents are waiting for, once for each reason. */
 export function waitFindings(waiting: readonly Wait[]): Finding[] {
-  return groupBy(waiting, ({ who, reason }) => `${who} ${reason}`).map(({ pods, first: { who, reason, seconds } }) => ({
-    kind: 'wrong',
-    what: `The ${who} of ${pods.join(', ')} ${seconds === undefined ? 'is waiting' : `has waited for ${seconds} s`}: ${reason}.`,
+  return groupBy(waiting, (wait) => `${wait.process} ${wait.reason}`).map(({ pods, first }) => ({
+    kind: 'error',
+    message: `The ${first.process} of ${pods.join(', ')} ${first.seconds === undefined ? 'is waiting' : `has waited for ${first.seconds} s`}: ${first.reason}.`,
     fix: `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
     about: pods,
     explains: pods,
@@ -53,15 +53,15 @@ export function* unexplainedPodFindings(pods: readonly ObservedPod[], waiting: r
   for (const { name, problem, silence, agent } of pods) {
     const about = [name];
     if (problem?.kind === 'not-ready') {
-      const { what, fix } = described(name, problem);
-      yield { kind: 'wrong', what: `Pod ${name} ${what}.`, fix, about, explains: about };
+      const { message, fix } = described(name, problem);
+      yield { kind: 'error', message: `Pod ${name} ${message}.`, fix, about, explains: about };
     }
     if (agent && !agent.known && !waiting.some(({ pod }) => pod === name)) {
-      yield { kind: 'unclear', what: `The agent of ${name} is starting.`, fix: 'Run this command again.', about };
+      yield { kind: 'unknown', message: `The agent of ${name} is starting.`, fix: 'Run this command again.', about };
     }
     if (silence !== undefined) {
       const fix = `Run kubectl logs ${name} -c agent. If the cluster is slow, use a longer --timeout.`;
-      yield { kind: 'unclear', what: `The agent of ${name} did not report its status: ${silence}.`, fix, about };
+      yield { kind: 'unknown', message: `The agent of ${name} did not report its status: ${silence}.`, fix, about };
     }
   }
 }

@@ -30,13 +30,13 @@ export function podProblem({ metadata, status }: Pod, ready: boolean): PodProble
   return { kind: 'not-ready', containers: containers.filter((one) => !one.ready).map(({ name }) => name) };
 }
 
-/** Describes a pod's problem and its fix. `what` is the rest of a sentence that starts with `Pod NAME`. */
-export function described(name: string, problem: PodProblem): { readonly what: string; readonly fix: string } {
+/** Describes a pod's problem and its fix. `message` is the rest of a sentence that starts with `Pod NAME`. */
+export function described(name: string, problem: PodProblem): { readonly message: string; readonly fix: string } {
   const describe = `kubectl describe pod ${name}`;
   switch (problem.kind) {
     case 'stopping':
       return {
-        what: 'is terminating',
+        message: 'is terminating',
         fix: 'Wait for its replacement. If its node is gone, see docs/runbooks.md#a-lost-node',
       };
     case 'without-node': {
@@ -45,19 +45,22 @@ export function described(name: string, problem: PodProblem): { readonly what: s
         /\.? (no new claims to deallocate, )?preemption: .*|\.$/s,
         '',
       );
-      return { what: `cannot be scheduled: ${why}`, fix: SCHEDULING.find(([text]) => text.test(why))?.[1] ?? describe };
+      return {
+        message: `cannot be scheduled: ${why}`,
+        fix: SCHEDULING.find(([text]) => text.test(why))?.[1] ?? describe,
+      };
     }
     case 'waiting': {
       const { container, reason, message } = problem;
       return {
-        what: `cannot start its container ${container}: ${reason}${message ? `, ${message}` : ''}`,
+        message: `cannot start its container ${container}: ${reason}${message ? `, ${message}` : ''}`,
         fix: WAITING.find(([reasons]) => reasons.test(reason))?.[1](name, container) ?? describe,
       };
     }
     case 'not-ready': {
       const { containers } = problem;
       const detail = containers.length > 0 ? `containers: ${containers.join(', ')}` : 'its node may be gone';
-      return { what: `is not ready (${detail})`, fix: describe };
+      return { message: `is not ready (${detail})`, fix: describe };
     }
   }
 }

@@ -34,23 +34,23 @@ export function* receivingFindings(
   const { load, attached, phase } = incarnation ?? {};
   if (load?.state === 'failed') {
     yield {
-      kind: 'wrong',
-      what: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
+      kind: 'error',
+      message: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
       fix: 'read the log of the mover or of the restore Job; the topology stays read-only until a load is complete',
     };
   } else if (phase === 'receiving' && !attached && !incarnation?.site) {
     yield {
       kind: 'warning',
-      what: 'no mover or restore Job is attached, so the topology stays read-only',
+      message: 'no mover or restore Job is attached, so the topology stays read-only',
       fix: 'Check their pods. See docs/runbooks.md#redissentinelreceiving',
     };
   }
   for (const { pod, role, link } of servers) {
     const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
     if (role === 'master' && phase === 'receiving') {
-      yield { kind: 'wrong', what: `${pod} is master although the topology was not promoted`, fix };
+      yield { kind: 'error', message: `${pod} is master although the topology was not promoted`, fix };
     } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
-      yield { kind: 'warning', what: `${pod} has no link to server 0, which prevents the promotion`, fix };
+      yield { kind: 'warning', message: `${pod} has no link to server 0, which prevents the promotion`, fix };
     }
   }
 }

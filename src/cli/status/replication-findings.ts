@@ -10,23 +10,23 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
   const named = servers.filter(({ role }) => role === 'master').map(({ pod }) => pod);
   if (named.length > 1) {
     yield {
-      kind: 'wrong',
-      what: `Split brain: ${named.join(' and ')} are both masters.`,
+      kind: 'error',
+      message: `Split brain: ${named.join(' and ')} are both masters.`,
       fix: 'The agents demote the extra master within seconds. If they do not, see docs/runbooks.md#redissentinelseveralmasters',
     };
   } else if (!master) {
     const isSure = servers.every(({ role }) => role !== 'unknown');
     yield {
-      kind: isSure ? 'wrong' : 'unclear',
-      what: isSure ? 'There is no master.' : 'No master was found among the servers that replied.',
+      kind: isSure ? 'error' : 'unknown',
+      message: isSure ? 'There is no master.' : 'No master was found among the servers that replied.',
       fix: `Bring the last master back, or wait for the failover. ${MANUAL_PROMOTION}`,
       explains: [NO_MASTER],
     };
   }
   for (const { pod } of servers.filter(({ fenced }) => fenced)) {
     yield {
-      kind: 'wrong',
-      what: `Writes on ${pod} are paused, because it cannot reach its replicas or the Sentinels.`,
+      kind: 'error',
+      message: `Writes on ${pod} are paused, because it cannot reach its replicas or the Sentinels.`,
       fix: 'Repair the network between the pods. See docs/runbooks.md#redissentinelfenced',
     };
   }
@@ -38,25 +38,25 @@ export function* sentinelFindings(
   servers: readonly ServerRow[],
 ): Generator<Finding> {
   const masters = servers.filter(({ role }) => role === 'master').map(({ pod }) => pod);
-  for (const [i, { pod, names, flags }] of sentinels.entries()) {
+  for (const [i, { pod, master, flags }] of sentinels.entries()) {
     const fix = `kubectl logs ${pod} -c sentinel`;
-    if (names === undefined && views[i]?.down) {
-      yield { kind: 'wrong', what: `The Sentinel of ${pod} does not reply.`, fix, about: [pod], explains: [pod] };
-    } else if (names === undefined) {
-      yield { kind: 'unclear', what: `No agent reports on the Sentinel of ${pod}.`, fix, about: [pod] };
-    } else if (masters.length === 1 && names !== masters[0]) {
+    if (master === undefined && views[i]?.down) {
+      yield { kind: 'error', message: `The Sentinel of ${pod} does not reply.`, fix, about: [pod], explains: [pod] };
+    } else if (master === undefined) {
+      yield { kind: 'unknown', message: `No agent reports on the Sentinel of ${pod}.`, fix, about: [pod] };
+    } else if (masters.length === 1 && master !== masters[0]) {
       yield {
-        kind: 'wrong',
-        what: `The Sentinel of ${pod} reports ${names} as the master instead of ${masters[0]}.`,
+        kind: 'error',
+        message: `The Sentinel of ${pod} reports ${master} as the master instead of ${masters[0]}.`,
         fix: `Wait a few seconds for the failover to finish. If it does not, run kubectl logs ${pod} -c agent`,
       };
     }
     if (flags.length > 0) {
       yield {
-        kind: 'wrong',
-        what: `The Sentinel of ${pod} reports the master ${names} as ${flags.map((flag) => FLAGS[flag] ?? flag).join(' and ')}.`,
+        kind: 'error',
+        message: `The Sentinel of ${pod} reports the master ${master} as ${flags.map((flag) => FLAGS[flag] ?? flag).join(' and ')}.`,
         fix: 'Wait a few seconds for the failover. If there is none, see docs/runbooks.md#redissentinelnomaster',
-        about: names === undefined ? [] : [names],
+        about: master === undefined ? [] : [master],
       };
     }
   }
@@ -74,10 +74,10 @@ export function* serverFindings(servers: readonly ServerRow[]): Generator<Findin
     const about = [pod];
     if (role === 'down') {
       const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
-      yield { kind: 'wrong', what: `The server of ${pod} is down.`, fix, about, explains: about };
+      yield { kind: 'error', message: `The server of ${pod} is down.`, fix, about, explains: about };
     } else if (role === 'unknown') {
       const fix = `kubectl describe pod ${pod}`;
-      yield { kind: 'unclear', what: `No agent reports on the server of ${pod}.`, fix, about };
+      yield { kind: 'unknown', message: `No agent reports on the server of ${pod}.`, fix, about };
     }
   }
 }
@@ -97,8 +97,8 @@ export function* replicaFindings(
     if (finding) yield finding;
     if (plan.maxLag > 0 && row.lagMs !== undefined && row.lagMs > plan.maxLag) {
       yield {
-        kind: 'wrong',
-        what: `Replica ${row.pod} lags by ${row.lagMs / 1000} s. The limit is ${plan.maxLag / 1000} s.`,
+        kind: 'error',
+        message: `Replica ${row.pod} lags by ${row.lagMs / 1000} s. The limit is ${plan.maxLag / 1000} s.`,
         fix: 'Check the network and the load of its node. See docs/runbooks.md#redissentinelreplicaoutofsync',
         about: [row.pod],
       };
@@ -107,17 +107,17 @@ export function* replicaFindings(
   const inTime = master?.replicas.filter(({ online, lagMs }) => online && lagMs <= plan.maxLag).length ?? 0;
   if (master && inTime < plan.minReplicas) {
     yield {
-      kind: 'wrong',
-      what: `The master refuses writes with NOREPLICAS: ${inTime} replicas are in sync, and it needs ${plan.minReplicas}.`,
+      kind: 'error',
+      message: `The master refuses writes with NOREPLICAS: ${inTime} replicas are in sync, and it needs ${plan.minReplicas}.`,
       fix: 'Bring the replicas back. See docs/runbooks.md#redissentinelwritesrefused',
     };
   }
 }
 
 function linkFinding({ pod, link, priority }: ServerRow, source: string, master?: string): Finding | undefined {
-  const finding = (what: string, fix: string, about: string[] = []): Finding => ({
-    kind: 'wrong',
-    what: `Replica ${pod} ${what}.`,
+  const finding = (message: string, fix: string, about: string[] = []): Finding => ({
+    kind: 'error',
+    message: `Replica ${pod} ${message}.`,
     fix,
     about,
     explains: [pod],
@@ -126,7 +126,7 @@ function linkFinding({ pod, link, priority }: ServerRow, source: string, master?
   if (master !== undefined && source !== master) {
     return finding(`replicates from ${source} instead of ${master}`, `kubectl logs ${pod} -c agent`);
   }
-  if (link === 'copying') return finding('is receiving a full sync', `Wait for it to finish: ${redisLog} --follow`);
+  if (link === 'syncing') return finding('is receiving a full sync', `Wait for it to finish: ${redisLog} --follow`);
   if (link !== 'up') return finding(`is not connected to ${source}`, redisLog, [source]);
   if (priority !== 0) return undefined;
   return finding('cannot be promoted yet (priority 0)', 'Wait a few seconds for its agent to raise the priority.');
@@ -135,12 +135,12 @@ function linkFinding({ pod, link, priority }: ServerRow, source: string, master?
 export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, agent } of pods) {
     if (agent?.isSwitchingOver) {
-      yield { kind: 'wrong', what: `A switchover from ${name} is in progress.`, fix: 'Run this command again.' };
+      yield { kind: 'error', message: `A switchover from ${name} is in progress.`, fix: 'Run this command again.' };
     }
     if (agent?.isCandidate) {
       yield {
-        kind: 'wrong',
-        what: `${name} has no master and is a candidate for promotion.`,
+        kind: 'error',
+        message: `${name} has no master and is a candidate for promotion.`,
         fix: `Bring the last master back. ${MANUAL_PROMOTION}`,
       };
     }

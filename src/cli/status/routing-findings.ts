@@ -33,7 +33,7 @@ export function* deploymentFindings({ found, pods }: ObservedObjects): Generator
     const subject = [componentSubject(component)];
     yield {
       kind: severityOf([component]),
-      what: `Deployment ${name} has ${ready} of ${replicas} pods ready.${cause ? ` Pod ${pod.metadata.name} ${cause.what}.` : ''}`,
+      message: `Deployment ${name} has ${ready} of ${replicas} pods ready.${cause ? ` Pod ${pod.metadata.name} ${cause.message}.` : ''}`,
       fix: cause?.fix ?? `kubectl describe replicaset -l ${COMPONENT}=${component}`,
       // A new proxy is not ready until it has found a master.
       about: component === 'proxy' && isRunning ? [...subject, NO_MASTER] : subject,
@@ -51,8 +51,8 @@ export function* serviceFindings(topology: string, { found, pods }: ObservedObje
     const isSelected = pods.some((pod) => selector.every(([key, value]) => pod.metadata.labels?.[key] === value));
     if (selector.length === 0 || !isSelected) {
       yield {
-        kind: 'wrong',
-        what: `Service ${name} has no endpoints, because its selector matches no pod.`,
+        kind: 'error',
+        message: `Service ${name} has no endpoints, because its selector matches no pod.`,
         fix: applyAgain(topology),
         about: [name, componentSubject(spec.selector?.[COMPONENT]), MISSING_WORKLOAD],
         explains: [name],
@@ -61,8 +61,8 @@ export function* serviceFindings(topology: string, { found, pods }: ObservedObje
     }
     const { loadBalancer } = (status ?? {}) as { loadBalancer?: { ingress?: unknown[] } };
     if (spec.type === 'LoadBalancer' && !loadBalancer?.ingress?.length) {
-      const what = `Service ${name} has no external address yet.`;
-      yield { kind: 'warning', what, fix: `kubectl describe service ${name}` };
+      const message = `Service ${name} has no external address yet.`;
+      yield { kind: 'warning', message, fix: `kubectl describe service ${name}` };
     }
   }
 }
@@ -75,8 +75,8 @@ export function* connectionFindings(
 ): Generator<Finding> {
   if (!seen) return;
   if ('error' in seen) {
-    const what = `New connections could not be tested from ${seen.pod}: ${seen.error}`;
-    yield { kind: 'unclear', what, fix: 'Run this command again with a longer --timeout.', about: [seen.pod] };
+    const message = `New connections could not be tested from ${seen.pod}: ${seen.error}`;
+    yield { kind: 'unknown', message, fix: 'Run this command again with a longer --timeout.', about: [seen.pod] };
     return;
   }
   const failed = seen.tests.filter(({ problem }) => problem !== undefined);
@@ -89,8 +89,8 @@ export function* connectionFindings(
       continue;
     }
     yield {
-      kind: 'wrong',
-      what: `A new connection from ${seen.pod} to Service ${service}, port ${port}, failed: ${problem}.`,
+      kind: 'error',
+      message: `A new connection from ${seen.pod} to Service ${service}, port ${port}, failed: ${problem}.`,
       fix: `Check its ports and endpoints, and the NetworkPolicies: kubectl describe service/${service} && kubectl get networkpolicy`,
       about: [service, ...(isOfOnePod ? [] : [componentSubject(component), master ?? NO_MASTER])],
       explains: [service],
@@ -99,8 +99,8 @@ export function* connectionFindings(
   const stale = failed.find((test) => test.master !== undefined);
   if (!stale || master === undefined) return;
   yield {
-    kind: 'wrong',
-    what: `The Sentinel of ${stale.service} sends clients to ${stale.master}, where new connections fail: ${stale.problem}.`,
+    kind: 'error',
+    message: `The Sentinel of ${stale.service} sends clients to ${stale.master}, where new connections fail: ${stale.problem}.`,
     fix: `If Service ${master} was recreated, wait a minute while the agents move to its new ClusterIP: kubectl logs ${stale.service} -c agent --follow`,
     about: [master],
   };
@@ -108,8 +108,8 @@ export function* connectionFindings(
 
 function relayFinding(pod: string, problem: string): Finding {
   return {
-    kind: 'wrong',
-    what: `The gateway of ${pod} serves no clients: ${problem}. It is hung or unreachable, or its relay cannot confirm replies.`,
+    kind: 'error',
+    message: `The gateway of ${pod} serves no clients: ${problem}. It is hung or unreachable, or its relay cannot confirm replies.`,
     fix: `Run kubectl logs ${pod} -c gateway, and see docs/runbooks.md#redissentinelgatewaydown`,
     about: [pod],
     explains: [pod],

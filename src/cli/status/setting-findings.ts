@@ -9,12 +9,12 @@ export function* settingFindings(pods: readonly ObservedPod[]): Generator<Findin
       yield isRestored
         ? {
             kind: 'warning',
-            what: `a client changed ${setting} to ${found} in ${name}, and the agent restored ${expected}`,
+            message: `a client changed ${setting} to ${found} in ${name}, and the agent restored ${expected}`,
             fix: 'change settings in the topology instead, and give applications ACL users (auth.users)',
           }
         : {
-            kind: 'wrong',
-            what: `${setting} is ${found} instead of ${expected} in ${name}, so the guarantees do not apply`,
+            kind: 'error',
+            message: `${setting} is ${found} instead of ${expected} in ${name}, so the guarantees do not apply`,
             fix: `kubectl exec ${name} -c agent -- node -e "fs.rmSync('${RUN_DIR}/keep-settings')"`,
           };
     }

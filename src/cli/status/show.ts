@@ -62,14 +62,14 @@ function textOf(shown: Evaluation | Error, json: boolean): string {
 /** Returns a string for detecting a change of the status. It omits values that always change, such as offsets. */
 function changeKey(shown: Evaluation | Error): string {
   if (shown instanceof Error) return shown.message;
-  const { verdict, servers, sentinels, waiting, passwords, movingPhase, incarnation } = shown;
+  const { verdict, servers, sentinels, waiting, passwords, transferPhase, incarnation } = shown;
   return JSON.stringify([
     verdict,
     servers.map(({ pod, role, link, priority, fenced, node }) => [pod, role, link, priority, fenced, node]),
     sentinels,
-    waiting.map(({ pod, who, reason }) => [pod, who, reason]),
+    waiting.map((wait) => [wait.pod, wait.process, wait.reason]),
     passwords,
-    movingPhase,
+    transferPhase,
     // Compare only the site's state, because the full site record changes every 10 s.
     { ...incarnation, site: shown.site?.state },
     shown.findings.map(({ kind, fix }) => [kind, fix]),

@@ -45,17 +45,17 @@ export function* siteFindings(
   if (!bridge) {
     if (!record || record.role === 'active') return;
     const restore = `add 'standbyOf' again, or see docs/disaster-recovery.md#promote-a-site-by-hand`;
-    yield { kind: 'wrong', what: 'the site is read-only, and has no bridge', fix: restore };
-  } else if ('error' in bridge) yield { kind: 'degraded', what: bridge.error, fix };
+    yield { kind: 'error', message: 'the site is read-only, and has no bridge', fix: restore };
+  } else if ('error' in bridge) yield { kind: 'degraded', message: bridge.error, fix };
   else if (['blocked', 'split-brain', 'no-active-site'].includes(bridge.state)) {
-    yield { kind: 'wrong', what: 'the sites need a decision', fix: bridge.text };
+    yield { kind: 'error', message: 'the two sites are in conflict, which you must resolve', fix: bridge.text };
   } else if (!bridge.peer) {
     yield {
       kind: 'degraded',
-      what: 'the other site cannot be reached',
+      message: 'the other site cannot be reached',
       fix: `check 'standbyOf' and the network; ${fix}`,
     };
   } else if (bridge.state !== 'active' && !(Number(bridge.lagSeconds) <= MAX_HEALTHY_LAG_SECONDS)) {
-    yield { kind: 'degraded', what: 'the standby is not in sync', fix };
+    yield { kind: 'degraded', message: 'the standby is not in sync', fix };
   }
 }

@@ -19,8 +19,8 @@ export async function observeSwitchedServices(
 
 export function switchedServiceFindings(topology: string, reverted: readonly string[] = []): Finding[] {
   return reverted.map((name) => ({
-    kind: 'wrong',
-    what: `the Service ${name} no longer routes to the topology: its selector has changed since the cutover`,
+    kind: 'error',
+    message: `the Service ${name} no longer routes to the topology: its selector has changed since the cutover`,
     fix: `Stop the tool that applies the Service's old manifest, and run cdkrs cutover ${topology} --switch-service ${name}`,
   }));
 }

@@ -18,29 +18,29 @@ const LABELS: Readonly<Record<StatusVerdict, string>> = {
 };
 
 const MARKS: Readonly<Record<Finding['kind'], string>> = {
-  wrong: 'wrong',
+  error: 'error',
   degraded: 'degraded',
-  unclear: '?',
+  unknown: 'unknown',
   warning: 'warning',
 };
 
 /** Formats the status for a terminal. */
 export function evaluationText(evaluation: Evaluation): string {
-  const { topology, verdict, certificateExpires, moving, backups, servers, sentinels, findings } = evaluation;
+  const { topology, verdict, certificateExpires, transfer, backups, servers, sentinels, findings } = evaluation;
   const passwords = changing(evaluation.passwords);
   const who = roleText(evaluation);
   return [
     `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], LABELS[verdict])}; ${who}`,
     ...(certificateExpires === undefined ? [] : [`the certificate expires on ${certificateExpires.slice(0, 10)}`]),
-    ...(moving === undefined ? [] : [moving]),
+    ...(transfer === undefined ? [] : [transfer]),
     ...(evaluation.site ? [evaluation.site.text] : []),
     ...(backups === undefined ? [] : [backups]),
     ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADERS, ...servers.map(serverCells)])] : []),
     ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADERS, ...sentinels.map(sentinelCells)])] : []),
     ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADERS, ...passwords.flatMap(passwordCells)])] : []),
-    ...findings.flatMap(({ kind, what, fix }) => [
+    ...findings.flatMap(({ kind, message, fix }) => [
       '',
-      `${colored(kind === 'wrong' ? 'red' : 'yellow', MARKS[kind])}  ${what}`,
+      `${colored(kind === 'error' ? 'red' : 'yellow', MARKS[kind])}  ${message}`,
       `  to fix: ${fix}`,
     ]),
   ].join('\n');
@@ -70,13 +70,13 @@ function serverCells({ pod, role, link, offset, behind, lagMs, priority, fenced,
 
 const SENTINEL_HEADERS = ['SENTINEL', 'MASTER', 'EPOCH', 'MASTER STATE'];
 
-function sentinelCells({ pod, names, epoch, flags }: SentinelRow): string[] {
-  if (names === undefined) return [pod, 'no reply', '-', '-'];
-  return [pod, names, String(epoch), flags.length === 0 ? 'up' : flags.join(', ')];
+function sentinelCells({ pod, master, epoch, flags }: SentinelRow): string[] {
+  if (master === undefined) return [pod, 'no reply', '-', '-'];
+  return [pod, master, String(epoch), flags.length === 0 ? 'up' : flags.join(', ')];
 }
 
 const PASSWORD_HEADERS = ['PASSWORD', 'STATE', 'PODS'];
 
-function passwordCells({ of, states }: PasswordRow): string[][] {
-  return states.map(({ text, pods }) => [of, text, pods.join(', ')]);
+function passwordCells({ owner, states }: PasswordRow): string[][] {
+  return states.map(({ text, pods }) => [owner, text, pods.join(', ')]);
 }

@@ -44,7 +44,7 @@ export function* transferFindings(seen: ObservedTransfer | undefined): Generator
   if (seen?.phase !== 'waiting') return;
   yield {
     kind: 'warning',
-    what: `data is not being copied: ${seen.text}`,
+    message: `data is not being copied: ${seen.text}`,
     fix: `The pod keeps retrying. For earlier errors, run kubectl logs ${seen.pod}`,
   };
 }

@@ -93,7 +93,7 @@ export class JobLogFollower {
     const problem = podProblem(found, true);
     return {
       phase: 'waiting',
-      why: `The pod ${problem ? described(found.metadata.name, problem).what : 'is starting'}.`,
+      why: `The pod ${problem ? described(found.metadata.name, problem).message : 'is starting'}.`,
     };
   }
 }

@@ -39,14 +39,14 @@ export async function checkObjects(
     const problems = findings.filter(({ kind }) => kind !== 'warning');
     const milliseconds = Date.now() - began;
     if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
-      for (const { kind, what } of findings) if (kind === 'warning') line(`warn  objects        ${what}`);
-      return withTarget(problems, target.kubectl).map(({ kind, what, fix }) => {
-        const verdict = kind === 'unclear' ? 'unknown' : 'unhealthy';
-        return { name: 'objects', verdict, milliseconds, found: what, fix };
+      for (const { kind, message } of findings) if (kind === 'warning') line(`warn  objects        ${message}`);
+      return withTarget(problems, target.kubectl).map(({ kind, message, fix }) => {
+        const verdict = kind === 'unknown' ? 'unknown' : 'unhealthy';
+        return { name: 'objects', verdict, milliseconds, found: message, fix };
       });
     }
-    if (waitingFor !== problems[0]?.what) line(`wait  objects        ${problems[0]?.what}`);
-    waitingFor = problems[0]?.what;
+    if (waitingFor !== problems[0]?.message) line(`wait  objects        ${problems[0]?.message}`);
+    waitingFor = problems[0]?.message;
     await sleep(OBJECT_POLL_MS, undefined, { signal });
   }
 }

@@ -216,9 +216,9 @@ export class ProxyConfig {
       `maxconn ${STATUS_CONNECTIONS}`,
       'timeout client 10s',
       'http-request use-service prometheus-exporter if { path /metrics }',
-      `http-request return status 503 ${text} "no server to lead to" if { path /startedz } { nbsrv(${backend}) lt 1 }${notReceiving}`,
+      `http-request return status 503 ${text} "no server is available" if { path /startedz } { nbsrv(${backend}) lt 1 }${notReceiving}`,
       `http-request return status 200 ${text} ok if { path /livez /startedz }`,
-      `http-request return status 404 ${text} "there are /livez, /startedz and /metrics"`,
+      `http-request return status 404 ${text} "not found; use /livez, /startedz or /metrics"`,
     ];
   }
 }

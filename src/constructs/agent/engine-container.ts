@@ -52,7 +52,7 @@ export function engineContainer(
       failureThreshold: 3,
     },
     // A master switches over to a replica before it stops.
-    ...(part === 'redis' && { lifecycle: { preStop: { exec: { command: script('hand-over.sh') } } } }),
+    ...(part === 'redis' && { lifecycle: { preStop: { exec: { command: script('switchover.sh') } } } }),
   };
 }
 
@@ -65,6 +65,6 @@ function serverPort({ holdsReplies }: AgentFacts) {
 }
 
 /** Returns the command that runs a script. It uses the shell, because ConfigMap files are not executable. */
-function script(name: 'launch.sh' | 'hand-over.sh', ...args: string[]): string[] {
+function script(name: 'launch.sh' | 'switchover.sh', ...args: string[]): string[] {
   return ['/bin/sh', `${CONFIG_DIR}/${name}`, ...args];
 }

@@ -1,7 +1,7 @@
 import agent from 'program:programs/agent/main.ts';
-import handOver from './scripts/hand-over.sh';
 import launch from './scripts/launch.sh';
+import switchover from './scripts/switchover.sh';
 
 /** The agent's bundled program and the server containers' shell scripts, with their file names in the ConfigMaps. */
 export const AGENT_PROGRAM = { file: 'agent.cjs', text: agent } as const;
-export const AGENT_SCRIPTS = { 'launch.sh': launch, 'hand-over.sh': handOver } as const;
+export const AGENT_SCRIPTS = { 'launch.sh': launch, 'switchover.sh': switchover } as const;

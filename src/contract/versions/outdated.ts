@@ -6,7 +6,7 @@ import { isAtLeast } from './version.js';
 export interface OutdatedImage {
   readonly image: string;
   /** The version and the reasons why it is out of date, as a message for the user. */
-  readonly what: string;
+  readonly message: string;
   readonly remedy: string;
 }
 
@@ -41,7 +41,7 @@ function againstVersion(image: string, product: Product, version: string, today:
   const next = upgradeTarget(product, version, isOver);
   const remedy =
     next === undefined ? 'update cdk8s-redis-sentinel, or choose a newer version' : `upgrade to ${next} or newer`;
-  return [{ image, what: `${product} ${version} is out of date: ${reasons.join('; ')}`, remedy }];
+  return [{ image, message: `${product} ${version} is out of date: ${reasons.join('; ')}`, remedy }];
 }
 
 function isOpen({ since, fixedIn }: Vulnerability, known: Maintenance, version: string): boolean {

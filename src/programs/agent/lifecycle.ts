@@ -138,7 +138,7 @@ export class Lifecycle {
       const id = readIncarnation(settings.dataDir)?.id;
       const { data, fingerprint, removed } = await this.volume.inspect(run.version, failure, id);
       if (blamed !== undefined) this.write({ ...this.saved, failure: { status: blamed, fingerprint } });
-      if (removed.length > 0) log(event('leftovers-removed', { files: removed.join(',') }));
+      if (removed.length > 0) log(event('temp-files-removed', { files: removed.join(',') }));
       if (data.fault !== undefined) log(event('data-unreadable', {}, data.fault));
       this.data = data;
     });
@@ -175,7 +175,7 @@ export class Lifecycle {
     const files = await this.volume.restoreSetAside();
     if (server && files !== undefined) {
       if (server.data.there) await this.facts.write('incomplete', false);
-      this.context.log(event('put-back', { files, reason: 'ends-without-them-too' }));
+      this.context.log(event('data-moved-back', { files, reason: 'server-also-exits-without-them' }));
     }
     const blameless = { blameless: true, failure: undefined };
     this.write({ ...this.saved, ...blameless, server: server && { ...server, aside: false } });

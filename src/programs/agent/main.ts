@@ -83,7 +83,7 @@ async function run(settings: AgentSettings): Promise<void> {
   const all = endpoints(
     clock,
     waiting,
-    { start, volume, doors: listeners, transition: settings.tls?.transition?.stage },
+    { start, volume, listeners, transition: settings.tls?.transition?.stage },
     () => agent,
   );
   await serveEndpoints({ port: settings.agentPort, bind: settings.bind, endpoints: all, longPolls });
@@ -128,10 +128,10 @@ async function run(settings: AgentSettings): Promise<void> {
     },
   );
   log(
-    event('watching-over', {
-      me: plan.me,
+    event('agent-started', {
+      address: plan.me,
       ordinal: plan.ordinal,
-      parts: `${settings.hasServer ? 'server' : ''}${settings.hasSentinel ? ' sentinel' : ''}`,
+      components: `${settings.hasServer ? 'server' : ''}${settings.hasSentinel ? ' sentinel' : ''}`,
     }),
   );
   agent.start();
@@ -222,12 +222,12 @@ function endpoints(
   {
     start,
     volume,
-    doors: listeners,
+    listeners,
     transition,
   }: {
     readonly start: { readonly hasNames: boolean };
     readonly volume?: DiskUsageGauge;
-    readonly doors: readonly DualModeListener[];
+    readonly listeners: readonly DualModeListener[];
     /** The stage of the TLS transition, if one is in progress. */
     readonly transition?: string;
   },
@@ -291,7 +291,7 @@ function endpoints(
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
         ...(listeners.length > 0 && {
-          doors: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
+          listeners: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
         }),
         ...(agent.renewal && { certificate: agent.renewal.status }),
         passwords: agent.passwordStates,

@@ -23,7 +23,7 @@ const release = filesIn(dirname(program));
 const digest = sha256(checksums(release));
 if (digest !== expected) {
   console.error(
-    `The image in images.programs has other programs than these manifests (digest ${digest}, expected ${expected}). ` +
+    `The image in images.programs contains programs that do not match these manifests (digest ${digest}, expected ${expected}). ` +
       'Run `cdkrs export-programs` with the version that wrote the manifests, and build the image again.',
   );
   process.exit(1);

@@ -3,7 +3,7 @@ import { isRelaySource } from '../../contract/relay.js';
 import { isList } from '../../redis/outcome.js';
 import { USER_PREFIX } from './fence.js';
 import { nullIfUnavailable } from './refusal.js';
-import type { ServerConnection, Side } from './side.js';
+import type { ServerConnection, SideConnection } from './side.js';
 
 /** How long after a cutover a Service may still route new connections to the side that used to accept writes. */
 const SERVICE_DELAY_MS = 3000;
@@ -18,7 +18,7 @@ const MASTER_QUERY = /^sentinel(\|(get-master-addr-by-name|masters|sentinels|sla
 type Client = ReadonlyMap<string, string>;
 
 /** Returns the IP addresses of the applications that are connected to a side's servers or Sentinels. */
-export async function clientAddresses(side: Side): Promise<string[]> {
+export async function clientAddresses(side: SideConnection): Promise<string[]> {
   const addresses = new Set<string>();
   const ownAddresses = new Set<string>();
   const collect = async (server: ServerConnection): Promise<void> => {
@@ -33,7 +33,7 @@ export async function clientAddresses(side: Side): Promise<string[]> {
 }
 
 /** Closes the connections of all applications to a side, so that they look for the master again. */
-export async function disconnectClients(side: Side): Promise<void> {
+export async function disconnectClients(side: SideConnection): Promise<void> {
   await Promise.all([
     side.onServers((server) => disconnect(server, () => true)),
     side.sentinels().then((sentinels) => onEach(sentinels, (sentinel) => disconnect(sentinel, queriesMaster))),
@@ -45,7 +45,7 @@ export async function disconnectClients(side: Side): Promise<void> {
  * libraries would otherwise keep such a connection forever. Readers stay connected.
  * @param signal aborted when another cutover starts
  */
-export async function disconnectWriters(side: Side, signal: AbortSignal): Promise<void> {
+export async function disconnectWriters(side: SideConnection, signal: AbortSignal): Promise<void> {
   const deadline = performance.now() + SERVICE_DELAY_MS;
   const repeat = async (server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> => {
     while (performance.now() < deadline) {

@@ -4,12 +4,12 @@ import type { ReceivingTopologyOptions } from '../replication/receiving-topology
 import { type Migration, otherParty, type Party, type ResolvedOwnership } from './decide/ownership.js';
 import { Fence } from './fence.js';
 import { MARKER_KEY, Marker } from './marker.js';
-import type { Side } from './side.js';
+import type { SideConnection } from './side.js';
 
 /** The two sides of a migration, and how to reach them. */
 export interface MoverOptions {
   readonly migration: Migration;
-  readonly sides: Readonly<Record<Party, Side>>;
+  readonly sides: Readonly<Record<Party, SideConnection>>;
   readonly topology: ReceivingTopologyOptions;
   /** The IP address at which server 0 reaches the mover to replicate from it. */
   readonly host: string;
@@ -18,8 +18,8 @@ export interface MoverOptions {
 
 /** The roles of the two sides until the next cutover. The `writer` accepts writes, and the `follower` holds a copy. */
 export class Roles {
-  readonly writer: Side;
-  readonly follower: Side;
+  readonly writer: SideConnection;
+  readonly follower: SideConnection;
   readonly writerName: MigrationSide;
   readonly followerName: MigrationSide;
   readonly fence: Fence;
@@ -62,7 +62,7 @@ export class Roles {
 
   /** Throws if both addresses reach the same servers, as they do after a Service of the source has been switched. */
   async assertDistinct(): Promise<void> {
-    const idOf = (side: Side) => side.onMaster(async (master) => (await master.info('server')).get('run_id'));
+    const idOf = (side: SideConnection) => side.onMaster(async (master) => (await master.info('server')).get('run_id'));
     const [writer, follower] = await Promise.all([idOf(this.writer), idOf(this.follower)]);
     if (writer === undefined || writer !== follower) return;
     const { direction, external } = this.options.migration;

@@ -4,7 +4,7 @@ import type { Endpoint, TlsConnectOptions } from '../../redis/endpoint.js';
 import { derivedPassword, type InternalUser } from '../../redis/internal-users.js';
 import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import type { MoverOptions } from './roles.js';
-import { Side, type SideLogin, type SideOptions } from './side.js';
+import { SideConnection, type SideLogin, type SideOptions } from './side.js';
 
 export interface MoverSettings {
   /** The HTTP port for probes and metrics. */
@@ -33,8 +33,8 @@ function moverOptions(read: EnvironmentReader): MoverOptions {
   return {
     migration: { direction, external: read.optional('EXTERNAL_SERVER') ?? read.optional('EXTERNAL_SENTINELS') ?? '' },
     sides: {
-      topology: new Side(sideOptions(read, 'TOPOLOGY', topologyName)),
-      external: new Side(sideOptions(read, 'EXTERNAL', externalName)),
+      topology: new SideConnection(sideOptions(read, 'TOPOLOGY', topologyName)),
+      external: new SideConnection(sideOptions(read, 'EXTERNAL', externalName)),
     },
     ...feederOptions(read),
   };

@@ -32,7 +32,7 @@ const MIN_SENTINEL_ATTEMPTS = 3;
 const MAX_REPLICA_LAG_MS = 2000;
 
 /** One side of a migration: a master and its replicas. */
-export class Side {
+export class SideConnection {
   private sentinelTurn = 0;
   private replicaTurn = 0;
 

@@ -127,7 +127,7 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
       requestVotes(agent, order.number, order.old, order.epoch, agent.plan.electorId);
       return;
     case 'ask-given-votes':
-      requestVotes(agent, order.number, order.old, 0, 'nobody');
+      requestVotes(agent, order.number, order.old, 0, 'none');
   }
 }
 

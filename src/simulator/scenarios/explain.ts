@@ -51,13 +51,13 @@ function explainFailover(
 ): string {
   const took = seconds(at - began);
   const before = notes.filter((one) => one.at <= at);
-  const paused = eventsIn(notes, 'handed-over').find(({ who }) => who === by)?.fields.writesPausedMs;
+  const paused = eventsIn(notes, 'switchover-completed').find(({ who }) => who === by)?.fields.writesPausedMs;
   if (paused !== undefined) return `${by} switched over to ${server}: writes were paused for ${paused} ms.`;
-  const [ended] = eventsIn(before, 'ended-server');
+  const [ended] = eventsIn(before, 'server-killed');
   if (ended)
     return `${ended.who} killed its server, which had not replied for ${seconds(ended.fields.silentMs ?? 0)}, before a new master could be elected. ${server} was promoted ${took} after the fault.`;
-  const switched = eventsIn(notes, 'switched').find((one) => one.at >= at && one.who === by);
-  if (switched?.fields.reason === 'server-gone')
+  const switched = eventsIn(notes, 'failover-completed').find((one) => one.at >= at && one.who === by);
+  if (switched?.fields.reason === 'server-exited')
     return `${by} detected that its server had exited, and promoted ${server} immediately, ${took} after the fault.`;
   if (eventsIn(before, 'node-lost').length > 0)
     return `The master's lease expired and its node did not respond, so the failover did not wait for downAfter: ${by} promoted ${server} ${took} after the fault.`;

@@ -74,7 +74,7 @@ export const STORIES: readonly Story[] = [
       { at: 39_000, text: 'The partition heals, and the old master becomes a replica.' },
     ],
   ),
-  story('hand-over', 'A pod is deleted: nothing is lost', { acts: [{ at: 9000, act: 'pod-of-the-master-deleted' }] }, [
+  story('switchover', 'A pod is deleted: nothing is lost', { acts: [{ at: 9000, act: 'pod-of-the-master-deleted' }] }, [
     { at: 8500, text: "In half a second, the master's pod is deleted, as in a node drain or a rolling update." },
     {
       at: 9000,

@@ -117,7 +117,7 @@ function masterOf(server: SimulatedServer): ServerView {
 function replicaOf(server: SimulatedServer): ServerView {
   const { name, link, role, stopped: isStopped } = server;
   const follows = link.master?.ordinal;
-  const master = link.master?.name ?? 'nobody';
+  const master = link.master?.name ?? 'an unknown master';
   const state = {
     none: 'has no master',
     idle: `waiting to connect to ${master}`,

@@ -199,7 +199,7 @@ export class App {
           this.runButton,
           h('button', { type: 'button', 'aria-keyshortcuts': ',', onclick: () => this.step(false) }, 'Step back (,)'),
           h('button', { type: 'button', 'aria-keyshortcuts': '.', onclick: () => this.step(true) }, 'Step (.)'),
-          h('button', { type: 'button', onclick: () => this.seek(HEALTHY_AT_MS) }, 'To the beginning'),
+          h('button', { type: 'button', onclick: () => this.seek(HEALTHY_AT_MS) }, 'Rewind'),
           h('label', { for: 'speed' }, 'Speed'),
           speed,
           this.clock,

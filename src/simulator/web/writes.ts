@@ -61,7 +61,7 @@ export class Writes {
 
 /** Returns a sentence that reports what was measured on a real cluster for the same fault and topology. */
 function measurementNote({ measured }: InteractiveSession): string {
-  if (!measured) return 'Nothing comparable was measured on a cluster.';
+  if (!measured) return 'There is no comparable measurement from a real cluster.';
   const { fault, measured: one } = measured;
   const gap = (one.gap / 1000).toFixed(2);
   return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} writes lost, ${one.lostConfirmed} confirmed writes lost (medians of ${one.runs} runs).`;

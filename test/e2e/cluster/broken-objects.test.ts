@@ -56,7 +56,7 @@ afterAll(() => topology?.delete());
 async function status() {
   const { code, text } = await shell.run('cdkrs status cache --json --timeout 30s');
   const { findings } = JSON.parse(text) as Evaluation;
-  return { code, causes: findings.filter(({ kind }) => kind !== 'warning').map(({ what }) => what) };
+  return { code, causes: findings.filter(({ kind }) => kind !== 'warning').map(({ message }) => message) };
 }
 
 async function verify(timeout = '60s') {

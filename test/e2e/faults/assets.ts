@@ -9,7 +9,7 @@ import fill from './scripts/fill.sh';
 import fillDisk from './scripts/fill-disk.sh';
 import fillSet from './scripts/fill-set.sh';
 import freeDisk from './scripts/free-disk.sh';
-import killAtHandOver from './scripts/kill-at-hand-over.sh';
+import killAtSwitchover from './scripts/kill-at-switchover.sh';
 import leftovers from './scripts/leftovers.sh';
 import pause from './scripts/pause.sh';
 import poorNetwork from './scripts/poor-network.sh';
@@ -31,7 +31,7 @@ export const IN_POD = {
 
 /** Scripts that run in a node agent, with a container ID as their first argument. */
 export const ON_NODE = {
-  'kill-at-hand-over.sh': killAtHandOver,
+  'kill-at-switchover.sh': killAtSwitchover,
   'pause.sh': pause,
   'poor-network.sh': poorNetwork,
 };

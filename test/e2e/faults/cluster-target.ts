@@ -210,9 +210,9 @@ export class ClusterTarget {
   }
 
   /** Arranges for the master's agent to be killed this many seconds after its next switchover starts. */
-  async killAgentAtHandOver(seconds: number): Promise<void> {
+  async killAgentAtSwitchover(seconds: number): Promise<void> {
     const args = ['node', String(seconds)];
-    await this.agents.execute(await this.fresh(this.master), 'agent', ON_NODE['kill-at-hand-over.sh'], args);
+    await this.agents.execute(await this.fresh(this.master), 'agent', ON_NODE['kill-at-switchover.sh'], args);
   }
 
   /** Runs a pod with busy loops on the master's node for this many seconds. */

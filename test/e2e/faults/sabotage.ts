@@ -1,13 +1,13 @@
 import { type AgentPatch, patchedAgent, withFile } from '../../support/patched-agent.js';
 import type { KubeObject } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
-import plainHandover from './scripts/plain-handover.sh';
+import plainFailover from './scripts/plain-failover.sh';
 
 /** A change that disables one safeguard. */
 export interface Sabotage {
   readonly name: string;
   /** The file to change in the topology's ConfigMaps. */
-  readonly file: 'agent.cjs' | 'hand-over.sh';
+  readonly file: 'agent.cjs' | 'switchover.sh';
   /** The file's new content, or a change to the agent's source. */
   readonly to: string | AgentPatch;
 }
@@ -33,7 +33,7 @@ export const NO_PRIORITY_RULE: Sabotage = {
 };
 
 /** Replaces the switchover with a plain SENTINEL FAILOVER, which does not pause writes. */
-export const NO_SWITCHOVER: Sabotage = { name: 'the hand-over', file: 'hand-over.sh', to: plainHandover };
+export const NO_SWITCHOVER: Sabotage = { name: 'the switchover', file: 'switchover.sh', to: plainFailover };
 
 /**
  * Returns the manifest with a safeguard disabled.

@@ -181,7 +181,7 @@ describe.each(SHELLS)('the launcher in the %s shell', (shell) => {
     const pod = new PodFolders({ shell });
     pod.write('redis.running', 'token\n');
     pod.write('hand-over.done', 'of an earlier one');
-    const hook = pod.start('hand-over.sh');
+    const hook = pod.start('switchover.sh');
     await until(() => pod.file('hand-over.asked') !== undefined, 'not asked');
     await sleep(300);
     expect(hook.processes).not.toEqual([]);
@@ -201,7 +201,7 @@ describe.each(SHELLS)('the launcher in the %s shell', (shell) => {
     const pod = new PodFolders({ shell, grace });
     prepare(pod);
     const before = performance.now();
-    expect(await pod.start('hand-over.sh').exit).toBe(0);
+    expect(await pod.start('switchover.sh').exit).toBe(0);
     expect(performance.now() - before).toBeLessThan(10_000);
     expect(readdirSync(pod.run).filter((name) => name.startsWith('hand-over'))).toEqual([]);
   });
@@ -218,5 +218,5 @@ test('the shell scripts in the pods total at most 60 lines', () => {
   const folder = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
   const lines = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').trimEnd().split('\n'));
   expect(lines.length).toBeLessThanOrEqual(60);
-  expect(readdirSync(folder).sort()).toEqual(['hand-over.sh', 'launch.sh']);
+  expect(readdirSync(folder).sort()).toEqual(['launch.sh', 'switchover.sh']);
 });

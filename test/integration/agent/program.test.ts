@@ -89,7 +89,7 @@ it('does not kill a healthy master after the agent itself has stalled', { tags: 
   await until(async () => (await metric(master, 'stalls_total')) > 0, 'it knows that it stood still');
   expect(await metric(master, 'stalled_seconds_total')).toBeGreaterThan(3);
   await sleep(2500);
-  expect(master.log()).not.toContain('ended-server');
+  expect(master.log()).not.toContain('server-killed');
   expect(await master.role()).toBe('master');
 });
 
@@ -103,10 +103,10 @@ it('kills a strict master that hangs, but tolerates a brief stall', {
   await sleep(1000);
   process.kill(pid, 'SIGCONT');
   await sleep(1500);
-  expect(master.log()).not.toContain('ended-server');
+  expect(master.log()).not.toContain('server-killed');
   process.kill(pid, 'SIGSTOP');
-  await master.said('ended-server');
-  await master.said('switched to=');
+  await master.said('server-killed');
+  await master.said('failover-completed to=');
   expect(existsSync(`/proc/${pid}`)).toBe(false);
 });
 
@@ -115,7 +115,7 @@ it('keeps its state across an agent restart, and resets it when the server resta
   await until(() => remembered(master).durable?.seenAsMaster === true, 'noted');
   const { server } = remembered(master);
   await master.agent.end('SIGKILL');
-  await until(() => master.log().split('watching-over me=').length === 3, 'the next agent');
+  await until(() => master.log().split('agent-started address=').length === 3, 'the next agent');
   await until(async () => (await page(master, '/readyz?of=master')) === 'ok\n', 'it is master to the next one');
   expect(remembered(master).durable?.seenAsMaster).toBe(true);
   expect(remembered(master).server).toEqual(server);
@@ -144,7 +144,7 @@ it('moves aside an AOF that the server could not load, and resyncs from the mast
   const increment = join(folder, /(\S+) seq \d+ type i/.exec(manifest)?.[1] as string);
   writeFileSync(increment, '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\nbroken in the middle\r\n*1\r\n$4\r\nPING\r\n');
   replica.agent.start();
-  await replica.said('put-aside files=', 60_000);
+  await replica.said('data-moved-aside files=', 60_000);
   const isLinked = async () => (await replica.info()).get('master_link_status') === 'up';
   await until(isLinked, 'it copied from the master', 30_000).catch((error: Error) => {
     throw new Error(`${error.message}; it said:\n${replica.log()}\nand its server:\n${replica.redis.log()}`);

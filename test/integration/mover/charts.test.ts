@@ -2,7 +2,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { clientAddresses, disconnectClients, disconnectWriters } from '../../../src/programs/mover/clients.js';
-import { Side } from '../../../src/programs/mover/side.js';
+import { SideConnection } from '../../../src/programs/mover/side.js';
 import { ask, Connection } from '../../../src/redis/connection.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import { isList } from '../../../src/redis/outcome.js';
@@ -108,8 +108,8 @@ async function peersOf(sentinel: Endpoint): Promise<number> {
   return outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply.length : 0;
 }
 
-function sideOf(sentinels: readonly Endpoint[]): Side {
-  return new Side({
+function sideOf(sentinels: readonly Endpoint[]): SideConnection {
+  return new SideConnection({
     name: 'the chart',
     sentinels,
     masterName: 'mymaster',

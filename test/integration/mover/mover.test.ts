@@ -84,7 +84,7 @@ test('a topology migrates out across a failover, and its agents stay calm while 
   await new Promise((resolve) => setTimeout(resolve, 4000));
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
-  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
   await migration.cutOver('source');
   const { lostConfirmed, acknowledged } = await writer.report();
   expect(acknowledged).toBeGreaterThan(50);

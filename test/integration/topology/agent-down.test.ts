@@ -22,8 +22,8 @@ it('the topology keeps running while the agents are down, and restarted agents r
   rehearsal.killServer(master);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
-  await untilLogged(rehearsal, 'reason=server-gone', [master]);
-  expect(timesLogged(rehearsal, master, 'reason=server-gone')).toBe(1);
+  await untilLogged(rehearsal, 'reason=server-exited', [master]);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
 });

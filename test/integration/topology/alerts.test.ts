@@ -28,7 +28,7 @@ const PROPS: RedisSentinelProps = {
 };
 
 /** Metrics that an agent exports only while it waits or after a switchover. */
-const NOT_TOLD = ['redis_sentinel_agent_waiting_seconds', 'redis_sentinel_agent_last_hand_over_seconds'];
+const NOT_TOLD = ['redis_sentinel_agent_waiting_seconds', 'redis_sentinel_agent_last_switchover_seconds'];
 
 /**
  * Writes 41 MiB, which with the 32 MiB backlog exceeds 90% of maxmemory (83 MiB). Then writes 1.4 MiB/s, which overruns
@@ -123,7 +123,12 @@ it.runIf(PROMETHEUS)(
     for (const pod of [master, second]) rehearsal.killServer(pod);
     await prometheus.fire('NoMaster', 'ServerDown', 'ReplicaOutOfSync', 'Waiting');
     const [waits] = await prometheus.query('ALERTS{alertname="RedisSentinelWaiting"}');
-    expect(waits?.metric).toMatchObject({ namespace: 'shop', topology: 'cache', who: 'server', severity: 'warning' });
+    expect(waits?.metric).toMatchObject({
+      namespace: 'shop',
+      topology: 'cache',
+      process: 'server',
+      severity: 'warning',
+    });
   },
   240_000,
 );

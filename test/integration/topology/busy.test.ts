@@ -43,7 +43,7 @@ it('neither kills nor fails over a strict master that runs a long script', async
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
   for (const pod of rehearsal.servers) {
-    expect(timesLogged(rehearsal, pod, 'ended-server')).toBe(0);
+    expect(timesLogged(rehearsal, pod, 'server-killed')).toBe(0);
     expect(restarts(rehearsal, pod)).toBe(0);
   }
 });

@@ -17,18 +17,18 @@ it('fails over immediately after a kill and switches over before a planned stop,
   const second = await rehearsal.masterOtherThan(first);
   expect(await rehearsal.healthy()).toBe(second);
   // The master's agent runs a single failover, without waiting for the Sentinels' down-after.
-  await untilLogged(rehearsal, 'reason=server-gone', [first]);
-  expect(timesLogged(rehearsal, first, 'reason=server-gone')).toBe(1);
+  await untilLogged(rehearsal, 'reason=server-exited', [first]);
+  expect(timesLogged(rehearsal, first, 'reason=server-exited')).toBe(1);
   expect(await epochOf(rehearsal, second)).toBe(epoch + 1);
 
   await acknowledged(rehearsal, writer, 500);
   await rehearsal.replacePod(second);
   const third = await rehearsal.healthy();
   expect(third).not.toBe(second);
-  await untilLogged(rehearsal, 'handed-over', [second]);
-  expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
+  await untilLogged(rehearsal, 'switchover-completed', [second]);
+  expect(timesLogged(rehearsal, second, 'switchover-completed')).toBe(1);
   expect(await epochOf(rehearsal, third)).toBe(epoch + 2);
-  const paused = /handed-over .*writesPausedMs=(\d+)/.exec(rehearsal.log(second, 'agent'))?.[1];
+  const paused = /switchover-completed .*writesPausedMs=(\d+)/.exec(rehearsal.log(second, 'agent'))?.[1];
   expect(Number(paused)).toBeLessThan(3000);
 
   await acknowledged(rehearsal, writer, 500);

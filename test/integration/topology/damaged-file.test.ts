@@ -20,7 +20,7 @@ async function withBases(environment = {}): Promise<{ rehearsal: Rehearsal; mast
   return { rehearsal, master };
 }
 
-const PUT_ASIDE = 'putAside=damaged-file';
+const MOVED_ASIDE = 'movedAside=damaged-file';
 const LEFTOVERS = ['temp-4711.rdb', 'temp-rewriteaof-4711.aof', 'appendonlydir/temp-rewriteaof-bg-4711.aof'];
 
 it('resyncs a replica or former master whose AOF is damaged, and keeps the damaged files', async () => {
@@ -33,7 +33,7 @@ it('resyncs a replica or former master whose AOF is damaged, and keeps the damag
   for (const name of LEFTOVERS) writeFileSync(onVolume(rehearsal, replica, 'redis', name), 'x'.repeat(1000));
   rehearsal.start([replica]);
   expect(await rehearsal.healthy()).toBe(first);
-  expect(timesLogged(rehearsal, replica, PUT_ASIDE)).toBe(1);
+  expect(timesLogged(rehearsal, replica, MOVED_ASIDE)).toBe(1);
   expect(await kept(rehearsal, replica)).toBe(ALL);
   for (const name of LEFTOVERS) expect(existsSync(onVolume(rehearsal, replica, 'redis', name))).toBe(false);
   expect(existsSync(onVolume(rehearsal, replica, 'redis/appendonlydir.damaged'))).toBe(true);
@@ -43,17 +43,17 @@ it('resyncs a replica or former master whose AOF is damaged, and keeps the damag
   const second = await rehearsal.masterOtherThan(first);
   rehearsal.start([first]);
   expect(await rehearsal.healthy()).toBe(second);
-  expect(timesLogged(rehearsal, first, PUT_ASIDE)).toBe(1);
+  expect(timesLogged(rehearsal, first, MOVED_ASIDE)).toBe(1);
   expect(await kept(rehearsal, first)).toBe(ALL);
 
   // A power loss can truncate the last command. The server loads everything before it (aof-load-truncated).
   const last = rehearsal.servers.find((pod) => pod !== first && pod !== second) as string;
   await rehearsal.crashPod(last);
   cut(appendOnlyFile(rehearsal, last, 'incr'), (size) => size - 7);
-  const before = timesLogged(rehearsal, last, PUT_ASIDE);
+  const before = timesLogged(rehearsal, last, MOVED_ASIDE);
   rehearsal.start([last]);
   expect(await rehearsal.healthy()).toBe(second);
-  expect(timesLogged(rehearsal, last, PUT_ASIDE)).toBe(before);
+  expect(timesLogged(rehearsal, last, MOVED_ASIDE)).toBe(before);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
   for (const pod of rehearsal.servers) expect(rehearsal.container(pod, 'redis').restarts).toBeLessThanOrEqual(1);
 }, 120_000);

@@ -86,7 +86,7 @@ it('has status report a hung gateway once', { tags: 'long' }, async () => {
       ...test,
       service: rehearsal.sites.podAt(test.service) ?? test.service,
     }));
-    return rootCauses([...connectionFindings({ pod: master, tests }, undefined, master)]).map(({ what }) => what);
+    return rootCauses([...connectionFindings({ pod: master, tests }, undefined, master)]).map(({ message }) => message);
   };
   expect(await findings()).toEqual([]);
   signalAll(rehearsal.container(master, 'gateway').processes, 'SIGSTOP');

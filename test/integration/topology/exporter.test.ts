@@ -20,7 +20,7 @@ const mapOf = (rehearsal: Rehearsal, pod: string) =>
 async function change(rehearsal: Rehearsal): Promise<void> {
   rehearsal.changePassword(NEW);
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
-  await untilLogged(rehearsal, 'password-used towards=all by=server,sentinel');
+  await untilLogged(rehearsal, 'password-used by=server,sentinel');
 }
 
 it("the exporter's password file has the pod's current password, before and after a rotation", async () => {

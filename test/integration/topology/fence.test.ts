@@ -25,7 +25,7 @@ it('fences an isolated strict master, idle or busy, and lifts the fence when the
   const until = (line: string, times: number) =>
     rehearsal.until(() => timesLogged(rehearsal, master, line) >= times, `no ${line}`);
   cutOff(rehearsal, master);
-  await until('fenced answering=', 1);
+  await until('fenced replying=', 1);
   reconnect(rehearsal, master);
   await until('fence-lifted', 1);
   expect(await rehearsal.healthy()).toBe(master);
@@ -33,7 +33,7 @@ it('fences an isolated strict master, idle or busy, and lifts the fence when the
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 200);
   cutOff(rehearsal, master);
-  await until('fenced answering=', 2);
+  await until('fenced replying=', 2);
   // Writes must stop before a failover is possible, which is after down-after (3 s). On a busy machine, replies from
   // before the fence can arrive a little later.
   await sleep(200);
@@ -65,7 +65,7 @@ it('does not fence a strict master under load, during a fork, or during a full s
   expect(await writer.report()).toMatchObject({ lost: 0 });
   expect(masterTerms(writer.acks)).toEqual([master]);
   expect(timesLogged(rehearsal, master, 'fenced')).toBe(0);
-  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
 });
 
 // Here the other side of the partition is frozen. test/simulation/scenarios checks that clients find the new master
@@ -78,12 +78,12 @@ it('turns clients away from an isolated master for a few seconds, and then allow
   const named = () => rehearsal.view.sentinel(master, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster').catch(() => 0);
   const before = await named();
   cutOff(rehearsal, master);
-  await rehearsal.until(() => timesLogged(rehearsal, master, 'clients-sent-away') === 1, 'its clients stay');
+  await rehearsal.until(() => timesLogged(rehearsal, master, 'clients-redirected') === 1, 'its clients stay');
   await rehearsal.until(async () => (await named()) === 0, 'its Sentinel still answers');
   await rehearsal.until(async () => (await named()) !== 0, 'its Sentinel stays away');
   expect(await named()).toEqual(before);
   expect(await rehearsal.view.redis(master, 'GET', 'a')).toBe('1');
   reconnect(rehearsal, master);
   await rehearsal.healthy();
-  expect(timesLogged(rehearsal, master, 'clients-sent-away')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'clients-redirected')).toBe(1);
 });

@@ -51,5 +51,5 @@ it('runs with separate Sentinel pods and two servers', { tags: 'long' }, async (
   rehearsal.killServer(master);
   expect(await rehearsal.masterOtherThan(master)).toBe('cache-1');
   expect(await rehearsal.healthy()).toBe('cache-1');
-  expect(timesLogged(rehearsal, master, 'reason=server-gone')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
 });

@@ -15,7 +15,7 @@ it('kills a hung strict master before the failover, but not one that stalls for 
     await sleep(500);
   }
   expect(await rehearsal.view.role(master)).toBe('master');
-  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
 
   const epoch = await epochOf(rehearsal, master);
   const writer = rehearsal.writer();
@@ -24,8 +24,8 @@ it('kills a hung strict master before the failover, but not one that stalls for 
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
   // A killed master cannot resume, so its agent fails over before the Sentinels have marked it as down.
-  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(1);
-  expect(timesLogged(rehearsal, master, 'reason=server-gone')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
   expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });
@@ -52,6 +52,6 @@ it('leaves a hung non-strict master to Sentinel, even soon after a slow start, a
   rehearsal.killServer(master, 'SIGCONT');
   await rehearsal.until(async () => (await rehearsal.view.role(master)) === 'replica', 'the old master stays master');
   expect(await rehearsal.healthy()).toBe(heir);
-  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'server-killed')).toBe(0);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });

@@ -126,14 +126,14 @@ it('keeps the data files and points to the log if a server exits because of a mi
     rehearsal.killServer(pod);
   }
   for (const { pod, says } of faults) {
-    await untilLogged(rehearsal, 'put-back', [pod]);
+    await untilLogged(rehearsal, 'data-moved-back', [pod]);
     const container = rehearsal.container(pod, 'redis');
     const { restarts } = container;
     await rehearsal.until(() => container.restarts > restarts + 1, `${pod} is not tried again`);
     const folder = onVolume(rehearsal, pod, 'redis/appendonlydir');
     expect(readdirSync(folder)).not.toEqual([]);
     expect(existsSync(`${folder}.damaged`)).toBe(false);
-    expect(timesLogged(rehearsal, pod, 'put-aside files=')).toBe(1);
+    expect(timesLogged(rehearsal, pod, 'data-moved-aside files=')).toBe(1);
     expect(container.output()).toContain(says);
     await untilLogged(
       rehearsal,

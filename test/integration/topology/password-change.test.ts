@@ -16,7 +16,7 @@ it('a password rotation loses no write, and both passwords work until the rollin
     expect(await rehearsal.ready(pod)).toBe(true);
     expect(await accepting(rehearsal, OLD)).toBe(6);
   }
-  await untilLogged(rehearsal, 'password-used towards=all by=server,sentinel');
+  await untilLogged(rehearsal, 'password-used by=server,sentinel');
   expect([await accepting(rehearsal, OLD), await accepting(rehearsal, NEW)]).toEqual([6, 6]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, master)).toBe(epoch);

@@ -21,7 +21,7 @@ it('fails over and switches over while only one pod has the new password', async
   expect([await accepting(rehearsal, OLD), await accepting(rehearsal, NEW)]).toEqual([6, 2]);
 
   await rehearsal.replacePod(second);
-  expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
+  expect(timesLogged(rehearsal, second, 'switchover-completed')).toBe(1);
   // The replacement pod has only the new password.
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   const third = await rehearsal.healthy();

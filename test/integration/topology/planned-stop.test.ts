@@ -38,7 +38,7 @@ it('switches over even if the master has reached maxclients', { tags: 'long' }, 
   for (const socket of fillers) socket.destroy();
   const heir = await rehearsal.healthy();
   expect(heir).not.toBe(master);
-  expect(timesLogged(rehearsal, master, 'handed-over')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'switchover-completed')).toBe(1);
   expect(await kept(rehearsal, heir)).toBe(ALL);
 });
 
@@ -59,7 +59,7 @@ it('stops a replica as soon as it has written its initial AOF, without a switcho
   // The pod must not need its whole grace period of 60 s.
   expect(performance.now() - started).toBeLessThan(30_000);
   expect(await rehearsal.view.role(master)).toBe('master');
-  expect(timesLogged(rehearsal, replica, 'hand-over from=')).toBe(0);
+  expect(timesLogged(rehearsal, replica, 'switchover-started from=')).toBe(0);
   rehearsal.start([replica]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
@@ -82,7 +82,7 @@ it('waits for lagging replicas despite repeated SIGTERMs, and logs that no repli
     rehearsal.servers.map((pod) => rehearsal.log(pod, 'sentinel').split('+sdown master').length - 1);
   const before = consideredDown();
   const gone = rehearsal.deletePod(master);
-  await rehearsal.until(() => timesLogged(rehearsal, master, 'no-heir') > 0, 'it hands over');
+  await rehearsal.until(() => timesLogged(rehearsal, master, 'no-eligible-replica') > 0, 'it hands over');
   // The launcher repeats SIGTERM every second. Meanwhile, the Sentinels could mark the master as down after 3 s,
   // because the write pause blocks their PUBLISH.
   await sleep(7000);

@@ -38,17 +38,19 @@ it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them
   expect(await rehearsal.healthy()).toBe(master);
   expect(await identities()).toEqual(before);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
-  expect(timesLogged(rehearsal, master, `remembered master=${rehearsal.sites.addressOf(master)}`)).toBeGreaterThan(1);
+  expect(
+    timesLogged(rehearsal, master, `sentinel-state-restored master=${rehearsal.sites.addressOf(master)}`),
+  ).toBeGreaterThan(1);
 
   const other = rehearsal.servers.find((pod) => pod !== master) ?? '';
   // The agent may already have adopted the others' master at the very first start.
-  const adopted = timesLogged(rehearsal, other, 'adopted master=');
+  const adopted = timesLogged(rehearsal, other, 'sentinel-state-adopted master=');
   await rehearsal.crashPod(other);
   rehearsal.loseVolume(other);
   rehearsal.start([other]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, other)).toBe(epoch);
-  expect(timesLogged(rehearsal, other, 'adopted master=')).toBe(adopted + 1);
+  expect(timesLogged(rehearsal, other, 'sentinel-state-adopted master=')).toBe(adopted + 1);
 
   // No stale Sentinel counts as a voter, so a failover still succeeds.
   await rehearsal.crashPod(master);
@@ -71,10 +73,11 @@ it('a Sentinel that reports the wrong master in the current epoch is corrected w
   await rehearsal.until(async () => (await named()) === master, 'it is not settled', { timeoutMs: 30_000 });
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, wrong)).toBe(epoch + 2);
-  expect(timesLogged(rehearsal, master, 'settled-disagreement')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'disagreement-resolved')).toBe(1);
   expect(await kept(rehearsal, master)).toBe(ALL);
   for (const pod of rehearsal.servers) {
-    for (const word of ['switched', 'demote', 'proclaimed']) expect(timesLogged(rehearsal, pod, word)).toBe(0);
+    for (const word of ['failover-completed', 'demote', 'promotion-announced'])
+      expect(timesLogged(rehearsal, pod, word)).toBe(0);
   }
 });
 
@@ -100,13 +103,14 @@ it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAO
   await rehearsal.view.redis(replica, 'REPLICAOF', 'NO', 'ONE');
   // The Sentinels make it a replica again.
   expect(await rehearsal.healthy()).toBe(first);
-  const proclaimed = () => rehearsal.servers.filter((pod) => timesLogged(rehearsal, pod, 'proclaimed epoch=') > 0);
-  expect(proclaimed()).toEqual([]);
+  const announced = () =>
+    rehearsal.servers.filter((pod) => timesLogged(rehearsal, pod, 'promotion-announced epoch=') > 0);
+  expect(announced()).toEqual([]);
 
   // Stop the agents until a Sentinel has promoted a replica, or they would fail over first. Sentinel detects the
   // promotion with its next INFO, within 1 s, and sometimes does so before the agent, so retry.
   let master = first;
-  for (let round = 0; round < 5 && proclaimed().length === 0; round++) {
+  for (let round = 0; round < 5 && announced().length === 0; round++) {
     const others = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of others) rehearsal.signalAgent(pod, 'SIGSTOP');
     await rehearsal.crashPod(master);
@@ -116,5 +120,5 @@ it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAO
     expect(await rehearsal.healthy()).toBe(heir);
     master = heir;
   }
-  expect(proclaimed().length).toBeGreaterThan(0);
+  expect(announced().length).toBeGreaterThan(0);
 });

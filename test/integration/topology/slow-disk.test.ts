@@ -41,6 +41,6 @@ it.skipIf(!mayTrace)('does not kill a strict master that replies slowly because 
   expect(await epochOf(rehearsal, master)).toBe(epoch);
   for (const pod of rehearsal.servers) {
     expect(restarts(rehearsal, pod)).toBe(0);
-    expect(timesLogged(rehearsal, pod, 'ended-server')).toBe(0);
+    expect(timesLogged(rehearsal, pod, 'server-killed')).toBe(0);
   }
 });

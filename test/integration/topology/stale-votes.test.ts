@@ -39,7 +39,7 @@ it.skipIf(!hasEngine('valkey'))(
     const isForgotten = async () => (await votesCounted(rehearsal)).length === 0;
     await rehearsal.until(isForgotten, 'votes are still counted', { timeoutMs: FORGOTTEN_MS });
     await rehearsal.healthy();
-    const ended = rehearsal.sentinels.map((pod) => timesLogged(rehearsal, pod, 'counts-votes-that-are-over'));
+    const ended = rehearsal.sentinels.map((pod) => timesLogged(rehearsal, pod, 'stale-votes'));
     if (forgets()) expect(ended).toEqual([0, 0, 0]);
     else expect(Math.max(...ended)).toBe(1);
   },

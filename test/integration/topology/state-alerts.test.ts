@@ -143,7 +143,7 @@ describe.runIf(PROMETHEUS)(
       await firesFor(prometheus, rehearsal, 'CertificateIgnored', () => renewed());
 
       renewed(...own, own, 13);
-      await firesFor(prometheus, rehearsal, 'CertificateEnds', () => renewed());
+      await firesFor(prometheus, rehearsal, 'CertificateExpiring', () => renewed());
       await rehearsal.healthy();
     });
   },

@@ -38,7 +38,7 @@ it('derives the status from the agents: healthy, or unhealthy while a replica ha
   };
   const healthy = await until({ verdict: 'healthy', master });
   expect(healthy?.servers.map(({ role }) => role).sort()).toEqual(['master', 'replica', 'replica']);
-  expect(healthy?.sentinels.map(({ names }) => names)).toEqual([master, master, master]);
+  expect(healthy?.sentinels.map(({ master }) => master)).toEqual([master, master, master]);
 
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   rehearsal.killServer(replica, 'SIGSTOP');

@@ -94,8 +94,8 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
     const second = await rehearsal.masterOtherThan(first);
     expect(await rehearsal.healthy()).toBe(second);
     // The master's agent detects the kill immediately, and does not wait for the Sentinels' down-after.
-    await untilLogged(rehearsal, 'reason=server-gone', [first]);
-    expect(timesLogged(rehearsal, first, 'reason=server-gone')).toBe(1);
+    await untilLogged(rehearsal, 'reason=server-exited', [first]);
+    expect(timesLogged(rehearsal, first, 'reason=server-exited')).toBe(1);
     await go();
 
     await Promise.all(rehearsal.servers.map((pod) => rehearsal.container(pod, 'agent').terminate(0)));
@@ -123,7 +123,7 @@ it.skipIf(!hasOpenssl())(
     await tell('SET', masterName, 'auth-pass', password);
     expect(await forms(rehearsal)).toEqual(['address', 'name']);
 
-    await untilLogged(rehearsal, 'ended-sentinel reason=tells-addresses', [pod]);
+    await untilLogged(rehearsal, 'sentinel-killed reason=announces-ip-addresses', [pod]);
     expect(await rehearsal.healthy()).toBe(master);
     expect(await forms(rehearsal)).toEqual(['name']);
     const restarts = rehearsal.pods.map((one) => rehearsal.container(one, 'sentinel').restarts);

@@ -35,7 +35,7 @@ describe.skipIf(!hasOpenssl())('a topology with TLS (needs openssl)', () => {
     await new Promise((resolve) => setTimeout(resolve, 8000));
     expect(await rehearsal.view.master()).toBe(master);
     expect(rehearsal.pods.map((each) => rehearsal.container(each, 'redis').restarts)).toEqual([0, 0, 0]);
-    expect(logs(rehearsal)).not.toMatch(/ended-server|switched |demote/);
+    expect(logs(rehearsal)).not.toMatch(/server-killed|failover-completed |demote/);
   });
 
   it('keeps its data when it is stopped without TLS and started with TLS', async () => {

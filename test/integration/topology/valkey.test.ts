@@ -21,8 +21,8 @@ it.skipIf(!found)(
     const second = await rehearsal.healthy();
     await rehearsal.replacePod(second);
     expect(await rehearsal.healthy()).not.toBe(second);
-    await untilLogged(rehearsal, 'handed-over', [second]);
-    expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
+    await untilLogged(rehearsal, 'switchover-completed', [second]);
+    expect(timesLogged(rehearsal, second, 'switchover-completed')).toBe(1);
     expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
   },

@@ -58,7 +58,7 @@ describe.each(PROFILES)('profile %s', (profile) => {
       topology.delete(0);
       expect(topology.writesResume(2000), topology.lines.join('\n')).toBeLessThan(2000);
       topology.becomesHealthy();
-      expect(topology.logged('handed-over'), topology.lines.join('\n')).toBe(1);
+      expect(topology.logged('switchover-completed'), topology.lines.join('\n')).toBe(1);
       expect(topology.lost).toEqual({ acknowledged: 0, confirmed: 0 });
     }
   });
@@ -88,7 +88,7 @@ describe('profile strict', () => {
       const { maxLag } = topology.world.engine;
       expect(topology.writesResume(maxLag + 1500), topology.lines.join('\n')).toBeLessThan(maxLag + 1500);
       topology.run(25_000);
-      expect(topology.logged('ended-server', 'agent-0')).toBe(1);
+      expect(topology.logged('server-killed', 'agent-0')).toBe(1);
       expect(topology.failovers).toBe(1);
       expect(topology.violations).toEqual([]);
       expect(topology.lost.confirmed).toBe(0);
@@ -101,7 +101,7 @@ describe('profile strict', () => {
       topology.slowDisks(700);
       const before = topology.world.ledger.acknowledged;
       topology.run(30_000);
-      expect(topology.logged('ended-server'), topology.lines.join('\n')).toBe(0);
+      expect(topology.logged('server-killed'), topology.lines.join('\n')).toBe(0);
       expect(topology.failovers).toBe(0);
       expect(topology.world.ledger.acknowledged).toBeGreaterThan(before + 10);
     }

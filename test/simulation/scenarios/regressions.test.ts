@@ -204,7 +204,7 @@ describe.each(['strict', 'default', 'cache'] as const)(
         topology.run(20_000);
         topology.becomesHealthy(undefined, there.includes(2) ? [] : [2]);
         expect(topology.failovers, topology.lines.join('\n')).toBe(0);
-        expect(topology.logged('settled-disagreement'), topology.lines.join('\n')).toBe(1);
+        expect(topology.logged('disagreement-resolved'), topology.lines.join('\n')).toBe(1);
         if (there.includes(2)) {
           topology.kill(0);
           expect(topology.writesResume(), topology.lines.join('\n')).toBeLessThan(1000);

@@ -78,7 +78,7 @@ export class PodFolders {
   }
 
   /** Runs a script of src/constructs/agent/scripts as the kubelet does. */
-  start(script: 'launch.sh' | 'hand-over.sh', ...args: string[]): Running {
+  start(script: 'launch.sh' | 'switchover.sh', ...args: string[]): Running {
     const [program = '', ...rest] = [...this.prefix, this.shell, join(SCRIPTS, script), ...args];
     const child = spawn(program, rest, {
       env: this.env,

@@ -3,8 +3,8 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import program from 'program:programs/agent/main.ts';
 import { onTestFinished } from 'vitest';
-import handOver from '../../../src/constructs/agent/scripts/hand-over.sh';
 import launch from '../../../src/constructs/agent/scripts/launch.sh';
+import switchover from '../../../src/constructs/agent/scripts/switchover.sh';
 import { ask, type Endpoint } from '../../../src/redis/connection.js';
 import { parseInfo } from '../../../src/redis/info.js';
 import { freshAddress } from './addresses.js';
@@ -48,7 +48,7 @@ export function makePods(options: PodsOptions = {}): Pod[] {
   mkdirSync(config);
   writeFileSync(join(config, 'agent.cjs'), program);
   writeFileSync(join(config, 'launch.sh'), launch);
-  writeFileSync(join(config, 'hand-over.sh'), handOver);
+  writeFileSync(join(config, 'switchover.sh'), switchover);
   writeFileSync(join(config, 'redis.conf'), options.redisConf ?? REDIS_CONF);
   writeFileSync(join(config, 'sentinel.conf'), SENTINEL_CONF);
   const addresses = Array.from({ length: count }, freshAddress);

@@ -23,7 +23,7 @@ test('a healthy topology has no findings and complete table rows', () => {
     { pod: 'cache-1', role: 'replica', offset: 4900, behind: 100, lagMs: 0, link: 'up', priority: 100 },
     { pod: 'cache-2', role: 'replica' },
   ]);
-  expect(sentinels).toEqual([0, 1, 2].map((i) => ({ pod: `cache-${i}`, names: 'cache-0', epoch: 4, flags: [] })));
+  expect(sentinels).toEqual([0, 1, 2].map((i) => ({ pod: `cache-${i}`, master: 'cache-0', epoch: 4, flags: [] })));
 });
 
 test('an outdated version is a warning and does not change the verdict', () => {
@@ -293,9 +293,9 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
   ],
 ];
 
-test.each(CASES)('%s', (_, deviation, verdict, what) => {
+test.each(CASES)('%s', (_, deviation, verdict, message) => {
   const evaluation = evaluate(observed(deviation));
-  expect(evaluation.findings.map((finding) => finding.what)).toEqual(what);
+  expect(evaluation.findings.map((finding) => finding.message)).toEqual(message);
   expect(evaluation.verdict).toBe(verdict);
   expect(evaluation.findings.filter(({ fix }) => fix === '')).toEqual([]);
 });
@@ -332,7 +332,7 @@ test('separate Sentinels are listed by their own pod names', () => {
     ],
   });
   expect(evaluation).toMatchObject({ verdict: 'healthy', master: 'cache-0' });
-  expect(evaluation.sentinels.map(({ pod, names }) => [pod, names])).toEqual(
+  expect(evaluation.sentinels.map(({ pod, master }) => [pod, master])).toEqual(
     [0, 1, 2].map((i) => [`cache-sentinel-${i}`, 'cache-0']),
   );
 });
@@ -340,7 +340,7 @@ test('separate Sentinels are listed by their own pod names', () => {
 test('other agents supply the state of a pod whose agent does not reply', () => {
   const { servers, sentinels } = evaluate(observed({ agents: { 1: null } }));
   expect(servers[1]).toMatchObject({ role: 'replica', link: 'up' });
-  expect(sentinels[1]).toMatchObject({ names: 'cache-0' });
+  expect(sentinels[1]).toMatchObject({ master: 'cache-0' });
 });
 
 test("parses infinite timestamps in an agent's status, and rejects unknown formats", () => {
@@ -417,9 +417,11 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
     'is not ready (its node may be gone)',
     /^kubectl describe/,
   ],
-])('gives the problem and fix, if any, for %s', (_, item, ready, what, fix) => {
+])('gives the problem and fix, if any, for %s', (_, item, ready, message, fix) => {
   const problem = podProblem(item, ready);
-  expect(problem && described('cache-0', problem)).toEqual(what && { what, fix: expect.stringMatching(fix ?? '') });
+  expect(problem && described('cache-0', problem)).toEqual(
+    message && { message, fix: expect.stringMatching(fix ?? '') },
+  );
 });
 
 test('the text output has a table of servers, a table of Sentinels, and the findings', () => {
@@ -436,7 +438,7 @@ cache-0   cache-0  4      up
 cache-1   cache-0  4      up
 cache-2   cache-0  4      up
 
-wrong  Replica cache-1 is not connected to cache-0.
+error  Replica cache-1 is not connected to cache-0.
   to fix: kubectl logs cache-1 -c redis --tail=20`);
 });
 
@@ -460,7 +462,7 @@ test('a password rotation is shown while in progress, and a user without a passw
     observed({ agents: { 0: of('no password'), 1: of('one password'), 2: of('one password') } }),
   );
   expect(lacking.verdict).toBe('unhealthy');
-  expect(lacking.findings.map(({ what }) => what)).toEqual([
+  expect(lacking.findings.map(({ message }) => message)).toEqual([
     "The user 'shop' has no password on cache-0, so it cannot log in.",
   ]);
 });
@@ -494,6 +496,6 @@ test.each([
   (kubernetes, tls, times) => {
     const certificate = { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' };
     const { findings } = evaluate({ ...observed({ agents: { 0: tls ? { certificate } : {} } }), kubernetes });
-    expect(findings.filter(({ what }) => what.includes('kubelet'))).toHaveLength(times);
+    expect(findings.filter(({ message }) => message.includes('kubelet'))).toHaveLength(times);
   },
 );

@@ -99,8 +99,8 @@ describe('status', () => {
       'logs restore': { out },
     });
     const { stdout } = await standIn.run('status', 'cache', '--json');
-    const { movingPhase = 'none', moving = '' } = JSON.parse(stdout);
-    expect(`${movingPhase}: ${moving}`).toMatch(told);
+    const { transferPhase = 'none', transfer = '' } = JSON.parse(stdout);
+    expect(`${transferPhase}: ${transfer}`).toMatch(told);
     expect(stdout.includes('data is not being copied')).toBe(phase === 'Failed');
   });
 

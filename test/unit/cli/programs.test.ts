@@ -36,7 +36,10 @@ describe('export-programs', () => {
     expect(readFileSync(join(cwd, 'good/config/launch.sh'), 'utf8')).toBe(RELEASE_FILES['launch.sh']);
 
     appendFileSync(join(programs, 'agent.cjs'), ';');
-    expect(install('bad')).toMatchObject({ status: 1, stderr: expect.stringContaining('has other programs') });
+    expect(install('bad')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('do not match these manifests'),
+    });
     expect(readdirSync(join(cwd, 'bad/config'))).toEqual([]);
   });
 

@@ -65,7 +65,7 @@ async function findings(
   return evaluate({ ...observed(deviation), objects: seen, target: { namespace: 'shop' }, ...observation }).findings;
 }
 
-const texts = async (...args: Parameters<typeof findings>) => (await findings(...args)).map(({ what }) => what);
+const texts = async (...args: Parameters<typeof findings>) => (await findings(...args)).map(({ message }) => message);
 const unchanged: Change = (object) => object;
 
 test('a complete topology has no findings', async () => {
@@ -102,10 +102,10 @@ test('a missing Secret hides the pods that wait for it, and comes with the comma
   const deviation = { agents: [agent, agent, agent], pods: [pod, pod, pod] };
   const [first, ...others] = await findings(without('Secret cache-auth'), { deviation, isReady: false });
   expect(first).toMatchObject({
-    what: 'Secret cache-auth is missing.',
+    message: 'Secret cache-auth is missing.',
     fix: 'kubectl -n shop create secret generic cache-auth --from-file=password=FILE',
   });
-  expect(others.filter(({ what }) => /cache-\d/.test(what))).toEqual([]);
+  expect(others.filter(({ message }) => /cache-\d/.test(message))).toEqual([]);
 });
 
 test('a missing object does not hide an unrelated fault', async () => {
@@ -141,8 +141,8 @@ test('Sentinels that return a dead address are reported once', async () => {
 
 test('a kind that the user may not read is a warning, and the other kinds are still checked', async () => {
   expect(await findings(without('ServiceAccount cache'), { forbidden: 'Secret' })).toMatchObject([
-    { kind: 'wrong', what: 'ServiceAccount cache is missing.' },
-    { kind: 'warning', what: expect.stringContaining('may not read them: Secret') },
+    { kind: 'error', message: 'ServiceAccount cache is missing.' },
+    { kind: 'warning', message: expect.stringContaining('may not read them: Secret') },
   ]);
 });
 
@@ -158,7 +158,7 @@ describe('a pod that cannot be scheduled', () => {
   ])('because %s', (reason, fix) => {
     const why = `0/3 nodes are available: ${reason}`;
     expect(described('cache-0', { kind: 'without-node', why: `${why}. ${PREEMPTION}` })).toEqual({
-      what: `cannot be scheduled: ${why}`,
+      message: `cannot be scheduled: ${why}`,
       fix: expect.stringContaining(fix),
     });
   });

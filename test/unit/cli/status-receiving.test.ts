@@ -33,9 +33,9 @@ test.each([
   ['a replica without a link', judged({}, { 1: { linkUp: false } }), 'healthy', 'cache-1 has no link to server 0'],
   ['a master', judged({}, { 1: { role: 'master' } }), 'unhealthy', 'cache-1 is master although'],
   ['one active member', judged({}, {}, { ...RECEIVING, phase: 'active' }), 'unhealthy', 'There is no master'],
-])('%s is reported', (_, { verdict, findings }, expectedVerdict, what) => {
+])('%s is reported', (_, { verdict, findings }, expectedVerdict, message) => {
   expect(verdict).toBe(expectedVerdict);
-  expect(findings[0]?.what).toContain(what);
+  expect(findings[0]?.message).toContain(message);
 });
 
 const STANDBY: BridgeStatus = {
@@ -56,7 +56,12 @@ test.each<[string, ObservedBridge | undefined, string, string]>([
   ],
   ['that lags', { ...STANDBY, lagSeconds: 61 }, 'degraded', 'the standby is not in sync'],
   ['without a link', { ...STANDBY, state: 'disconnected', peer: undefined }, 'degraded', 'cannot be reached'],
-  ['that is blocked', { ...STANDBY, state: 'blocked' }, 'unhealthy', 'the sites need a decision'],
+  [
+    'that is blocked',
+    { ...STANDBY, state: 'blocked' },
+    'unhealthy',
+    'the two sites are in conflict, which you must resolve',
+  ],
   ['whose bridge is down', { error: 'The bridge does not reply.' }, 'degraded', 'The bridge does not reply.'],
   ['without a bridge', undefined, 'unhealthy', 'has no bridge'],
 ])('the status of a standby %s', (_, bridge, verdict, text) => {

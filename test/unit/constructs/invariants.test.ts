@@ -219,7 +219,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     expect(Object.keys(agent.data)).toEqual(['agent.cjs', 'agent.cjs.part1']);
     for (const { name, text } of SCRIPTS) expect(data[name], name).toBe(text);
     const ofUsers = props.auth?.users || props.backup ? ['sentinel-users.acl', 'users.acl'] : [];
-    const always = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
+    const always = ['launch.sh', 'redis.conf', 'sentinel.conf', 'switchover.sh'];
     expect(Object.keys(data).sort()).toEqual([...always, ...ofUsers].sort());
     for (const configMap of all('ConfigMap')) {
       // ConfigMaps that other applications refer to by name have no hash, so they must be mutable.

@@ -187,14 +187,14 @@ describe('the pods', () => {
   test('switch over before a server stops, and allow an agent one minute of failed liveness probes', () => {
     const [agent] = pod.initContainers;
     const [redis] = pod.containers;
-    expect(redis.lifecycle.preStop.exec.command).toEqual(['/bin/sh', '/etc/redis-sentinel/config/hand-over.sh']);
+    expect(redis.lifecycle.preStop.exec.command).toEqual(['/bin/sh', '/etc/redis-sentinel/config/switchover.sh']);
     expect(agent.livenessProbe.periodSeconds * agent.livenessProbe.failureThreshold).toBe(60);
   });
 
   test('run only files that the ConfigMaps contain', () => {
     const files = JSON.stringify(pod).matchAll(/"\/etc\/redis-sentinel\/config\/([\w.-]+)"/g);
     const names = new Set([...files].map(([, name]) => name ?? ''));
-    expect([...names].sort()).toEqual(['agent.cjs', 'hand-over.sh', 'launch.sh']);
+    expect([...names].sort()).toEqual(['agent.cjs', 'launch.sh', 'switchover.sh']);
     const held = synth()
       .all('ConfigMap')
       .flatMap(({ data }) => Object.keys(data));

@@ -19,7 +19,7 @@ export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
     }),
     graph({
       title: 'Standby lag',
-      description: 'A forced promotion loses at most the writes of this time.',
+      description: 'A forced promotion loses at most this many seconds of writes.',
       unit: 's',
       ...over('lag_seconds', 'lag'),
     }),

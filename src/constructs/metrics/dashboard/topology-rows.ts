@@ -30,7 +30,7 @@ function now(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow {
     title: 'Alerts',
     width: 12,
     queries: [{ expr: new SeriesSelectors(monitored).other('ALERTS', { alertstate: 'firing' }) }],
-    columns: { alertname: 'alert', pod: 'pod', who: 'process', severity: 'severity' },
+    columns: { alertname: 'alert', pod: 'pod', process: 'process', severity: 'severity' },
     value: 'firing',
   });
   return {
@@ -58,12 +58,12 @@ function now(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow {
       stat({
         ...outOf('Replicas in sync', servers - 1, 1),
         width: 3,
-        queries: [{ expr: of('max', 'replicas_in_step') }],
+        queries: [{ expr: of('max', 'replicas_in_sync') }],
       }),
       stat({
         ...outOf('Sentinels', sentinels, Math.floor(sentinels / 2) + 1),
         width: 3,
-        queries: [{ expr: of('max', 'sentinels_answering') }],
+        queries: [{ expr: of('max', 'sentinels_reachable') }],
       }),
       stat({
         title: 'Failovers, 24 h',
@@ -89,7 +89,7 @@ function now(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow {
         width: 24,
         unit: 's',
         queries: [{ expr: series.agent('waiting_seconds') }],
-        columns: { pod: 'pod', who: 'process', reason: 'reason' },
+        columns: { pod: 'pod', process: 'process', reason: 'reason' },
         value: 'duration',
       }),
     ],
@@ -147,7 +147,7 @@ function failovers(monitored: MonitoredTopology): DashboardRow {
         unit: 's',
         queries: [
           { expr: `max by (pod) (${series.agent('last_failover_seconds')})`, legend: 'failover, by {{pod}}' },
-          { expr: `max by (pod) (${series.agent('last_hand_over_seconds')})`, legend: 'switchover, by {{pod}}' },
+          { expr: `max by (pod) (${series.agent('last_switchover_seconds')})`, legend: 'switchover, by {{pod}}' },
         ],
       }),
       table({
@@ -163,7 +163,7 @@ function failovers(monitored: MonitoredTopology): DashboardRow {
         description: 'How often in the last hour a server did not reply for half a second or longer.',
         width: 6,
         unit: 'none',
-        queries: by('pod', `max by (pod) (increase(${series.agent('server_silences_total')}[1h]))`),
+        queries: by('pod', `max by (pod) (increase(${series.agent('server_unresponsive_total')}[1h]))`),
       }),
     ],
   };

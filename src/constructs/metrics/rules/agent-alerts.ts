@@ -29,7 +29,7 @@ function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, dur
   const refused: AlertProps = {
     name: 'WritesRefused',
     severity: 'critical',
-    expr: `max ${BY_TOPOLOGY} (${series.agent('replicas_in_step')}) < ${thresholds.limit('min_replicas_to_write')}`,
+    expr: `max ${BY_TOPOLOGY} (${series.agent('replicas_in_sync')}) < ${thresholds.limit('min_replicas_to_write')}`,
     forSeconds: durations.forMaster,
     summary: `refuses writes: {{ $value }} replicas are in sync, and it needs ${thresholds.text('min_replicas_to_write')}`,
     description:
@@ -61,7 +61,7 @@ function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, dur
       forSeconds: durations.forMaster,
       summary: 'has {{ $value }} masters',
       description:
-        'More than one server has the master role (split brain). The Sentinels name only one of them. Writes to any other master are lost when it becomes a replica.',
+        'More than one server has the master role (split brain). The Sentinels report only one of them. Writes to any other master are lost when it becomes a replica.',
     },
     ...(minReplicasToWrite > 0 ? [refused] : []),
     ...(fence ? [fenced] : []),
@@ -162,7 +162,7 @@ function serverStateAlerts(
         'A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.',
     },
     {
-      name: 'ClockOff',
+      name: 'ClockSkew',
       severity: 'warning',
       expr: `max ${BY_POD} (abs(${series.agent('server_clock_ahead_seconds')})) > ${MAX_CLOCK_OFFSET_S}`,
       // This gives a node that has just started time to set its clock.
@@ -205,7 +205,7 @@ function sentinelAlerts(
   const thresholds = new Thresholds(monitored);
   const sentinels = thresholds.text('sentinels');
   // The maximum is used, so that one isolated agent does not raise the alert.
-  const answering = `max ${BY_TOPOLOGY} (${series.agent('sentinels_answering')})`;
+  const answering = `max ${BY_TOPOLOGY} (${series.agent('sentinels_reachable')})`;
   return [
     {
       name: 'NoSentinelMajority',
@@ -246,7 +246,7 @@ function certificateAlerts(
   const left = `min ${BY_POD} (${series.agent('certificate_expires_timestamp_seconds')}) - time()`;
   return [
     {
-      name: 'CertificateEnds',
+      name: 'CertificateExpiring',
       severity: 'warning',
       expr: `${left} < ${MIN_VALIDITY_DAYS * 86_400}`,
       forSeconds: durations.forPod,
@@ -281,17 +281,17 @@ function agentHealthAlerts(
 ): AlertProps[] {
   const thresholds = new Thresholds(monitored);
   const agents = series.agent('build_info');
-  const waiting = 'printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, who=%q}"';
-  const reason = `{{ range query (${waiting} $labels.namespace $labels.pod $labels.who) }}{{ .Labels.reason }}{{ end }}`;
+  const waiting = 'printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}"';
+  const reason = `{{ range query (${waiting} $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}`;
   return [
     {
       name: 'Waiting',
       severity: 'warning',
       // The metric keeps counting when the reason changes, so one alert covers all reasons.
-      expr: `max by (namespace, topology, pod, who) (${series.agent('waiting_seconds')}) > ${LONG_WAIT_SECONDS}`,
+      expr: `max by (namespace, topology, pod, process) (${series.agent('waiting_seconds')}) > ${LONG_WAIT_SECONDS}`,
       forSeconds: 0,
       isPerPod: true,
-      summary: 'has kept its {{ $labels.who }} waiting for {{ $value | humanizeDuration }}',
+      summary: 'has a process ({{ $labels.process }}) that has been waiting for {{ $value | humanizeDuration }}',
       description: `A server, Sentinel or agent has been waiting for more than five minutes. Reason: ${reason}`,
     },
     {

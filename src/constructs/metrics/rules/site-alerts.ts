@@ -38,7 +38,7 @@ export function siteAlerts(monitored: MonitoredTopology): AlertProps[] {
       severity: 'critical',
       expr: ['blocked', 'split-brain', 'no-active-site'].map(inState).join(' or '),
       forSeconds: durations.atLeast(60),
-      summary: 'and its other site need a decision',
+      summary: 'is in conflict with its other site',
       description:
         'Both sites accept writes, neither does, or their data has diverged. The sites never resolve this on their own.',
     },

@@ -42,7 +42,7 @@ export class Engines {
     const run = this.redis.waits;
     if (!run) return;
     const { settings, plan, passwords, accounts, tlsStore, log } = this.context;
-    if (setAside) log(event('put-aside', { files: await this.volume.setAside(), reason: 'cannot-be-read' }));
+    if (setAside) log(event('data-moved-aside', { files: await this.volume.setAside(), reason: 'unreadable' }));
     const common = await readFile(join(settings.configDir, 'redis.conf'), 'utf8');
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);

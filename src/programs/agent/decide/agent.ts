@@ -43,7 +43,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const receiving = decideReceiving(observed, memory, round);
   if (receiving) return receiving;
 
-  const otherSide = round.add('other-side', decideClientRedirect(observed, memory.otherSide));
+  const otherSide = round.add('client-redirect', decideClientRedirect(observed, memory.otherSide));
   const watched = { sentinel: memory.sentinel, durable };
   const staysAway = otherSide.isAway && observed.sentinel.state === 'waiting';
   const sentinel = round.add(
@@ -53,7 +53,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
       : decideSentinel(withPromotedSentinel(observed), watched),
   );
   durable = sentinel.durable;
-  const spinning = round.add('spinning', decideBusyLoop(observed, memory.spinning));
+  const spinning = round.add('busy-loop', decideBusyLoop(observed, memory.spinning));
   if (!plan.hasServer) {
     const isWaiting = observed.sentinel.state === 'waiting' && sentinel.sentinel.startedAt === undefined;
     const reason = isWaiting ? round.reasonOf('sentinel') : undefined;
@@ -66,7 +66,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   // If the pod is stopped during a manually requested switchover, that switchover finishes first.
   const handOver = requested.switchover.request
     ? requested.handOver
-    : round.add('hand-over', decidePlannedStop(observed, requested.handOver, nextNumber));
+    : round.add('planned-stop', decidePlannedStop(observed, requested.handOver, nextNumber));
   const paused = { resume: memory.resume, durable: requested.durable };
   const resumed = round.add('resume', decideResume(observed, paused, isSwitchingOver(handOver), nextNumber));
   durable = resumed.durable;
@@ -76,9 +76,12 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const started = round.add('start', holdStart(observed, starting) ?? decideStart(observed, starting, nextNumber));
   const { start } = started;
   durable = started.durable;
-  const maintenance = round.add('care', decideMaintenance(observed, { care: memory.care, durable }, undisturbed));
+  const maintenance = round.add(
+    'maintenance',
+    decideMaintenance(observed, { care: memory.care, durable }, undisturbed),
+  );
   durable = maintenance.durable;
-  const isolated = round.add('cut-off', decideIsolation(observed, { cutOff: memory.cutOff, durable }));
+  const isolated = round.add('isolation', decideIsolation(observed, { cutOff: memory.cutOff, durable }));
   durable = isolated.durable;
   const fenced = round.add(
     'fence',
@@ -90,7 +93,10 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   if (leased.hasRunOut) durable = { ...durable, fenced: true };
   const staleRole = round.add('stale-role', decideStaleRole(observed, memory.staleRole, durable.fenced));
   const nodeLoss = round.add('node-loss', decideNodeLoss(observed, memory.nodeLoss, nextNumber));
-  const held = round.add('held', decideBlockedConnections(observed, memory.held, handOver, durable.fenced));
+  const held = round.add(
+    'blocked-connections',
+    decideBlockedConnections(observed, memory.held, handOver, durable.fenced),
+  );
   const hang = round.add('hang', decideHang(observed, memory.hang, durable.seenAsMaster));
   const busy = round.add('busy', decideBusy(observed, memory.busy, durable.seenAsMaster, nextNumber));
   const turnedFrom = maintenance.care.role === 'master' ? followed : undefined;
@@ -107,7 +113,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   durable = candidacyState.durable;
   const isOurs = [memory.takeover, memory.candidacy].some(({ switching, promoted }) => switching ?? promoted);
   const announcement = round.add(
-    'proclamation',
+    'announcement',
     decideAnnouncement(observed, memory.proclamation, turnedFrom, isOurs, nextNumber),
   );
   const disagreement = round.add(
@@ -118,7 +124,10 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     'foreign-master',
     decideForeignMaster(observed, memory.foreignMaster, !isSwitchingOver(handOver), nextNumber),
   );
-  const stuck = round.add('stuck', decideStuckFailover(observed, memory.stuck, durable.candidate !== undefined));
+  const stuck = round.add(
+    'stuck-failover',
+    decideStuckFailover(observed, memory.stuck, durable.candidate !== undefined),
+  );
   const incarnationId = round.hasOrdered('save-incarnation')
     ? memory.incarnationId
     : round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));

@@ -92,8 +92,8 @@ export function decideAnnouncement(
     memory: {},
     orders: announceMaster(observed, plan.me, elected.epoch, nextNumber()),
     needs: { sentinels: 100 },
-    why: 'proclaimed',
-    log: [event('proclaimed', { epoch: elected.epoch, elected: `${ordinal}`, oldMaster: old })],
+    why: 'announced the promotion',
+    log: [event('promotion-announced', { epoch: elected.epoch, elected: `${ordinal}`, oldMaster: old })],
   };
 }
 
@@ -123,6 +123,6 @@ function isPromotedByAgent(
     orders: announceMaster(observed, plan.me, epoch, nextNumber()),
     needs: { sentinels: 100 },
     why: 'announced the promotion, because the promoting agent did not',
-    log: [event('proclaimed', { epoch, elected: 'agent', oldMaster: old })],
+    log: [event('promotion-announced', { epoch, elected: 'agent', oldMaster: old })],
   };
 }

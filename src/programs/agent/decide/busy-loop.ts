@@ -53,6 +53,6 @@ export function decideBusyLoop(observed: ObservedState, memory: BusyLoopMemory):
     orders: [{ do: 'reconnect-sentinel' }],
     needs: { cpu: everyMs },
     why: 'the Sentinel is in a busy loop',
-    log: [event('sentinel-reconnects', { reason: 'spins', cpuPercent: Math.round(cpu.percent) })],
+    log: [event('sentinel-reconnects', { reason: 'busy-loop', cpuPercent: Math.round(cpu.percent) })],
   };
 }

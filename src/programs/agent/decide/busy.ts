@@ -73,7 +73,7 @@ export function decideBusy(
   if (memory.order === undefined) {
     const order = nextNumber();
     const limit: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
-    const log = [event('busy', { downAfterMs: limit.ms, reason: 'it-runs-a-long-script' })];
+    const log = [event('busy', { downAfterMs: limit.ms, reason: 'long-script' })];
     return {
       memory: { order },
       orders: [limit],
@@ -95,10 +95,10 @@ export function decideBusy(
   });
   if (plan.strict && busy >= (isConfirmed ? SCRIPT_FAILOVER_AFTER_MS : plan.maxLag)) {
     if (memory.endedAt !== undefined && now - memory.endedAt < KILL_RETRY_MS) return step([], 'the server was killed');
-    const reason = isConfirmed ? 'its-script-does-not-end' : 'it-runs-a-script-and-not-all-sentinels-wait';
+    const reason = isConfirmed ? 'script-timeout' : 'long-script-and-down-after-not-raised';
     return {
       ...step([{ do: 'end-server' }], 'a script has run for too long', [
-        event('ended-server', { busyMs: Math.round(busy), reason }),
+        event('server-killed', { busyMs: Math.round(busy), reason }),
       ]),
       memory: { ...next, endedAt: now },
     };
@@ -108,8 +108,8 @@ export function decideBusy(
     return step([], "a long script is running; the Sentinels' down-after is raised");
   return {
     ...step([{ do: 'set-down-after', ms: plan.downAfter, of }], 'a script has run for too long', [
-      event('busy-for-too-long', {
-        leftTo: of === 'own' ? 'own-sentinel' : 'all-sentinels',
+      event('busy-timeout', {
+        restoredOn: of === 'own' ? 'local-sentinel' : 'all-sentinels',
         busyMs: Math.round(busy),
       }),
     ]),

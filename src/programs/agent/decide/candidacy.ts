@@ -95,8 +95,8 @@ function waitForMaster(observed: ObservedState, memory: CandidacyState, info: Se
   }
   const position = provenPosition(observed);
   const reason = isOrdered
-    ? { reason: 'ordered-by-a-person' }
-    : { reason: 'never-let-in', afterMs: plan.whenAbandonedAfter };
+    ? { reason: 'manual-promotion' }
+    : { reason: 'never-connected-to-master', afterMs: plan.whenAbandonedAfter };
   return {
     memory: { candidacy: {}, durable: { ...memory.durable, candidate: { position } } },
     orders: [{ do: 'show-position', position }],
@@ -172,7 +172,7 @@ function promote(
   const chosenEvent = event('candidate-chosen', {
     reason: why,
     position: position && positionText(position),
-    loss: 'what-only-servers-that-are-away-hold',
+    loss: 'writes-only-on-unavailable-servers',
   });
   return {
     ...step,

@@ -72,9 +72,9 @@ export function decideClientRedirect(
     why: 'isolated: redirecting clients to the other side of the partition',
     log: isNew
       ? [
-          event('clients-sent-away', {
+          event('clients-redirected', {
             seconds: SENTINEL_DOWNTIME_MS / 1000,
-            reason: 'cut-off-and-others-may-have-a-master',
+            reason: 'master-isolated',
           }),
         ]
       : undefined,

@@ -132,7 +132,7 @@ function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumbe
       log:
         memory.lost === step.why
           ? []
-          : [event('switch-lost', { to: switching.heir, reason: step.why.replaceAll(' ', '-') })],
+          : [event('failover-failed', { to: switching.heir, reason: step.why.replaceAll(' ', '-') })],
       again: 100,
     };
   }
@@ -143,11 +143,11 @@ function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumbe
     needs: { sentinels: 200 },
     why: `${switching.heir} was promoted`,
     log: [
-      event('switched', {
+      event('failover-completed', {
         to: switching.heir,
         epoch: step.epoch,
         offset: switching.offset,
-        reason: 'server-gone',
+        reason: 'server-exited',
         afterMs: lastMs,
       }),
     ],

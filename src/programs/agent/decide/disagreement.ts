@@ -78,9 +78,7 @@ export function decideDisagreement(
       return {
         ...waits(`${rival} may also be master`, { ...going, said: summary }),
         log:
-          memory.said === summary
-            ? []
-            : [event('sentinels-disagree', { named: reported, reason: `${rival}-may-be-master` })],
+          memory.said === summary ? [] : [event('sentinels-disagree', { reported, reason: `${rival}-may-be-master` })],
       };
     }
   }
@@ -101,7 +99,7 @@ export function decideDisagreement(
     orders: [{ do: 'announce', master: plan.me, epoch, number: nextNumber() }],
     needs: { sentinels: 100 },
     why: 're-elected',
-    log: [event('settled-disagreement', { epoch, named: `${plan.me},${rivals.join(',')}` })],
+    log: [event('disagreement-resolved', { epoch, reported: `${plan.me},${rivals.join(',')}` })],
   };
 }
 

@@ -126,7 +126,7 @@ function awaitViews(observed: ObservedState, election: Election, nextNumber: () 
     return seen !== undefined && seen.askedAt >= election.since && (seen.contact === 'refused' || isOpaque(seen));
   });
   if (reported.answered < quorate || (!settled && waited < VIEW_TIMEOUT_MS)) {
-    if (waited >= VOTE_TIMEOUT_MS) return { outcome: 'lost', why: `${reported.answered} Sentinels answer` };
+    if (waited >= VOTE_TIMEOUT_MS) return { outcome: 'lost', why: `only ${reported.answered} Sentinels reply` };
     return {
       outcome: 'going',
       election,
@@ -136,7 +136,7 @@ function awaitViews(observed: ObservedState, election: Election, nextNumber: () 
     };
   }
   if (reported.master !== election.old && !election.isSettling)
-    return { outcome: 'lost', why: `the Sentinels name ${reported.master ?? 'two masters'}` };
+    return { outcome: 'lost', why: `the Sentinels report ${reported.master ?? 'two masters'}` };
   if (isSentinelElected(observed, election.since))
     return { outcome: 'lost', why: 'a Sentinel was elected for a failover', again: FAILOVER_RETRY_MS };
   const epoch = Math.max(election.epoch, reported.epoch + 1);
@@ -161,13 +161,13 @@ function countVotes(observed: ObservedState, election: Election): ElectionStep {
   // A Sentinel votes even while it leads a failover. Its vote therefore counts only if its SENTINEL MASTER reply shows
   // that it was not elected itself.
   if (isSentinelElected(observed, election.since))
-    return { outcome: 'lost', why: 'a Sentinel was elected before', again: FAILOVER_RETRY_MS };
+    return { outcome: 'lost', why: 'a Sentinel was already elected', again: FAILOVER_RETRY_MS };
   const { votes, answered, awaited, newest, isRivalAgent, isComplete } = tallyVotes(observed, election);
   const quorate = majority(plan.sentinels.length);
   const preferred = sentinelVotedFor(observed, election);
   const theirView = preferred === undefined ? undefined : freshView(observed.sentinels.get(preferred), election.since);
   if (theirView?.failoverInProgress)
-    return { outcome: 'lost', why: `a majority votes for ${preferred}`, again: FAILOVER_RETRY_MS };
+    return { outcome: 'lost', why: `a majority voted for ${preferred}`, again: FAILOVER_RETRY_MS };
   const awaitsIt = preferred !== undefined && !theirView && isReachable(observed, preferred);
   const hasStalled = hasStalledTooLong(observed, election);
   if (votes >= quorate && !hasStalled) return { outcome: 'elected', epoch: election.epoch };
@@ -184,7 +184,7 @@ function countVotes(observed: ObservedState, election: Election): ElectionStep {
       needs: VOTE_NEEDS,
       why: `${votes} votes in epoch ${election.epoch}`,
     };
-  if (answered < quorate) return { outcome: 'lost', why: `${answered} of ${plan.sentinels.length} Sentinels vote` };
+  if (answered < quorate) return { outcome: 'lost', why: `${answered} of ${plan.sentinels.length} Sentinels voted` };
   if (election.attempt >= MAX_ELECTION_ATTEMPTS)
     return { outcome: 'lost', why: `outvoted ${MAX_ELECTION_ATTEMPTS} times` };
   // The views are polled again before each vote, because the higher epoch may belong to a failover that is in progress.

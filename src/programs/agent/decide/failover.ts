@@ -126,7 +126,7 @@ function awaitDetached(observed: ObservedState, switching: Failover): FailoverSt
   const ended = switching.leaving.map((number) => results.get(number));
   // A refusal is acceptable: that replica is loading, so it confirms no writes.
   if (ended.includes('failed') || now - switching.since >= DETACH_TIMEOUT_MS)
-    return { outcome: 'lost', why: 'a replica does not say that it has left the old master' };
+    return { outcome: 'lost', why: 'a replica did not confirm detaching from the old master' };
   if (ended.includes(undefined)) return inProgress(switching, 'detaching the replicas from the old master');
   return inProgress({ ...switching, phase: 'choose', since: now }, 'comparing replication offsets', OFFSET_NEEDS);
 }
@@ -138,13 +138,13 @@ function choose(observed: ObservedState, switching: Failover, nextNumber: () => 
   const isPromoted = followers.some((address) => freshInfo(observed.servers.get(address), since)?.role === 'master');
   // SENTINEL FAILOVER, from an operator or a stopping pod, needs no votes and can start at any time.
   if (isPromoted || isSentinelElected(observed, since))
-    return { outcome: 'lost', why: 'a Sentinel was elected meanwhile', again: FAILOVER_RETRY_MS };
+    return { outcome: 'lost', why: 'a Sentinel was elected in the meantime', again: FAILOVER_RETRY_MS };
   const found = selectBestReplica(observed, { among: followers, since, linked: true, slow: [] });
   const hasMajorityReplied = reportedMaster(observed, since).answered >= majority(observed.plan.sentinels.length);
   if (found.kind === 'found' && hasMajorityReplied)
     return promote(observed, { ...switching, heir: found.address, offset: found.offset }, nextNumber);
-  if (found.kind === 'none') return { outcome: 'lost', why: 'none may be promoted' };
-  const why = found.kind === 'wait' ? found.why : 'asking the Sentinels once more';
+  if (found.kind === 'none') return { outcome: 'lost', why: 'no replica is eligible for promotion' };
+  const why = found.kind === 'wait' ? found.why : 'querying the Sentinels again';
   return observed.now - since >= DETACH_TIMEOUT_MS
     ? { outcome: 'lost', why }
     : inProgress(switching, why, OFFSET_NEEDS);
@@ -165,9 +165,9 @@ function awaitPromotion(observed: ObservedState, switching: Failover, nextNumber
     const { epoch } = switching.election;
     return { outcome: 'promoted', epoch, orders: announceMaster(observed, switching.heir, epoch, nextNumber()) };
   }
-  if (result === 'refused') return { outcome: 'lost', why: `${switching.heir} refuses to be promoted` };
+  if (result === 'refused') return { outcome: 'lost', why: `${switching.heir} rejected the promotion` };
   if (observed.now - switching.since >= PROMOTION_TIMEOUT_MS) {
-    return { outcome: 'lost', why: `${switching.heir} does not answer` };
+    return { outcome: 'lost', why: `${switching.heir} does not reply` };
   }
   const needs: PollNeeds = switching.heir === observed.plan.me ? { own: 100 } : { servers: 100 };
   return inProgress(switching, `promoting ${switching.heir}`, needs);

@@ -117,7 +117,7 @@ export function decideFence(observed: ObservedState, memory: FenceState, undistu
       again: 50,
     };
   }
-  return raiseFence(observed, memory, answering, 'too-few-replicas-confirm-and-no-majority-answers');
+  return raiseFence(observed, memory, answering, 'replicas-and-sentinel-majority-unreachable');
 }
 
 /**
@@ -136,7 +136,7 @@ function whileConfirmed(observed: ObservedState, memory: FenceState): Step<Fence
     return going;
   const against = [...sentinels.values()].filter((seen) => isAgainst(freshView(seen, now - SENTINEL_REPLY_TIMEOUT_MS)));
   if (against.length < plan.sentinels.length) return { ...going, needs: { ...CONFIRM_NEEDS, sentinels: 50 } };
-  return raiseFence(observed, memory, against.length, 'all-sentinels-consider-it-down');
+  return raiseFence(observed, memory, against.length, 'all-sentinels-report-master-down');
 }
 
 function raiseFence(
@@ -150,7 +150,7 @@ function raiseFence(
     orders: [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
-    log: [event('fenced', { answering, of: plan.sentinels.length, reason })],
+    log: [event('fenced', { replying: answering, sentinels: plan.sentinels.length, reason })],
     again: 200,
   };
 }

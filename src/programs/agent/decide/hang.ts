@@ -68,7 +68,7 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
     orders: [{ do: 'end-server' }],
     needs: {},
     why: 'the server hangs',
-    log: [event('ended-server', { silentMs: Math.round(silence), limitMs: limit, reason: 'it-hangs' })],
+    log: [event('server-killed', { silentMs: Math.round(silence), limitMs: limit, reason: 'unresponsive' })],
   };
 }
 

@@ -36,24 +36,25 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
   if (incarnation.isSaving) return idle(memory, 'writing the ID to the volume');
   const idOf = (address: MemberAddress) => incarnation.peers.get(address)?.record.id;
   if (info.role === 'master') {
-    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an ID');
+    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an incarnation ID');
     const askingSince = memory.askingSince ?? now;
     const id = otherServers(observed).map(idOf).find(Boolean);
     const isAnswered = otherServers(observed).every((address) => incarnation.peers.has(address));
     if (!id && !isAnswered && now - askingSince < PEER_TIMEOUT_MS) return idle({ askingSince }, 'asking', WATCH_PEERS);
     return {
-      ...save({ ...record, id: id ?? incarnation.unusedId }, id ? 'id-of-a-peer' : 'first-id'),
+      ...save({ ...record, id: id ?? incarnation.unusedId }, id ? 'id-from-peer' : 'first-id'),
       memory: EMPTY_MEMORY,
     };
   }
   if (!info.linkUp) return idle(EMPTY_MEMORY, 'no link to a master');
   const { checked } = memory;
-  if (checked?.master === info.master && now - checked.at < RECHECK_MS) return idle(memory, 'the ID is current');
+  if (checked?.master === info.master && now - checked.at < RECHECK_MS)
+    return idle(memory, 'the incarnation ID is current');
   const id = idOf(info.master);
   if (id === undefined) return idle(EMPTY_MEMORY, 'querying the master', WATCH_PEERS);
   if (id !== record.id)
-    return { ...save({ ...record, id, migration: undefined }, 'id-of-the-master'), memory: EMPTY_MEMORY };
-  return idle({ checked: { master: info.master, at: now } }, 'the ID is current');
+    return { ...save({ ...record, id, migration: undefined }, 'id-from-master'), memory: EMPTY_MEMORY };
+  return idle({ checked: { master: info.master, at: now } }, 'the incarnation ID is current');
 }
 
 const EMPTY_MEMORY: IncarnationIdMemory = {};

@@ -79,7 +79,7 @@ function whileConnected(
       ),
       again: ISOLATION_POLL_MS,
     };
-  return setPriority(observed, 0, EMPTY_MEMORY, { ...durable, cutOff: true }, 'cut-off');
+  return setPriority(observed, 0, EMPTY_MEMORY, { ...durable, cutOff: true }, 'isolated');
 }
 
 function whileIsolated(
@@ -93,7 +93,7 @@ function whileIsolated(
   const isSeen = orderedAt === undefined || infoAt(observed) - orderedAt >= ISOLATION_POLL_MS;
   const stayOut = (why: string, backSince?: number): Step<IsolationState> =>
     info.priority > 0 && isSeen
-      ? setPriority(observed, 0, { backSince }, durable, 'cut-off')
+      ? setPriority(observed, 0, { backSince }, durable, 'isolated')
       : { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
   if (countReachable(observed, 'sentinels') < majority(plan.sentinels.length)) return stayOut('isolated');
   const all = otherServers(observed).map((address) =>
@@ -105,7 +105,7 @@ function whileIsolated(
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
   if (!isBest && now - backSince < REJOIN_WAIT_MS)
     return stayOut('was isolated, and is waiting for servers that may be more up to date', backSince);
-  const why = isBest ? 'most-up-to-date' : 'nobody-else';
+  const why = isBest ? 'most-up-to-date' : 'no-better-replica-reachable';
   if (!isSeen) return { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
   return info.priority > 0
     ? idle(endIsolation(durable), why)

@@ -51,7 +51,7 @@ export function decideLease(
   const isMaster = runningInfo(observed)?.role === 'master';
   if (hasExpired(observed, lease)) {
     const hasRunOut = isMaster && mayWrite;
-    const log = hasRunOut ? [event('fenced', { reason: 'lease-ran-out' })] : [];
+    const log = hasRunOut ? [event('fenced', { reason: 'lease-expired' })] : [];
     return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease expired'), log, again: 1 };
   }
   if (!isMaster || !mayWrite) {

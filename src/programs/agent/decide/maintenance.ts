@@ -158,7 +158,7 @@ function maintainReplica(
       (raisedAt === undefined || infoAt(observed) - raisedAt >= STEADY_POLL_MS / 2)
     ) {
       orders.push({ do: 'set-priority', value: PROMOTABLE_PRIORITY });
-      log.push(event('priority', { value: PROMOTABLE_PRIORITY, reason: 'in-step' }));
+      log.push(event('priority', { value: PROMOTABLE_PRIORITY, reason: 'in-sync' }));
       raisedAt = observed.now;
     }
   }

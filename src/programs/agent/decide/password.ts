@@ -241,7 +241,7 @@ function reconnectSentinel(
   const isStuck = seesDownSince !== undefined && survey.askedAt - seesDownSince >= RECONNECT_AFTER_MS;
   if (changed || isStuck) {
     orders.push({ do: 'reconnect-sentinel' });
-    log.push(event('sentinel-reconnects', { reason: 'others-take-the-password-now' }));
+    log.push(event('sentinel-reconnects', { reason: 'new-password-accepted' }));
   }
   const settled =
     allAccept && !changed && !survey.seesDown && memory.looks * SECRET_POLL_MS > downAfter + SILENT_PEER_GRACE_MS;
@@ -269,9 +269,7 @@ function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: 
   if (orders.length > 0 || begun.said) return { orders, log, memory: begun };
   const parts = observed.parts.join(',');
   log.push(
-    step === 'accept'
-      ? event('password-changed', { acceptedBy: parts })
-      : event('password-used', { towards: 'all', by: parts }),
+    step === 'accept' ? event('password-changed', { acceptedBy: parts }) : event('password-used', { by: parts }),
   );
   return { orders, log, memory: { ...begun, said: true } };
 }

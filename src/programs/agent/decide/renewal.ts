@@ -155,11 +155,11 @@ export function decideRenewal(observed: RenewalObservation, memory: RenewalMemor
   const steadyMs = areHealthy ? turnMs : UNHEALTHY_WAIT_MS;
   if (lookedAt - turnSince < steadyMs)
     return { memory: { ...polled, turnSince }, orders, log, why: 'the local Sentinel restarts next' };
-  const reason = own.id === current ? 'tells-addresses' : 'new-certificate';
+  const reason = own.id === current ? 'announces-ip-addresses' : 'new-certificate';
   return {
     memory: { ...polled, turnSince: undefined, endedAt: now },
     orders: [{ do: 'end-sentinel' }, ...orders],
-    log: [event('ended-sentinel', { reason, id: current })],
+    log: [event('sentinel-killed', { reason, id: current })],
     why: 'the local Sentinel is restarting',
   };
 }

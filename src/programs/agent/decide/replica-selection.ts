@@ -58,12 +58,12 @@ export function selectBestReplica(
     if (!info) {
       if (observed.now - since >= SLOW_REPLY_MS && isSilent(seen, observed.now, SLOW_REPLY_MS)) slowNow.add(address);
       if (isDown(observed, address, lately, observed.now - since >= downAfterMs)) continue;
-      waiting ??= `no answer from ${address} yet`;
+      waiting ??= `no reply from ${address} yet`;
       continue;
     }
     if (info.role !== 'replica' || info.priority === 0) continue;
     if (!linked && info.linkUp) {
-      waiting ??= `${address} still reads from the old master`;
+      waiting ??= `${address} still replicates from the old master`;
       continue;
     }
     const better = !best || info.offset > best.offset;

@@ -43,9 +43,10 @@ export class Round {
   add<M>(name: string, step: Step<M>): M {
     for (const order of step.orders) this.orders.push(order);
     if (step.log) for (const event of step.log) this.log.push(event);
-    for (const key in step.needs) {
+    const { needs } = step;
+    for (const key in needs) {
       const kind = key as keyof PollNeeds;
-      const age = step.needs[kind];
+      const age = needs[kind];
       const observed = this.needs[kind];
       if (age !== undefined && (observed === undefined || age < observed)) this.needs[kind] = age;
     }

@@ -25,7 +25,7 @@ export function startSentinel(observed: ObservedState, memory: SentinelSupervisi
   }
   if (state.master !== undefined) {
     return start(observed, memory, state.master, state, [
-      event('remembered', { master: state.master, epoch: state.configEpoch }),
+      event('sentinel-state-restored', { master: state.master, epoch: state.configEpoch }),
     ]);
   }
   return adopt(observed, remember(memory, { adoptingSince, startedAt: undefined }), adoptingSince);
@@ -54,7 +54,10 @@ function adopt(observed: ObservedState, memory: SentinelSupervision, adoptingSin
   if (mayBeElecting && heldUntil === undefined) {
     const window = Math.min(plan.failoverTimeout, MAX_ELECTION_MS) + 1000;
     const step = delay(remember(memory, { adopted, seesDown, heldUntil: now + window }));
-    return { ...step, log: [event('holding-back', { seconds: window / 1000, reason: 'a-vote-may-be-forgotten' })] };
+    return {
+      ...step,
+      log: [event('sentinel-start-delayed', { seconds: window / 1000, reason: 'vote-record-may-be-lost' })],
+    };
   }
   return startAdopted(observed, remember(memory, NOT_ADOPTING), adopted, reported.answered);
 }
@@ -83,7 +86,9 @@ function startAdopted(
     leaderEpoch: Math.max(epoch, state.leaderEpoch),
     currentEpoch: Math.max(epoch, state.currentEpoch),
   };
-  const log = adopted ? [event('adopted', { master: adopted.master, epoch: adopted.epoch, answering: answered })] : [];
+  const log = adopted
+    ? [event('sentinel-state-adopted', { master: adopted.master, epoch: adopted.epoch, replying: answered })]
+    : [];
   return start(observed, memory, adopted?.master ?? (plan.servers[0] as string), epochs, log);
 }
 

@@ -72,7 +72,7 @@ function killSentinel(observed: ObservedState, memory: SentinelSupervision): Ste
     orders: [{ do: 'end-sentinel' }],
     needs: { nearest: 1000 },
     why: 'the local Sentinel hangs',
-    log: [event('ended-sentinel', { limitMs: HANG_TIMEOUT_MS, reason: 'it-hangs' })],
+    log: [event('sentinel-killed', { limitMs: HANG_TIMEOUT_MS, reason: 'unresponsive' })],
   };
 }
 
@@ -154,7 +154,7 @@ function reconnectIfStuck(now: number, draft: StepBuilder): void {
   if (answersSince === undefined) draft.sentinel = { ...draft.sentinel, answersSince: now };
   else if (now - answersSince >= reconnectAfter) {
     draft.orders.push({ do: 'reconnect-sentinel' });
-    draft.log.push(event('sentinel-reconnects', { reason: 'has-not-met-a-master-that-answers' }));
+    draft.log.push(event('sentinel-reconnects', { reason: 'no-link-to-reachable-master' }));
     // The interval doubles, because the Sentinel may only be slow.
     draft.sentinel = { ...draft.sentinel, answersSince: now, reconnectAfter: 2 * reconnectAfter };
   }
@@ -171,7 +171,7 @@ function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: n
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
     // The order is given only once, because the next script may have started before the next reply.
     draft.sentinel = { ...draft.sentinel, waitsSince: now };
-    draft.log.push(event('sentinel-waits-no-longer', { reason: 'it-hears-the-master' }));
+    draft.log.push(event('down-after-restored', { reason: 'master-replied' }));
   }
 }
 

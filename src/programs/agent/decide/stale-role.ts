@@ -45,7 +45,7 @@ export function decideStaleRole(
     orders: [{ do: 'end-sentinel' }],
     needs: {},
     why: `the local Sentinel would demote ${server}`,
-    log: [event('ended-sentinel', { reason: 'remembers-another-master', server })],
+    log: [event('sentinel-killed', { reason: 'stale-master-record', server })],
   };
 }
 

@@ -70,7 +70,7 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   return {
     memory: { endedAt: now },
     orders: [{ do: 'end-sentinel' }],
-    log: [event('ended-sentinel', { reason: 'counts-votes-that-are-over' })],
+    log: [event('sentinel-killed', { reason: 'stale-votes' })],
     why: 'the local Sentinel is restarting',
   };
 }

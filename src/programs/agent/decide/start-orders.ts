@@ -87,7 +87,7 @@ export function startCandidate(
 }
 
 export function setAside(fault: string | undefined): EventFields {
-  return fault === undefined ? {} : { putAside: `damaged-file (${fault})` };
+  return fault === undefined ? {} : { movedAside: `damaged-file (${fault})` };
 }
 
 export function wait(memory: StartMemory, why: string, maxAge = 200): Step<StartMemory> {

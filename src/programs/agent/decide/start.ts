@@ -125,11 +125,11 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
   const { data, plan, now } = observed;
   const isComplete = hasData(observed) && !data.outdated;
   const silentSince = seen.silent.length > 0 ? (context.memory.silentSince ?? now) : undefined;
-  const nobody = !seen.master && !seen.promotable && !isComplete;
+  const noServerHasData = !seen.master && !seen.promotable && !isComplete;
   const { emptySince: before, noting, startedAt } = context.memory;
   const memory: StartMemory = {
     silentSince,
-    emptySince: nobody ? before : undefined,
+    emptySince: noServerHasData ? before : undefined,
     abandonedSince: undefined,
     noting,
     startedAt,
@@ -148,16 +148,17 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
     return wait(memory, `no reply from ${seen.silent.join(' ')}, which may be eligible for promotion; ${limit}`);
   }
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
-  if (isComplete) return startMaster(context, memory, { reason: 'no-other-has-the-data' });
+  if (isComplete) return startMaster(context, memory, { reason: 'no-other-server-eligible' });
   if (!hasData(observed) && isFirstStart(context)) return recordFirstStart(context, memory);
   if (observed.promoteOrdered) {
-    return startMaster(context, memory, { reason: 'ordered-by-a-person', loss: 'all-that-only-other-servers-hold' });
+    return startMaster(context, memory, { reason: 'manual-promotion', loss: 'writes-only-on-other-servers' });
   }
   const emptySince = memory.emptySince ?? now;
   if (hasData(observed)) return asOutdatedMaster(context, { ...memory, emptySince }, now - emptySince);
   if (plan.whenEmpty === 'start') {
     const after = plan.whenEmptyAfter;
-    if (now - emptySince >= after) return startMaster(context, memory, { reason: 'nobody-has-data', afterMs: after });
+    if (now - emptySince >= after)
+      return startMaster(context, memory, { reason: 'no-server-has-data', afterMs: after });
     return wait(
       { ...memory, emptySince },
       `this master has lost its data, and no other server has any. It starts empty after ${after / 1000} s`,
@@ -183,8 +184,8 @@ function asOutdatedMaster(context: StartContext, memory: StartMemory, waited: nu
   }
   const after = plan.whenAbandonedAfter + PEER_ELECTION_MS;
   if (waited >= after) {
-    const loss = 'what-was-written-since-its-last-full-copy';
-    return startMaster(context, memory, { reason: 'nobody-else-goes-on', afterMs: after, loss });
+    const loss = 'writes-since-last-full-sync';
+    return startMaster(context, memory, { reason: 'no-other-master-elected', afterMs: after, loss });
   }
   return wait(memory, `${file}. ${others}. Otherwise this server starts from that file after ${after / 1000} s`);
 }
@@ -228,9 +229,9 @@ function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   const abandonedSince = memory.abandonedSince ?? now;
   const after = plan.whenAbandonedAfter;
-  if (observed.promoteOrdered) return startCandidate(context, master, { reason: 'ordered-by-a-person' });
+  if (observed.promoteOrdered) return startCandidate(context, master, { reason: 'manual-promotion' });
   if (now - abandonedSince >= after) {
-    return startCandidate(context, master, { reason: 'master-away', afterMs: after });
+    return startCandidate(context, master, { reason: 'master-unavailable', afterMs: after });
   }
   return wait(
     { ...memory, abandonedSince },

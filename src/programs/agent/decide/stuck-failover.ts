@@ -61,7 +61,7 @@ export function decideStuckFailover(
     needs: {},
     why: 'down-after is raised',
     log: [
-      event('unstick', {
+      event('failover-overdue', {
         linkDownMs: info.linkDownMs,
         downAfterMs: raised,
         limitMs: limit,

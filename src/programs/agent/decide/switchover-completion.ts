@@ -74,7 +74,7 @@ export function awaitAgreement(
   const master = confirmedNewMaster(observed, since);
   if (master) {
     return finishSwitchover(memory, 'switchover complete', [
-      event('handed-over', { to: master, epoch: memory.epoch, writesPausedMs: memory.lastMs }),
+      event('switchover-completed', { to: master, epoch: memory.epoch, writesPausedMs: memory.lastMs }),
     ]);
   }
   if (observed.now - since < AGREEMENT_TIMEOUT_MS) {
@@ -89,8 +89,8 @@ export function awaitAgreement(
   }
   return finishSwitchover(memory, 'the Sentinels do not agree', [
     event(
-      'hand-over-unconfirmed',
-      { reason: `the-Sentinels-do-not-name-${memory.heir}` },
+      'switchover-unconfirmed',
+      { reason: `sentinels-do-not-report-${memory.heir}` },
       ', although it is the new master. Writes to this server stay paused',
     ),
   ]);
@@ -108,7 +108,7 @@ export function requestSentinelFailover(
     orders: [],
     needs: { sentinels: 0, servers: 0 },
     why: 'querying the Sentinels for the master',
-    log: [event('failover-wanted', { reason })],
+    log: [event('sentinel-failover-requested', { reason })],
     again: 20,
   };
 }
@@ -124,15 +124,15 @@ export function awaitSentinelFailover(
   if (master) {
     const lastMs = Math.round(observed.realNow - memory.pausedAt);
     const done = finishSwitchover({ lastMs }, 'switchover complete', [
-      event('handed-over', { to: master, by: 'sentinel', writesPausedMs: lastMs }),
+      event('switchover-completed', { to: master, by: 'sentinel', writesPausedMs: lastMs }),
     ]);
     return { ...done, orders: [{ do: 'follow', server: plan.me, master }, { do: 'drop-clients' }, ...done.orders] };
   }
   if (now - since >= AGREEMENT_TIMEOUT_MS) {
     return finishSwitchover(memory, 'the Sentinels did not agree', [
       event(
-        'hand-over-failed',
-        { reason: 'the-Sentinels-did-not-agree' },
+        'switchover-failed',
+        { reason: 'sentinels-disagree' },
         '; writes stay paused, and the shutdown waits for the replicas',
       ),
     ]);

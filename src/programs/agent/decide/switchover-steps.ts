@@ -90,7 +90,7 @@ export function stepSwitchover(
     return finishSwitchover(
       going,
       'the server has exited',
-      going.phase === 'begin' ? [] : [event('hand-over-ended', { reason: 'server-gone' })],
+      going.phase === 'begin' ? [] : [event('switchover-interrupted', { reason: 'server-exited' })],
     );
   }
   switch (going.phase) {
@@ -130,7 +130,7 @@ function begin(observed: ObservedState, memory: SwitchoverBegun): Step<Switchove
     if (now - since < LOCAL_REPLY_TIMEOUT_MS)
       return { memory, orders: [], needs, why: 'querying the local server', again: 50 };
     return finishSwitchover(memory, 'the server does not reply', [
-      event('hand-over-impossible', { reason: 'server-does-not-answer' }, '; stopping without a switchover'),
+      event('switchover-skipped', { reason: 'server-unresponsive' }, '; stopping without a switchover'),
     ]);
   }
   if (info.role !== 'master') return finishSwitchover(memory, 'not master');
@@ -146,7 +146,11 @@ function begin(observed: ObservedState, memory: SwitchoverBegun): Step<Switchove
   }
   if (candidates.length === 0) {
     return finishSwitchover(memory, 'no replica to promote', [
-      event('no-heir', {}, ': no replica is connected and eligible for promotion; stopping without a switchover'),
+      event(
+        'no-eligible-replica',
+        {},
+        ': no replica is connected and eligible for promotion; stopping without a switchover',
+      ),
     ]);
   }
   return startElection(observed, memory, candidates);
@@ -167,7 +171,7 @@ export function startElection(
     orders: [],
     needs: { sentinels: 0 },
     why: 'electing',
-    log: [event('hand-over', { from: plan.me, to: candidates.join(',') })],
+    log: [event('switchover-started', { from: plan.me, to: candidates.join(',') })],
     again: 20,
   };
 }
@@ -214,7 +218,7 @@ function elect(observed: ObservedState, memory: SwitchoverElecting, nextNumber: 
     needs: {},
     why: 'pausing writes',
     ...(step.outcome === 'lost' && {
-      log: [event('hand-over-not-elected', { reason: step.why.replaceAll(' ', '-') })],
+      log: [event('switchover-not-elected', { reason: step.why.replaceAll(' ', '-') })],
     }),
     again: 20,
   };
@@ -234,9 +238,9 @@ function awaitPause(observed: ObservedState, memory: SwitchoverPausing): Step<Sw
   if (result === undefined && observed.now - memory.since < LOCAL_REPLY_TIMEOUT_MS) {
     return { memory, orders: [], needs: {}, why: 'pausing writes', again: 20 };
   }
-  const reason = result === 'refused' ? 'pause-was-refused' : 'pause-was-not-confirmed';
+  const reason = result === 'refused' ? 'pause-refused' : 'pause-unconfirmed';
   return finishSwitchover(memory, 'writes cannot be paused', [
-    event('hand-over-impossible', { reason }, '; stopping without a switchover'),
+    event('switchover-skipped', { reason }, '; stopping without a switchover'),
   ]);
 }
 
@@ -261,7 +265,7 @@ function catchUp(
     return waited < CATCH_UP_TIMEOUT_MS
       ? going
       : finishSwitchover(memory, 'the server does not reply', [
-          event('hand-over-failed', { reason: 'server-does-not-answer' }),
+          event('switchover-failed', { reason: 'server-unresponsive' }),
         ]);
   }
   // Poll each replica directly, because the master's record of its offset is up to a second old.
@@ -276,7 +280,7 @@ function catchUp(
     if (waited < CATCH_UP_TIMEOUT_MS) return going;
     const log = [
       event(
-        'hand-over-failed',
+        'switchover-failed',
         { reason: 'no-replica-caught-up' },
         '; writes stay paused, and the shutdown waits for the replicas',
       ),
@@ -285,7 +289,7 @@ function catchUp(
   }
   if (observed.realNow >= memory.pausedUntil - MIN_REMAINING_PAUSE_MS) {
     return finishSwitchover(memory, 'the write pause is about to expire', [
-      event('hand-over-failed', { reason: 'the-pause-runs-out' }),
+      event('switchover-failed', { reason: 'pause-expiring' }),
     ]);
   }
   if (epoch === undefined || hasStalledTooLong(observed, memory.election)) {
@@ -312,10 +316,10 @@ function awaitPromotion(
   // The reply to the promotion may be lost, so the replica's role counts too.
   const isMaster = freshInfo(observed.servers.get(heir), since)?.role === 'master';
   if (hasStalledTooLong(observed, memory.election))
-    return requestSentinelFailover(observed, memory, heir, 'this-agent-did-not-run');
+    return requestSentinelFailover(observed, memory, heir, 'agent-stalled');
   if (result === 'done' || isMaster) return announceNewMaster(observed, memory, nextNumber);
   if (now - since < 2000 && result !== 'refused') {
     return { memory, orders: [], needs: { servers: 50 }, why: `promoting ${heir}`, again: 20 };
   }
-  return requestSentinelFailover(observed, memory, heir, 'heir-was-not-promoted');
+  return requestSentinelFailover(observed, memory, heir, 'replica-not-promoted');
 }

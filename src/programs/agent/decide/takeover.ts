@@ -180,7 +180,7 @@ export function stepTakeover<M extends TakeoverProgress>(
       orders: [],
       needs: { sentinels: 200 },
       why: step.why,
-      log: memory.lost === step.why ? [] : [event('switch-lost', { to: switching.heir, reason: why })],
+      log: memory.lost === step.why ? [] : [event('failover-failed', { to: switching.heir, reason: why })],
       again: 200,
     };
   }
@@ -191,7 +191,13 @@ export function stepTakeover<M extends TakeoverProgress>(
     needs: { own: 0, sentinels: 100 },
     why: `promoted ${switching.heir}`,
     log: [
-      event('switched', { to: switching.heir, epoch: step.epoch, offset: switching.offset, reason, oldMaster: old }),
+      event('failover-completed', {
+        to: switching.heir,
+        epoch: step.epoch,
+        offset: switching.offset,
+        reason,
+        oldMaster: old,
+      }),
     ],
   };
 }

@@ -42,7 +42,7 @@ export function metrics(input: MetricsInput): string {
     ...(observed.plan.hasServer ? serverMetrics(input) : []),
     ...incarnationMetrics(observed.incarnation?.record),
     gauge(
-      'sentinels_answering',
+      'sentinels_reachable',
       'Number of Sentinels that have reported a master in the last five seconds.',
       named.answered,
     ),
@@ -54,7 +54,7 @@ export function metrics(input: MetricsInput): string {
     gauge('config_epoch', 'The newest configuration epoch that any Sentinel reports.', Math.max(0, named.epoch)),
     ...waitingMetrics(waitingSamples(input)),
     gauge(
-      'last_hand_over_seconds',
+      'last_switchover_seconds',
       'How long writes were paused in the last switchover.',
       seconds(memory.handOver.lastMs),
     ),
@@ -155,12 +155,12 @@ function serverMetrics({
     gauge('server_offset_bytes', 'The replication offset of the server.', info?.offset),
     ...replicaMetrics(observed, info),
     counter(
-      'server_silences_total',
+      'server_unresponsive_total',
       'Number of times that the server did not reply for half a second.',
       counters.silences,
     ),
     gauge(
-      'server_longest_silence_seconds',
+      'server_longest_unresponsive_seconds',
       'The longest time that the server did not reply.',
       counters.longestSilenceMs / 1000,
     ),
@@ -189,7 +189,7 @@ function replicaMetrics({ plan }: ObservedState, info: ServerInfo | undefined): 
     replicas.map((each): MetricSample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
   const inSync = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
   return [
-    gauge('replicas_in_step', 'Number of connected replicas whose lag is within the limit.', inSync.length),
+    gauge('replicas_in_sync', 'Number of connected replicas whose lag is within the limit.', inSync.length),
     gauge(
       'replica_lag_seconds',
       'Time since the last acknowledgement from each replica.',
@@ -221,8 +221,8 @@ function waitingSamples({ decision, waiting, now }: MetricsInput): MetricSample[
 }
 
 function waitingSample(now: number) {
-  return ([who, { reason, since }]: readonly [string, WaitingFor]): MetricSample => [
-    { who, reason },
+  return ([part, { reason, since }]: readonly [string, WaitingFor]): MetricSample => [
+    { process: part, reason },
     Math.max(0, now - since) / 1000,
   ];
 }

@@ -52,7 +52,7 @@ export class ClockSkewMonitor {
     this.aheadMs = skewFromMedian(own, others);
     const isOff = Math.abs(this.aheadMs ?? 0) >= SKEW_THRESHOLD_MS;
     if (isOff !== this.isSkewed)
-      log(isOff ? event('clock-off', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-right'));
+      log(isOff ? event('clock-skewed', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-in-sync'));
     this.isSkewed = isOff;
   }
 

@@ -11,7 +11,7 @@ const UNRESPONSIVE_MS = 500;
  * The log events that count as a failover: an agent has promoted a replica, or has announced a promotion by another
  * process. Switchovers do not count.
  */
-const FAILOVERS: readonly EventName[] = ['switched', 'proclaimed'];
+const FAILOVERS: readonly EventName[] = ['failover-completed', 'promotion-announced'];
 
 /** Counters for the agent's metrics. */
 export class Counters {

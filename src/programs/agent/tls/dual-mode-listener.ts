@@ -170,7 +170,7 @@ export class DualModeListener {
 
   /** Logs an error unless it repeats the previous one. */
   private logError(fault: string): void {
-    if (fault !== this.fault) this.props.log(event('error', {}, `door of=${this.props.of} ${fault}`));
+    if (fault !== this.fault) this.props.log(event('error', {}, `${this.props.of} listener: ${fault}`));
     this.fault = fault;
   }
 

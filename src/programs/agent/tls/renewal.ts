@@ -121,7 +121,7 @@ export class CertificateRenewal implements RenewalHost {
     if (leftMs > EXPIRY_WARNING_MS || now - this.warnedAt < DAY_MS) return;
     this.warnedAt = now;
     const days = Number((leftMs / DAY_MS).toFixed(1));
-    this.context.log(event('certificate-ends', { days, expires: new Date(expiresAt).toISOString() }));
+    this.context.log(event('certificate-expiring', { days, expires: new Date(expiresAt).toISOString() }));
   }
 
   /**

@@ -11,7 +11,7 @@ const NEXT_DELETION_DELAY_MS = 2000;
 export const PODS: readonly NamedFault[] = [
   {
     name: 'pod of the master deleted',
-    also: ['master deleted', 'hand-over'],
+    also: ['master deleted', 'switchover'],
     does: 'kubectl delete pod, as in an eviction',
     inject: (target) => target.delete(target.master),
   },

@@ -27,7 +27,7 @@ const lossy = (name: string, loss: number): CatalogueFault => ({
     await target.poorNetwork({ loss }, DISTURBANCE_SECONDS);
     await target.lasts(DISTURBANCE_SECONDS);
   },
-  inspect: (target) => target.unsaid('agent', /ended-server|node-lost/),
+  inspect: (target) => target.unsaid('agent', /server-killed|node-lost/),
 });
 
 async function rewrite(target: ClusterTarget, pod: Pod): Promise<void> {
@@ -49,7 +49,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
       await target.poorNetwork({ delay: 150, jitter: 50 }, DISTURBANCE_SECONDS);
       await target.lasts(DISTURBANCE_SECONDS);
     },
-    inspect: (target) => target.unsaid('agent', /ended-server|node-lost/),
+    inspect: (target) => target.unsaid('agent', /server-killed|node-lost/),
   },
   {
     name: 'agents pause',
@@ -61,7 +61,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
       await target.pause('agent', { times, ...AGENT_PAUSE }, ...target.pods);
       await target.lasts(DISTURBANCE_SECONDS);
     },
-    inspect: (target) => target.unsaid('agent', /ended-server|node-lost/),
+    inspect: (target) => target.unsaid('agent', /server-killed|node-lost/),
   },
   {
     name: 'node of the master pauses',
@@ -95,6 +95,6 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
         await target.lasts(5);
       }
     },
-    inspect: (target) => target.unsaid('agent', /ended-server|node-lost/),
+    inspect: (target) => target.unsaid('agent', /server-killed|node-lost/),
   },
 ];

@@ -47,6 +47,6 @@ export const LARGE: readonly CatalogueFault[] = [
       // A new master would have the same key.
       await target.lasts(15);
     },
-    inspect: (target) => target.unsaid('agent', /ended-server/),
+    inspect: (target) => target.unsaid('agent', /server-killed/),
   },
 ];

@@ -20,7 +20,7 @@ export const NEIGHBORS: readonly CatalogueFault[] = [
     needs: 'nothing',
     promises: busy,
     inject: (target) => target.busy(LOOPS_PER_PROCESSOR, DISTURBANCE_SECONDS),
-    inspect: (target) => target.unsaid('agent', /ended-server|node-lost/),
+    inspect: (target) => target.unsaid('agent', /server-killed|node-lost/),
   },
   {
     name: 'client does not read its answers',

@@ -50,12 +50,12 @@ export const SIDECARS: readonly CatalogueFault[] = [
     heal: (target) => target.signal('CONT', 'agent', target.master),
   },
   {
-    name: 'agent killed during a hand-over',
+    name: 'agent killed during a switchover',
     does: "Deletes the master's pod, and kills its agent in the middle of the switchover.",
     needs: 'agents',
     promises: halfHandedOver,
     async inject(target) {
-      await target.killAgentAtHandOver(MIDST_SECONDS);
+      await target.killAgentAtSwitchover(MIDST_SECONDS);
       await target.delete(target.master);
     },
   },

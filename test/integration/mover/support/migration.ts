@@ -7,7 +7,7 @@ import { Engine } from '../../../../src/contract/engine/engine.js';
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../../../src/contract/mover.js';
 import { Mover } from '../../../../src/programs/mover/mover.js';
 import type { MoverOptions } from '../../../../src/programs/mover/roles.js';
-import { Side } from '../../../../src/programs/mover/side.js';
+import { SideConnection } from '../../../../src/programs/mover/side.js';
 import { query } from '../../../../src/programs/replication/query.js';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
@@ -48,15 +48,21 @@ export async function receivingTopology(
   return rehearsal;
 }
 
-export function plainSide(name: string, { endpoint: { host, port, password } }: Reachable): Side {
-  return new Side({ name, sentinels: [], masterName: '', server: { host, port }, login: () => ({ password }) });
+export function plainSide(name: string, { endpoint: { host, port, password } }: Reachable): SideConnection {
+  return new SideConnection({
+    name,
+    sentinels: [],
+    masterName: '',
+    server: { host, port },
+    login: () => ({ password }),
+  });
 }
 
 /** @param mainPassword the password of a topology with ACL users, from which the mover derives its own */
-export function topologySide(name: string, { sites }: Rehearsal, mainPassword?: string): Side {
+export function topologySide(name: string, { sites }: Rehearsal, mainPassword?: string): SideConnection {
   const { masterName, sentinels, server } = discoveryOf(sites, 2000, ownLogin(mainPassword));
   const { user, password, tls } = server('', 0);
-  return new Side({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
+  return new SideConnection({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
 }
 
 function ownLogin(mainPassword?: string) {
@@ -90,7 +96,7 @@ export class RunningMover {
 
   constructor(
     rehearsal: Rehearsal,
-    external: Reachable | Side,
+    external: Reachable | SideConnection,
     direction: 'from' | 'to' = 'from',
     mainPassword?: string,
   ) {
@@ -102,7 +108,7 @@ export class RunningMover {
       migration: { direction, external: 'external.example.com' },
       sides: {
         topology: topologySide(topologyName, rehearsal, mainPassword),
-        external: external instanceof Side ? external : plainSide(externalName, external),
+        external: external instanceof SideConnection ? external : plainSide(externalName, external),
       },
       topology: {
         agents: hosts.map((host) => ({ host, port: sites.agentPort })),

@@ -27,5 +27,7 @@ export async function enter(rehearsal: Rehearsal, stage: Stage, props: RedisSent
 
 /** Returns the agents' log lines about killed servers and listener errors. */
 export function hangs(rehearsal: Rehearsal): string[] {
-  return rehearsal.pods.flatMap((pod) => rehearsal.log(pod, 'agent').match(/^.*(ended-server|error door).*$/gm) ?? []);
+  return rehearsal.pods.flatMap(
+    (pod) => rehearsal.log(pod, 'agent').match(/^.*(server-killed|error \w+ listener:).*$/gm) ?? [],
+  );
 }

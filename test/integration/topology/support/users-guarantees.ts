@@ -81,7 +81,7 @@ export function passwords(): void {
       await untilLogged(rehearsal, 'user-password-changed user=shop accepted=both', [pod]);
       expect(await rehearsal.ready(pod)).toBe(true);
     }
-    await untilLogged(rehearsal, 'password-used towards=all by=server,sentinel');
+    await untilLogged(rehearsal, 'password-used by=server,sentinel');
     await rehearsal.until(
       async () => (await admitting(rehearsal, fresh)) === 6,
       'the new one is not let in everywhere',

@@ -9,12 +9,12 @@ import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';
 
 describe('the findings for an edit', () => {
-  it.each(CASES)('%s', (_, before, after, area, kind, what) => {
+  it.each(CASES)('%s', (_, before, after, area, kind, message) => {
     const { findings } = changed(before, after);
     const said = findings
       .filter((finding) => finding.area === area && finding.kind === kind)
-      .map((finding) => finding.what);
-    expect(said).toContainEqual(expect.stringMatching(what));
+      .map((finding) => finding.message);
+    expect(said).toContainEqual(expect.stringMatching(message));
   });
 
   it('an equivalent topology has no findings', () => {
@@ -45,7 +45,7 @@ it('rejected and dangerous changes are listed first, and rejected changes have a
     const { findings } = changed(before, after);
     const isPlain = findings.map(({ kind }) => kind === 'change');
     expect(isPlain).toEqual([...isPlain].sort());
-    for (const { kind, what, instead } of findings) if (kind === 'refused') expect(instead, what).toBeDefined();
+    for (const { kind, message, advice } of findings) if (kind === 'refused') expect(advice, message).toBeDefined();
   }
 });
 
@@ -81,7 +81,7 @@ describe('immutable fields', () => {
         compare({ topology: 'x', before: from, after: to, given: 'x' }).findings.filter(
           ({ kind }) => kind === 'refused',
         );
-      expect(refused()).toMatchObject([{ field, instead: expect.any(String) }]);
+      expect(refused()).toMatchObject([{ field, advice: expect.any(String) }]);
       expect(refused(before, before)).toEqual([]);
     },
   );
@@ -101,7 +101,7 @@ test('removing a topology is dangerous, and adding one is not', () => {
   const objects = objectsOf('');
   expect(compare({ topology: 'cache', before: objects, given: 'cache' })).toMatchObject({
     change: 'gone',
-    findings: [{ kind: 'danger', what: expect.stringContaining('leaves their volumes') }],
+    findings: [{ kind: 'danger', message: expect.stringContaining('leaves their volumes') }],
   });
   expect(compare({ topology: 'cache', after: objects, given: 'cache' })).toMatchObject({ change: 'new', findings: [] });
 });

@@ -66,7 +66,7 @@ const FAULTS: readonly Case[] = [
   },
   {
     what: 'no replica is in sync',
-    history: agents('replicas_in_step', {}, 0),
+    history: agents('replicas_in_sync', {}, 0),
     fires: [[22, { WritesRefused: 1 }]],
   },
   {
@@ -117,7 +117,7 @@ const FAULTS: readonly Case[] = [
   },
   {
     what: 'one of three Sentinels replies',
-    history: agents('sentinels_answering', {}, 1).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 1),
+    history: agents('sentinels_reachable', {}, 1).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 1),
     fires: [
       [22, { NoSentinelMajority: 1 }],
       [35, { NoSentinelMajority: 1, SentinelsMissing: 1 }],
@@ -125,7 +125,7 @@ const FAULTS: readonly Case[] = [
   },
   {
     what: 'two of three Sentinels reply',
-    history: agents('sentinels_answering', {}, 2).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 2),
+    history: agents('sentinels_reachable', {}, 2).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 2),
     fires: [[35, { SentinelsMissing: 1 }]],
   },
   {
@@ -149,7 +149,7 @@ const FAULTS: readonly Case[] = [
   {
     what: 'the clock of one node is behind',
     history: agents('server_clock_ahead_seconds', { pod: 'cache-1' }, -300),
-    fires: [[30, { ClockOff: 1 }]],
+    fires: [[30, { ClockSkew: 1 }]],
   },
   {
     what: 'a client has changed a guarded setting',
@@ -199,7 +199,7 @@ const FAULTS: readonly Case[] = [
   {
     what: 'a certificate expires in 13 days',
     history: agents('certificate_expires_timestamp_seconds', { pod: 'cache-1' }, 13 * 86_400),
-    fires: [[25, { CertificateEnds: 1 }]],
+    fires: [[25, { CertificateExpiring: 1 }]],
   },
   {
     what: 'a renewed certificate is ignored',
@@ -243,14 +243,14 @@ function receiving(): History {
     .set(`${AGENT}phase`, { phase: 'active' }, FAULT, 0)
     .set(`${AGENT}server_role`, { role: 'master' }, FAULT, 0)
     .set('haproxy_backend_active_servers', {}, FAULT, 0);
-  for (const name of ['server_link_up', 'sentinels_answering', 'sentinels_agreeing'])
+  for (const name of ['server_link_up', 'sentinels_reachable', 'sentinels_agreeing'])
     all.set(AGENT + name, {}, FAULT, 0);
   return all;
 }
 
 /** A server that waits from minute 20 on, and whose reason changes at minute 24. */
 function waiting(): History {
-  const labels = { namespace: 'shop', topology: 'cache', pod: 'cache-2', who: 'server' };
+  const labels = { namespace: 'shop', topology: 'cache', pod: 'cache-2', process: 'server' };
   const all = history();
   for (const [reason, { from, to }] of [
     ['2 of 3 answer', { from: 20, to: 24 }],
@@ -304,7 +304,7 @@ function rolled(): History {
   for (const [place, pod] of ['cache-2', 'cache-1'].entries()) {
     const from = 10 + place * 3;
     all.unread({ pod }, { from, to: from + 2 });
-    all.set(`${AGENT}sentinels_answering`, {}, { from, to: from + 2 }, 2);
+    all.set(`${AGENT}sentinels_reachable`, {}, { from, to: from + 2 }, 2);
     all.set(`${AGENT}sentinels_agreeing`, {}, { from, to: from + 2 }, 2);
   }
   return all.switchOver(16, 'cache-0', 'cache-1').unread({ pod: 'cache-0' }, { from: 16, to: 18 });
@@ -426,10 +426,10 @@ describe.runIf(PROMTOOL)('in promtool', () => {
   it('the Waiting alert includes the reason', () => {
     const alert = alertsOf().find(({ alert }) => alert === 'RedisSentinelWaiting');
     const expected = {
-      exp_labels: { severity: 'warning', namespace: 'shop', topology: 'cache', pod: 'cache-2', who: 'server' },
+      exp_labels: { severity: 'warning', namespace: 'shop', topology: 'cache', pod: 'cache-2', process: 'server' },
       exp_annotations: {
         ...alert?.annotations,
-        summary: 'Redis shop/cache-2 has kept its server waiting for 5m 30s',
+        summary: 'Redis shop/cache-2 has a process (server) that has been waiting for 5m 30s',
         description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: nobody has data',
       },
     };

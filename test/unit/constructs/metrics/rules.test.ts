@@ -30,7 +30,7 @@ function recorded(program: string): string[] {
 function ofAgent(): string[] {
   const counters = new Counters();
   counters.role('master');
-  counters.count(event('switched', { reason: 'server-gone' }));
+  counters.count(event('failover-completed', { reason: 'server-exited' }));
   const replica = { address: '10.0.0.1', offset: 1, lagMs: 0, online: true };
   const observed = {
     ...observedState({ info: { replicas: [replica] } }).observed,

@@ -42,7 +42,7 @@ test.each(CASES)('warns about %s on %s', (image, day, parts, remedy) => {
   const [aged, ...others] = outdatedImages([image, image], day);
   expect(others).toEqual([]);
   expect(aged?.remedy).toBe(remedy);
-  for (const part of parts) expect(aged?.what).toContain(part);
+  for (const part of parts) expect(aged?.message).toContain(part);
 });
 
 test.each([

@@ -43,11 +43,11 @@ it('logs once when the clock of the local server is off, and once when it is cor
     await sleep(20);
   }
   expect(clocks.aheadMs).toBeGreaterThan(299_000);
-  expect(said).toEqual([expect.stringMatching(/^clock-off aheadMs=(300|299)\d{3}$/)]);
+  expect(said).toEqual([expect.stringMatching(/^clock-skewed aheadMs=(300|299)\d{3}$/)]);
   ahead[0] = 0;
   clocks.tick(now + 6 * 60_000);
   await until(() => said.length > 1, 'not said');
-  expect(said[1]).toBe('clock-right');
+  expect(said[1]).toBe('clock-in-sync');
 });
 
 it('does not mistake a slow reply for a clock that is behind', async () => {

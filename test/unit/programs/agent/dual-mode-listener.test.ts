@@ -295,7 +295,7 @@ it('logs once that its port is in use, and listens when it becomes free', async 
   const { door: listener, said } = await opened({ port });
   await until(() => said.length > 0, 'a complaint');
   await new Promise((resolve) => setTimeout(resolve, 200));
-  expect(said).toEqual([expect.stringContaining('error door of=redis listen EADDRINUSE')]);
+  expect(said).toEqual([expect.stringContaining('error redis listener: listen EADDRINUSE')]);
   other.close();
   await until(() => listener.isOpen, 'an open door');
 });

@@ -243,7 +243,7 @@ describe('the metrics', () => {
     ['epoch', {}, 'config_epoch 4'],
     ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
-    ['duration of the last switchover', { memory: { handOver: { lastMs: 120 } } }, 'last_hand_over_seconds 0.12'],
+    ['duration of the last switchover', { memory: { handOver: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
     [
       'number of Sentinels that agree',
       {
@@ -266,7 +266,7 @@ describe('the metrics', () => {
       },
       'sentinels_agreeing 0',
     ],
-    ['replicas in sync', { info: WITH_REPLICAS }, 'replicas_in_step 1'],
+    ['replicas in sync', { info: WITH_REPLICAS }, 'replicas_in_sync 1'],
     ['lag of a replica', { info: WITH_REPLICAS }, 'replica_lag_seconds{ordinal="2"} 60'],
     ['lag of a replica in bytes', { info: WITH_REPLICAS }, 'replica_behind_bytes{ordinal="0"} 11'],
   ] as [string, StateOverrides, string][])('report the %s', (_, input, line) => {
@@ -290,7 +290,7 @@ describe('the metrics', () => {
     });
     const counters = new Counters();
     counters.role('master');
-    counters.count(event('switched', { epoch: 4 }));
+    counters.count(event('failover-completed', { epoch: 4 }));
     const everything = text(
       {},
       {
@@ -321,11 +321,11 @@ describe('the metrics', () => {
   it('count failovers but not switchovers, and report the time and reason of the last failover', () => {
     const counters = new Counters();
     expect(text({}, { counters })).toContain('\nredis_sentinel_agent_failovers_total 0\n');
-    counters.count(event('proclaimed', { epoch: 3 }));
-    counters.count(event('switched', { epoch: 4, reason: 'server-gone' }));
-    counters.count(event('handed-over', { epoch: 5 }));
+    counters.count(event('promotion-announced', { epoch: 3 }));
+    counters.count(event('failover-completed', { epoch: 4, reason: 'server-exited' }));
+    counters.count(event('switchover-completed', { epoch: 5 }));
     expect(text({}, { counters })).toContain('\nredis_sentinel_agent_failovers_total 2\n');
-    const [, at] = /last_failover_timestamp_seconds\{reason="server-gone"\} (\S+)/.exec(text({}, { counters })) ?? [];
+    const [, at] = /last_failover_timestamp_seconds\{reason="server-exited"\} (\S+)/.exec(text({}, { counters })) ?? [];
     expect(Math.abs(Number(at) - Date.now() / 1000)).toBeLessThan(60);
   });
 
@@ -344,7 +344,7 @@ describe('the metrics', () => {
     const waiting = new Map([['agent', { reason: 'no Secret', since: NOW - 1500 }]]);
     const lines = startupMetrics(waiting, NOW);
     expect(lines).toContain('redis_sentinel_agent_build_info{');
-    expect(lines).toContain('\nredis_sentinel_agent_waiting_seconds{who="agent",reason="no Secret"} 1.5\n');
+    expect(lines).toContain('\nredis_sentinel_agent_waiting_seconds{process="agent",reason="no Secret"} 1.5\n');
   });
 });
 

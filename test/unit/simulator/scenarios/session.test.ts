@@ -107,11 +107,11 @@ describe('the stories', () => {
   };
 
   it('are accurate: a partition loses fewer writes in strict than in default, and a switchover loses none', () => {
-    const [strict, byDefault, handOver] = ['strict', 'default', 'hand-over'].map(
+    const [strict, byDefault, switchover] = ['strict', 'default', 'switchover'].map(
       (name) => lossOf(name).losses?.acknowledged,
     );
     expect(strict).toBeLessThan(byDefault as number);
-    expect(handOver).toBe(0);
+    expect(switchover).toBe(0);
   });
 
   it('are accurate: with two zones, writes stop until the lost zone is back', () => {

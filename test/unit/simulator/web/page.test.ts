@@ -67,7 +67,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
 
   it('rewinds to the beginning', { tags: 'long' }, async () => {
     const { page } = await open(KILLED);
-    await page.getByRole('button', { name: 'To the beginning' }).click();
+    await page.getByRole('button', { name: 'Rewind' }).click();
     expect(await page.locator('.clock').textContent()).toBe('8.000 s');
     expect(await page.getByRole('status').textContent()).toBe('redis-0 is master; the topology is healthy');
   });

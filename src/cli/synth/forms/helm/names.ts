@@ -49,7 +49,7 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
       return plain.slice(at, at + hash.length);
     });
     if (named(withHashes) !== plain) {
-      throw new Error(`the chart's template cannot be made: '${plain}' was expected to be like '${other}'`);
+      throw new Error(`Cannot generate the chart's template: '${plain}' does not match '${other}'. This is a bug.`);
     }
     return escaped(withHashes).replaceAll(OTHERS, (found) => (found === OTHER_NAME ? NAME : NAMESPACE));
   }

@@ -152,7 +152,7 @@ function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
   if (!info || isAttached(observed, info)) return poll(memory, 'detaching from the feeder');
   const problem = whyBehind(observed, info, order.offset, receivedAt);
   if (problem) return reply(order, problem);
-  return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'ordered-by-the-feeder'), memory };
+  return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'feeder-request'), memory };
 }
 
 /**

@@ -103,7 +103,7 @@ function joinHead(observed: ReceivingState, record: IncarnationRecord): Step<und
   const head = observed.incarnation.peers.get(headOf(observed.plan))?.record;
   if (head?.id === undefined || head.id === record.id || unconfirmedMembers(observed).length > 0) return undefined;
   const [load, site] = [head.load ?? record.load, newestSite([head, record])];
-  return save({ phase: 'receiving', id: head.id, load, hasReceived: true, site }, 'joins-the-head');
+  return save({ phase: 'receiving', id: head.id, load, hasReceived: true, site }, 'joining-server-0');
 }
 
 function wait(why: string): Step<undefined> {

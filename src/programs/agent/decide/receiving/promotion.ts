@@ -63,7 +63,7 @@ export function decidePromotion(
   const give = (order: Order, why: string): Step<PromotionMemory> => {
     const { last } = memory;
     if (last?.order === order.do && now - last.at < REPEAT_ORDER_MS) return wait(why);
-    const log = order.do === 'end-server' ? [event('ended-server', { reason: why })] : [];
+    const log = order.do === 'end-server' ? [event('server-killed', { reason: why })] : [];
     return { ...wait(why), memory: { last: { order: order.do, at: now } }, orders: [order], log };
   };
   const activate = (reason: string) => ({ ...save({ ...record, phase: 'active' }, reason), memory });
@@ -76,7 +76,7 @@ export function decidePromotion(
   if (!isRecordedByMajority(observed)) {
     return idle(memory, 'a majority of the members must record the promotion', WATCH_PEERS);
   }
-  if (observed.server.state !== 'running') return activate('promoted-without-the-head');
+  if (observed.server.state !== 'running') return activate('promoted-without-local-server');
   const since = now - VIEW_MAX_AGE_MS;
   const views = plan.sentinels.flatMap((address) => freshView(observed.sentinels.get(address), since) ?? []);
   if (views.some((view) => view.master !== plan.me || view.subjectivelyDown || view.failoverInProgress)) {
@@ -86,8 +86,7 @@ export function decidePromotion(
   const holdsLoad = record.load === undefined || hasSynced || holdsNewestData(observed, info);
   // A server that fails to load a dump is left empty and without an offset, even if it was in sync before.
   const isEmptied = record.site !== undefined && !hasReplicated(info) && isBehindReplica(observed, info);
-  if (!holdsLoad || isEmptied || isAttached(observed, info))
-    return give({ do: 'end-server' }, 'does-not-hold-the-load');
+  if (!holdsLoad || isEmptied || isAttached(observed, info)) return give({ do: 'end-server' }, 'loaded-data-missing');
   if (views.length < majority(plan.sentinels.length)) return wait('a majority of the Sentinels must start');
   return give({ do: 'follow', server: plan.me }, 'promoting');
 }
@@ -134,9 +133,9 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
   if (observed.server.state === 'running' && (!info || info.loading)) return wait;
   if (isAttached(observed, info)) return { ...wait, orders: [{ do: 'follow', server: plan.me, master: plan.me }] };
   const { site } = record;
-  if (!site) return save({ ...record, phase: 'promoting' }, 'ordered-by-a-person');
+  if (!site) return save({ ...record, phase: 'promoting' }, 'manual-promotion');
   const promoted = { version: site.version + 1, role: 'active', term: site.term + 1, pair: site.pair } as const;
-  return save(asPromoting(record, { ...promoted, isForced: true }), 'ordered-by-a-person');
+  return save(asPromoting(record, { ...promoted, isForced: true }), 'manual-promotion');
 }
 
 /**

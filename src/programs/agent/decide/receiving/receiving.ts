@@ -91,13 +91,13 @@ function whileReceiving(observed: ReceivingState, memory: Memory, round: Round):
  */
 function superviseServer(observed: ObservedState, memory: Memory, round: Round): Memory {
   const maintenance = round.add(
-    'care',
+    'maintenance',
     decideMaintenance(observed, { care: memory.care, durable: memory.durable }, false),
   );
   // If server 0 hangs during a promotion, it may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
   const mayBecomeMaster = observed.incarnation?.record?.phase === 'promoting';
   const hang = round.add('hang', decideHang(observed, memory.hang, mayBecomeMaster));
-  const handOver = round.add('hand-over', decidePlannedStop(observed, memory.handOver, round.nextNumber));
+  const handOver = round.add('planned-stop', decidePlannedStop(observed, memory.handOver, round.nextNumber));
   return { ...memory, ...maintenance, hang, handOver };
 }
 

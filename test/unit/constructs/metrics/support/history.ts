@@ -41,8 +41,8 @@ export class History {
       agent('server_role', isMaster ? 0 : 1, { role: 'replica' });
       agent('server_link_up', isMaster ? 0 : 1);
       agent('server_offset_bytes', (step) => 1e6 + step * STEP_SECONDS * 1000);
-      if (isMaster) agent('replicas_in_step', 2);
-      agent('sentinels_answering', 3);
+      if (isMaster) agent('replicas_in_sync', 2);
+      agent('sentinels_reachable', 3);
       agent('sentinels_agreeing', 3);
       agent('fenced', 0);
       agent('phase', 1, { phase: 'active' });

@@ -46,7 +46,7 @@ describe('a server that a Sentinel has just promoted', () => {
       { do: 'follow', server: 's0', master: 's1' },
       { do: 'follow', server: 's2', master: 's1' },
     ]);
-    expect(scenario.logged).toEqual(['proclaimed epoch=6 elected=2 oldMaster=s0']);
+    expect(scenario.logged).toEqual(['promotion-announced epoch=6 elected=2 oldMaster=s0']);
   });
 
   it('is announced within 0.2 s', () => {
@@ -145,7 +145,7 @@ describe('a server that an agent has just promoted', () => {
     expect(scenario.orders('announce')).toEqual([]);
     scenario.run(2000);
     expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
-    expect(scenario.logged).toEqual(['proclaimed epoch=6 elected=agent oldMaster=s0']);
+    expect(scenario.logged).toEqual(['promotion-announced epoch=6 elected=agent oldMaster=s0']);
   });
 
   it('is not announced while the old master is still master, because the promotion was manual and the votes are old', () => {

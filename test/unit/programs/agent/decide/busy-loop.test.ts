@@ -27,7 +27,7 @@ function looksAt(percent: (second: number) => number, seconds: number, props: Sc
       if (step.orders.length > 0) {
         expect(step.orders).toEqual([{ do: 'reconnect-sentinel' }]);
         expect(step.log?.map(formatEvent)).toEqual([
-          `sentinel-reconnects reason=spins cpuPercent=${Math.round(percent(second))}`,
+          `sentinel-reconnects reason=busy-loop cpuPercent=${Math.round(percent(second))}`,
         ]);
         reconnects.push(second);
       }

@@ -56,7 +56,9 @@ describe('a replica that has never synced', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(WAIT_MS);
     expect(scenario.at).toBeLessThan(WAIT_MS + 1500);
     expect(scenario.orders()).toEqual([{ do: 'show-position', position: POSITION }]);
-    expect(scenario.logged).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in afterMs=30000']);
+    expect(scenario.logged).toEqual([
+      'candidate master=s0 position=5/1000/50 reason=never-connected-to-master afterMs=30000',
+    ]);
   });
 
   it.each<[string, (scene: Scene) => void]>([
@@ -103,7 +105,7 @@ describe('a replica that has never synced', () => {
     const scenario = play(scene);
     scenario.until(() => scenario.memory.durable.candidate !== undefined, 5000);
     expect(scenario.at).toBeLessThan(1500);
-    expect(scenario.logged[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
+    expect(scenario.logged[0]).toBe('candidate master=s0 position=5/1000/50 reason=manual-promotion');
   });
 
   it('does not become a candidate on manual promotion if its master is alive but busy', () => {
@@ -145,7 +147,7 @@ describe('a candidate', () => {
       { do: 'announce', master: 's1', epoch: 6 },
     ]);
     expect(scenario.logged[0]).toBe(
-      'candidate-chosen reason=most-up-to-date position=5/1000/50 loss=what-only-servers-that-are-away-hold',
+      'candidate-chosen reason=most-up-to-date position=5/1000/50 loss=writes-only-on-unavailable-servers',
     );
   });
 
@@ -256,7 +258,7 @@ describe('a candidate', () => {
     scenario.votes = () => undefined;
     scenario.run(20_000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(3);
-    expect(scenario.logged.filter((line) => line.startsWith('switch-lost'))).toHaveLength(1);
+    expect(scenario.logged.filter((line) => line.startsWith('failover-failed'))).toHaveLength(1);
   });
 
   it('sends few requests while it waits for an operator', () => {

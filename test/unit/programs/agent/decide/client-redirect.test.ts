@@ -31,7 +31,7 @@ describe('an isolated master', () => {
     cutOff(scenario.scene);
     scenario.run(60_000);
     expect(scenario.orders()).toEqual([AWAY, DROP, DROP, DROP, DROP, DROP]);
-    expect(scenario.logged).toEqual([expect.stringContaining('clients-sent-away seconds=10')]);
+    expect(scenario.logged).toEqual([expect.stringContaining('clients-redirected seconds=10')]);
     const [first, last] = [scenario.given[0]?.at ?? 0, scenario.given.at(-1)?.at ?? 0];
     expect(last - first).toBeLessThan(10_000);
   });

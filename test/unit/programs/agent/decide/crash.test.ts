@@ -38,7 +38,7 @@ describe('a crashed server that Sentinel still reports as master', () => {
     ]);
     expect(scenario.orders('announce')).toMatchObject([{ master: 's2', epoch: 6 }]);
     expect(scenario.logged).toEqual([
-      expect.stringMatching(/^switched to=s2 epoch=6 offset=1001 reason=server-gone afterMs=\d+$/),
+      expect.stringMatching(/^failover-completed to=s2 epoch=6 offset=1001 reason=server-exited afterMs=\d+$/),
     ]);
     expect(scenario.memory.lastMs).toBeLessThan(300);
   });
@@ -134,7 +134,7 @@ describe('a crashed server that Sentinel still reports as master', () => {
     scenario.votes = () => undefined;
     scenario.run(4000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(2);
-    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
+    expect(scenario.logged).toEqual(['failover-failed to=s1 reason=0-of-3-Sentinels-voted']);
   });
 });
 
@@ -210,7 +210,7 @@ describe('the promotion', () => {
     scenario.run(3000);
     expect(scenario.orders('announce')).toEqual([]);
     expect(scenario.logged[0]).toBe(
-      `switch-lost to=s1 reason=${result === 'refused' ? 's1-refuses-to-be-promoted' : 's1-does-not-answer'}`,
+      `failover-failed to=s1 reason=${result === 'refused' ? 's1-rejected-the-promotion' : 's1-does-not-reply'}`,
     );
   });
 

@@ -39,7 +39,7 @@ describe('a master when the Sentinels report two masters in one epoch', () => {
     scenario.run(20_000);
     expect(scenario.orders()).toMatchObject(SETTLES);
     expect(scenario.orders('ask-votes')[0]).not.toHaveProperty('old', expect.anything());
-    expect(scenario.logged).toEqual([`settled-disagreement epoch=${EPOCH + 1} named=s0,s1`]);
+    expect(scenario.logged).toEqual([`disagreement-resolved epoch=${EPOCH + 1} reported=s0,s1`]);
     for (const sentinel of scene.plan.sentinels) expect(scene.viewOf(sentinel)).toMatchObject({ master: 's0' });
   });
 
@@ -71,7 +71,7 @@ describe('a master when the Sentinels report two masters in one epoch', () => {
   it('logs once and waits for an operator if the other server is also master', () => {
     const scenario = play(torn(['q2']).says('s1', { role: 'master' })).run(60_000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.logged).toEqual(['sentinels-disagree named=s0,s1 reason=s1-may-be-master']);
+    expect(scenario.logged).toEqual(['sentinels-disagree reported=s0,s1 reason=s1-may-be-master']);
   });
 
   it.each<[string, (scene: Scene) => Scene]>([

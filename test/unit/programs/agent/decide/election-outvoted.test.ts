@@ -28,7 +28,7 @@ describe('an outvoted agent', () => {
       scene.sentinelsSay({ failoverInProgress: true }, ['q1']);
       return { leader: 'id-q1', epoch };
     };
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a majority votes for q1', again: 200 });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a majority voted for q1', again: 200 });
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
@@ -43,7 +43,7 @@ describe('an outvoted agent', () => {
     scene.latency = 30;
     scenario.run(250);
     scene.sentinelsSay({ failoverInProgress: true }, ['q1']);
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a majority votes for q1', again: 200 });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a majority voted for q1', again: 200 });
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
@@ -89,7 +89,7 @@ describe('an outvoted agent', () => {
     scenario.run(900);
     expect(scenario.orders('ask-votes')).toHaveLength(1);
     scene.sentinelsSay({ master: 's1', epoch: 6 });
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'the Sentinels name s1' });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'the Sentinels report s1' });
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
@@ -132,6 +132,6 @@ describe('an outvoted agent', () => {
       scene.sentinelsSay({ master: 's1', epoch: 6 });
       return NOBODY;
     };
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'the Sentinels name s1' });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'the Sentinels report s1' });
   });
 });

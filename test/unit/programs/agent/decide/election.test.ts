@@ -19,27 +19,27 @@ describe('an election by an agent', () => {
     [
       'no majority of Sentinels replies',
       (scene) => scene.sentinelsSay('silent', ['q1', 'q2']),
-      { why: '1 Sentinels answer' },
+      { why: 'only 1 Sentinels reply' },
     ],
     [
       'no majority of Sentinels is up',
       (scene) => scene.sentinelsSay('refused', ['q1', 'q2']),
-      { why: '1 Sentinels answer' },
+      { why: 'only 1 Sentinels reply' },
     ],
     [
       'the Sentinels report another master',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }),
-      { why: 'the Sentinels name s1' },
+      { why: 'the Sentinels report s1' },
     ],
     [
       'one Sentinel reports another master in a newer epoch',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q2']),
-      { why: 'the Sentinels name s1' },
+      { why: 'the Sentinels report s1' },
     ],
     [
       'the Sentinels report two masters in one epoch',
       (scene) => scene.sentinelsSay({ master: 's1' }, ['q2']),
-      { why: 'the Sentinels name two masters' },
+      { why: 'the Sentinels report two masters' },
     ],
     [
       'a Sentinel was elected for its own failover',
@@ -58,7 +58,7 @@ describe('an election by an agent', () => {
   it('ignores Sentinel replies from before it began', () => {
     const scene = new Scene();
     scene.sentinelsSay({ master: 's1', epoch: 6 }).advance(10);
-    expect(outcomeOf(play(scene))).toEqual({ outcome: 'lost', why: 'the Sentinels name s1' });
+    expect(outcomeOf(play(scene))).toEqual({ outcome: 'lost', why: 'the Sentinels report s1' });
   });
 
   it('waits 0.15 s for a slow Sentinel, and not at all for one that is known to be unavailable', () => {
@@ -98,7 +98,7 @@ describe('an election by an agent', () => {
     for (const sentinel of scene.plan.sentinels) scene.vote(sentinel, { order: 99, ...MINE(6) });
     const other = play(scene);
     other.votes = () => undefined;
-    expect(outcomeOf(other)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
+    expect(outcomeOf(other)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels voted' });
   });
 });
 
@@ -110,7 +110,7 @@ describe('an election with a majority of the votes', () => {
       scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q0']);
       return MINE(epoch);
     };
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a Sentinel was elected before', again: 200 });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a Sentinel was already elected', again: 200 });
   });
 
   it('is won if a Sentinel is requesting votes but has not been elected', () => {
@@ -130,7 +130,7 @@ describe('an election with a majority of the votes', () => {
       scene.sentinelsSay('silent', ['q1', 'q2']);
       return MINE(epoch);
     };
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '1 of 3 Sentinels vote' });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '1 of 3 Sentinels voted' });
     expect(scenario.at).toBeGreaterThanOrEqual(1000);
   });
 });
@@ -147,7 +147,7 @@ describe('slow votes', () => {
   it('lose the election if none arrives within 1 s, or as soon as all requests have failed', () => {
     const scenario = play(new Scene());
     scenario.votes = () => undefined;
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels voted' });
     expect(scenario.at).toBeGreaterThanOrEqual(1000);
     const quick = play(new Scene());
     quick.votes = () => undefined;
@@ -155,7 +155,7 @@ describe('slow votes', () => {
       if (order.do === 'ask-votes') quick.scene.results.set(order.number, 'failed');
       return order.do === 'ask-votes';
     };
-    expect(outcomeOf(quick)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
+    expect(outcomeOf(quick)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels voted' });
     expect(quick.at).toBeLessThan(100);
   });
 
@@ -182,6 +182,6 @@ describe('slow votes', () => {
       scene.ahead = 1100;
       return MINE(epoch);
     };
-    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels voted' });
   });
 });

@@ -49,7 +49,7 @@ function heal(scene: Scene): void {
 describe('the fence of a strict master', () => {
   it.each([
     [['q0', 'q1'], []],
-    [['q0', 'q1', 'q2'], ['fenced answering=3 of=3 reason=all-sentinels-consider-it-down']],
+    [['q0', 'q1', 'q2'], ['fenced replying=3 sentinels=3 reason=all-sentinels-report-master-down']],
   ])('with confirming replicas, applies only if all Sentinels mark the master as down: %j', (sentinels, said) => {
     const scene = new Scene();
     const scenario = play(scene).run(6000);
@@ -94,7 +94,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.orders('pause').length > 0).toBe(fenced);
     expect(scenario.memory.durable.fenced).toBe(fenced);
     expect(scenario.logged).toEqual(
-      fenced ? ['fenced answering=1 of=3 reason=too-few-replicas-confirm-and-no-majority-answers'] : [],
+      fenced ? ['fenced replying=1 sentinels=3 reason=replicas-and-sentinel-majority-unreachable'] : [],
     );
   });
 

@@ -97,7 +97,7 @@ describe('an unresponsive server', () => {
     const scenario = play(new Scene());
     endedAfter(scenario, 10_000);
     expect(scenario.logged).toEqual([
-      expect.stringMatching(/^ended-server silentMs=2\d\d\d limitMs=2000 reason=it-hangs$/),
+      expect.stringMatching(/^server-killed silentMs=2\d\d\d limitMs=2000 reason=unresponsive$/),
     ]);
   });
 });

@@ -57,7 +57,7 @@ describe('a replica', () => {
     expect(scenario.orders()).toEqual([]);
     scenario.run(10_000);
     expect(scenario.orders()).toEqual([DOWN]);
-    expect(scenario.logged).toEqual(['priority value=0 reason=cut-off']);
+    expect(scenario.logged).toEqual(['priority value=0 reason=isolated']);
     expect(scenario.memory.durable.cutOff).toBe(true);
   });
 
@@ -148,6 +148,6 @@ describe('a replica that was isolated', () => {
     expect(scenario.orders()).toEqual([]);
     scenario.run(1000);
     expect(scenario.orders()).toEqual([UP]);
-    expect(scenario.logged).toEqual(['priority value=100 reason=nobody-else']);
+    expect(scenario.logged).toEqual(['priority value=100 reason=no-better-replica-reachable']);
   });
 });

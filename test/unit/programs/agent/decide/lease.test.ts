@@ -87,7 +87,7 @@ describe('the lease of a master', () => {
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
     scenario.run(5000);
     expect(scenario.orders('unpause')).toHaveLength(1);
-    expect(scenario.logged.slice(-2)).toEqual(['fenced reason=lease-ran-out', 'fence-lifted']);
+    expect(scenario.logged.slice(-2)).toEqual(['fenced reason=lease-expired', 'fence-lifted']);
     expect(scenario.orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
     // A new lease is held afterwards.
     expect(scenario.orders().at(-1)?.do).toBe('hold-lease');

@@ -188,9 +188,7 @@ describe('the log', () => {
         ['sentinel', 'use'],
       ]),
     });
-    expect(decidePassword(using, memory(), true).log?.map(formatEvent)).toEqual([
-      'password-used towards=all by=server,sentinel',
-    ]);
+    expect(decidePassword(using, memory(), true).log?.map(formatEvent)).toEqual(['password-used by=server,sentinel']);
   });
 
   it('contains no password', () => {

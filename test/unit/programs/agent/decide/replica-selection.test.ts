@@ -51,16 +51,16 @@ describe('the failover target for a lost master', () => {
     [
       'a replica is still receiving the stream of the dead master',
       { s2: { linkUp: true } },
-      's2 still reads from the old master',
+      's2 still replicates from the old master',
     ],
     [
       'a replica that may hold the only copy of a confirmed write does not reply',
       { s1: 'silent' },
-      'no answer from s1 yet',
+      'no reply from s1 yet',
     ],
-    ['a replica rejects the password', { s1: 'denied' }, 'no answer from s1 yet'],
-    ['the certificate of a replica is not trusted', { s1: 'untrusted' }, 'no answer from s1 yet'],
-    ['a replica is busy', { s1: 'busy' }, 'no answer from s1 yet'],
+    ['a replica rejects the password', { s1: 'denied' }, 'no reply from s1 yet'],
+    ['the certificate of a replica is not trusted', { s1: 'untrusted' }, 'no reply from s1 yet'],
+    ['a replica is busy', { s1: 'busy' }, 'no reply from s1 yet'],
   ])('is undecided while %s', (_, props, why) => {
     expect(heirOf(props)).toMatchObject({ kind: 'wait', why });
   });

@@ -28,7 +28,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's2', configEpoch: 7, leaderEpoch: 8, currentEpoch: 9 },
     ]);
-    expect(scenario.logged).toEqual(['remembered master=s2 epoch=7', 'start-sentinel master=s2 epoch=7']);
+    expect(scenario.logged).toEqual(['sentinel-state-restored master=s2 epoch=7', 'start-sentinel master=s2 epoch=7']);
   });
 
   it('adopts the latest state of the other Sentinels', () => {
@@ -38,7 +38,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's2', configEpoch: 7, leaderEpoch: 7, currentEpoch: 7 },
     ]);
-    expect(scenario.logged[0]).toBe('adopted master=s2 epoch=7 answering=2');
+    expect(scenario.logged[0]).toBe('sentinel-state-adopted master=s2 epoch=7 replying=2');
   });
 
   it('starts with server 0 in epoch 0 on the first start, when no other Sentinel is up', () => {
@@ -68,7 +68,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(11_000);
     expect(scenario.at).toBeLessThan(14_000);
     expect(scenario.orders()).toMatchObject([{ do: 'start-sentinel', master: 's0', configEpoch: 5 }]);
-    expect(scenario.logged[0]).toBe('holding-back seconds=11 reason=a-vote-may-be-forgotten');
+    expect(scenario.logged[0]).toBe('sentinel-start-delayed seconds=11 reason=vote-record-may-be-lost');
   });
 
   it('waits less if failover-timeout is shorter', () => {
@@ -275,7 +275,7 @@ describe('a hung Sentinel', () => {
     expect(scenario.orders()).toEqual([]);
     scenario.run(6000);
     expect(scenario.orders()).toEqual([{ do: 'end-sentinel' }]);
-    expect(scenario.logged).toEqual(['ended-sentinel limitMs=60000 reason=it-hangs']);
+    expect(scenario.logged).toEqual(['sentinel-killed limitMs=60000 reason=unresponsive']);
   });
 
   it('is not killed if it refuses connections, because its container restarts it', () => {

@@ -24,7 +24,7 @@ function ended(place: number, looks: readonly Look[]): number[] {
       return [];
     }
     expect(step.orders).toEqual([{ do: 'end-sentinel' }]);
-    expect(step.log?.map(formatEvent)).toEqual(['ended-sentinel reason=counts-votes-that-are-over']);
+    expect(step.log?.map(formatEvent)).toEqual(['sentinel-killed reason=stale-votes']);
     return [count];
   });
 }

@@ -383,7 +383,9 @@ describe('a server start', () => {
 
   it('logs in one line that a damaged file was set aside', () => {
     const scenario = play(sceneOf({ me: 's1', damaged: true, s0: { role: 'master' } })).run(1500);
-    expect(scenario.logged).toEqual(['start-replica master=s0 epoch=5 putAside=damaged-file (base.rdb is cut short)']);
+    expect(scenario.logged).toEqual([
+      'start-replica master=s0 epoch=5 movedAside=damaged-file (base.rdb is cut short)',
+    ]);
   });
 });
 

@@ -50,7 +50,9 @@ describe('down-after, when no Sentinel promotes a disconnected replica', () => {
     scenario.run(1500);
     expect(scenario.orders()).toHaveLength(2);
     expect(scenario.logged).toHaveLength(2);
-    expect(scenario.logged[0]).toBe('unstick linkDownMs=23000 downAfterMs=5300 limitMs=23000 reason=no-failover');
+    expect(scenario.logged[0]).toBe(
+      'failover-overdue linkDownMs=23000 downAfterMs=5300 limitMs=23000 reason=no-failover',
+    );
   });
 
   it('is raised only after a fresh reply from the nearest Sentinel', () => {

@@ -27,7 +27,9 @@ describe('a switchover that cannot win its election', () => {
       { do: 'drop-clients' },
       { do: 'release-hook' },
     ]);
-    expect(scenario.logged).toContainEqual(expect.stringMatching(/^handed-over to=s1 by=sentinel writesPausedMs=/));
+    expect(scenario.logged).toContainEqual(
+      expect.stringMatching(/^switchover-completed to=s1 by=sentinel writesPausedMs=/),
+    );
   });
 
   it('repeats the request every 2 s for 15 s, and then lets the pod stop with writes paused', () => {
@@ -38,7 +40,7 @@ describe('a switchover that cannot win its election', () => {
     expect(scenario.orders('ask-failover').length).toBeLessThanOrEqual(8);
     expect(scenario.at).toBeLessThan(18_000);
     expect(scenario.orders('unpause')).toEqual([]);
-    expect(scenario.logged.at(-1)).toContain('hand-over-failed reason=the-Sentinels-did-not-agree');
+    expect(scenario.logged.at(-1)).toContain('switchover-failed reason=sentinels-disagree');
   });
 
   it('requests no failover if the Sentinels already report another master', () => {
@@ -53,7 +55,7 @@ describe('when the Sentinels report another server that is not master yet', () =
   it('no failover is requested, and the pod eventually stops', () => {
     const scenario = untilOver(play(new Scene().sentinelsSay({ master: 's2', epoch: 6 })));
     expect(scenario.orders('ask-failover')).toEqual([]);
-    expect(scenario.logged.at(-1)).toContain('hand-over-failed');
+    expect(scenario.logged.at(-1)).toContain('switchover-failed');
   });
 });
 

@@ -19,8 +19,8 @@ describe('a planned stop of the master', () => {
       { do: 'drop-clients' },
       { do: 'release-hook' },
     ]);
-    expect(scenario.logged[0]).toBe('hand-over from=s0 to=s1,s2');
-    expect(scenario.logged.at(-1)).toMatch(/^handed-over to=s1 epoch=6 writesPausedMs=\d+$/);
+    expect(scenario.logged[0]).toBe('switchover-started from=s0 to=s1,s2');
+    expect(scenario.logged.at(-1)).toMatch(/^switchover-completed to=s1 epoch=6 writesPausedMs=\d+$/);
     expect(scenario.logged).toHaveLength(2);
   });
 
@@ -95,22 +95,27 @@ describe('the pod stops without a switchover', () => {
       100,
     ],
     ['if the server is down, without a log line', (scene) => scene.says('s0', 'refused').askAll(), undefined, 100],
-    ['if the server does not reply for 2 s', (scene) => scene.says('s0', 'silent'), 'hand-over-impossible', 2200],
-    ['if no replica is up', (scene) => scene.says('s1', 'refused').says('s2', 'refused'), 'no-heir', 200],
+    ['if the server does not reply for 2 s', (scene) => scene.says('s0', 'silent'), 'switchover-skipped', 2200],
+    ['if no replica is up', (scene) => scene.says('s1', 'refused').says('s2', 'refused'), 'no-eligible-replica', 200],
     [
       'if no replica is eligible for promotion',
       (scene) => scene.says('s1', { priority: 0 }).says('s2', { priority: 0 }),
-      'no-heir',
+      'no-eligible-replica',
       200,
     ],
-    ['if no replica is in sync', (scene) => scene.says('s1', ORPHAN).says('s2', { syncing: true }), 'no-heir', 200],
+    [
+      'if no replica is in sync',
+      (scene) => scene.says('s1', ORPHAN).says('s2', { syncing: true }),
+      'no-eligible-replica',
+      200,
+    ],
     [
       'if the replicas follow another master, so that their offsets are not comparable',
       (scene) => scene.says('s1', { master: 's2' }).says('s2', { master: 's9' }),
-      'no-heir',
+      'no-eligible-replica',
       200,
     ],
-    ['if no replica replies', (scene) => scene.says('s1', 'silent').says('s2', 'silent'), 'no-heir', 1500],
+    ['if no replica replies', (scene) => scene.says('s1', 'silent').says('s2', 'silent'), 'no-eligible-replica', 1500],
   ])('%s', (_, change, line, within) => {
     const scene = new Scene();
     change(scene);
@@ -137,7 +142,7 @@ describe('the switchover target', () => {
     change(scene);
     const scenario = untilOver(play(scene));
     expect(promotions(scenario)).toEqual([heir]);
-    expect(scenario.logged.at(-1)).toContain(`handed-over to=${heir}`);
+    expect(scenario.logged.at(-1)).toContain(`switchover-completed to=${heir}`);
   });
 
   it('with the lowest ordinal gets 0.15 s to catch up', () => {
@@ -185,7 +190,7 @@ describe('the switchover target', () => {
     expect(scenario.orders('unpause')).toEqual([]);
     expect(scenario.at).toBeGreaterThanOrEqual(5000);
     expect(scenario.at).toBeLessThan(5500);
-    expect(scenario.logged.at(-1)).toContain('hand-over-failed reason=no-replica-caught-up; writes stay paused');
+    expect(scenario.logged.at(-1)).toContain('switchover-failed reason=no-replica-caught-up; writes stay paused');
   });
 });
 
@@ -205,14 +210,14 @@ describe('failures during a switchover', () => {
   }
 
   it.each([
-    ['refused', 'refused', 'pause-was-refused'],
-    ['not acknowledged', 'failed', 'pause-was-not-confirmed'],
-    ['lost without a result', undefined, 'pause-was-not-confirmed'],
+    ['refused', 'refused', 'pause-refused'],
+    ['not acknowledged', 'failed', 'pause-unconfirmed'],
+    ['lost without a result', undefined, 'pause-unconfirmed'],
   ] as const)('if the pause is %s, no replica is promoted and the pod stops', (_, result, reason) => {
     const scenario = untilOver(withResult('pause', result));
     expect(promotions(scenario)).toEqual([]);
     expect(scenario.at).toBeLessThan(3000);
-    expect(scenario.logged.at(-1)).toContain(`hand-over-impossible reason=${reason}`);
+    expect(scenario.logged.at(-1)).toContain(`switchover-skipped reason=${reason}`);
   });
 
   it('a failed promotion falls back to a Sentinel failover', () => {
@@ -231,7 +236,7 @@ describe('failures during a switchover', () => {
       scene.says(order.server, { role: 'master' });
       return true;
     };
-    expect(untilOver(scenario).logged.at(-1)).toContain('handed-over to=s1');
+    expect(untilOver(scenario).logged.at(-1)).toContain('switchover-completed to=s1');
   });
 
   it('the announcement is repeated if the Sentinels missed it', () => {
@@ -244,7 +249,7 @@ describe('failures during a switchover', () => {
     untilOver(scenario);
     expect(scenario.orders('announce').length).toBeGreaterThanOrEqual(3);
     expect(promotions(scenario)).toEqual(['s1']);
-    expect(scenario.logged.at(-1)).toContain('handed-over to=s1');
+    expect(scenario.logged.at(-1)).toContain('switchover-completed to=s1');
   });
 
   it('if the Sentinels do not agree within 15 s, that is logged and the pod stops', () => {
@@ -253,7 +258,7 @@ describe('failures during a switchover', () => {
     untilOver(scenario);
     expect(scenario.at).toBeGreaterThanOrEqual(15_000);
     expect(scenario.at).toBeLessThan(16_000);
-    expect(scenario.logged.at(-1)).toContain('hand-over-unconfirmed');
+    expect(scenario.logged.at(-1)).toContain('switchover-unconfirmed');
   });
 
   it.each([['elect'], ['pause'], ['catch-up']] as const)(
@@ -267,7 +272,7 @@ describe('failures during a switchover', () => {
       scene.says('s0', 'refused');
       untilOver(scenario);
       expect(promotions(scenario)).toEqual([]);
-      expect(scenario.logged.at(-1)).toBe('hand-over-ended reason=server-gone');
+      expect(scenario.logged.at(-1)).toBe('switchover-interrupted reason=server-exited');
       expect(scenario.at).toBeLessThan(1000);
     },
   );
@@ -321,7 +326,7 @@ describe('an agent that stalls', () => {
     untilOver(scenario);
     expect(promotions(scenario)).toEqual([]);
     expect(scenario.orders('ask-failover')).toEqual([]);
-    expect(scenario.logged.at(-1)).toContain('the-pause-runs-out');
+    expect(scenario.logged.at(-1)).toContain('pause-expiring');
   });
 });
 

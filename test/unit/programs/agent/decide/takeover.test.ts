@@ -55,7 +55,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
   it('is elected and promotes itself if it is the most up to date', () => {
     const scenario = play(lost({ s1: { offset: 1001 } })).run(3000);
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
-    expect(scenario.logged).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
+    expect(scenario.logged).toEqual(['failover-completed to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
   });
 
   it('takes over within 0.4 s if each request takes 5 ms', () => {
@@ -118,7 +118,9 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     scenario.onOrder = (order) => order.do === 'follow' && order.server === 's2';
     scenario.run(3000);
     expect(scenario.orders('announce')).toEqual([]);
-    expect(scenario.logged[0]).toBe('switch-lost to=s1 reason=a-replica-does-not-say-that-it-has-left-the-old-master');
+    expect(scenario.logged[0]).toBe(
+      'failover-failed to=s1 reason=a-replica-did-not-confirm-detaching-from-the-old-master',
+    );
   });
 
   it('announces nothing if another replica became master after the vote', () => {
@@ -217,7 +219,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     scenario.run(10_000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(4);
     expect(scenario.orders('ask-votes').length).toBeLessThanOrEqual(6);
-    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
+    expect(scenario.logged).toEqual(['failover-failed to=s1 reason=0-of-3-Sentinels-voted']);
   });
 
   it('retries immediately when the Sentinel failover that blocked its election is aborted', () => {
@@ -227,7 +229,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     scenario.until(() => scenario.why === 'querying the Sentinels for the master', 5000);
     scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']);
     scenario.until(() => scenario.logged.length > 0, 2000);
-    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=a-Sentinel-was-elected-for-a-failover']);
+    expect(scenario.logged).toEqual(['failover-failed to=s1 reason=a-Sentinel-was-elected-for-a-failover']);
     const lostAt = scenario.at;
     scene.sentinelsSay({ failoverInProgress: false, elected: false }, ['q2']);
     scenario.until(() => scenario.orders('ask-votes').length > 0, 3000);

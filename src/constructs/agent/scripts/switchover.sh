@@ -1,5 +1,5 @@
 #!/bin/sh
-# hand-over.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+# switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
 # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
 set -eu
 at=$RUN_DIR/hand-over

@@ -1,5 +1,5 @@
 #!/bin/sh
-# plain-handover.sh: the hook as many charts have it, to be put in the place of hand-over.sh: it asks the pod's Sentinel for its
+# plain-failover.sh: the hook as many charts have it, to be put in the place of switchover.sh: it asks the pod's Sentinel for its
 # FAILOVER, and the old master goes on to acknowledge writes until it is demoted.
 set -eu
 IFS= read -r REDISCLI_AUTH <"$RUN_DIR/passwords"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# kill-at-hand-over.sh CONTAINER_ID PROGRAM SECONDS: SIGKILL to the process of that program in that container, so long after the
-# pod's preStop hook has asked for a hand-over; gives up after 30 s.
+# kill-at-switchover.sh CONTAINER_ID PROGRAM SECONDS: SIGKILL to the process of that program in that container, so long after the
+# pod's preStop hook has asked for a switchover; gives up after 30 s.
 # Runs on the container's node with the host's process ids; returns at once.
 set -eu
 container=$1
@@ -16,7 +16,7 @@ for cgroup in $(grep -l -e "$container" /proc/[0-9]*/cgroup 2>/dev/null || :); d
   [ "${name##*/}" = "$program" ] || continue
   found=$process
 done
-[ -n "$found" ] || { echo "kill-at-hand-over.sh: no process '$program' in container $container on this node" >&2; exit 1; }
+[ -n "$found" ] || { echo "kill-at-switchover.sh: no process '$program' in container $container on this node" >&2; exit 1; }
 
 (
   rounds=3000
