@@ -98,7 +98,7 @@ function normalizeVariable(variable: EnvVar) {
 /** Converts quantities to numbers. A missing request defaults to the limit. */
 function normalizeResources({ requests, limits }: ResourceRequirements) {
   const amounts = (of: Record<string, string> = {}) =>
-    Object.fromEntries(Object.entries(of).map(([message, amount]) => [message, amountOf(amount)]));
+    Object.fromEntries(Object.entries(of).map(([resource, amount]) => [resource, amountOf(amount)]));
   return { requests: { ...amounts(limits), ...amounts(requests) }, limits: amounts(limits) };
 }
 

@@ -11,8 +11,8 @@ export function listed(items: readonly string[]): string {
 }
 
 /** Formats a count with its noun: `1 pod`, `2 pods`. */
-export function counted(number: number, message: string): string {
-  return `${number} ${message}${number === 1 ? '' : 's'}`;
+export function counted(number: number, what: string): string {
+  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
 
 /** Formats a size, rounded to whole KiB, MiB or GiB. */

@@ -14,7 +14,7 @@ export function applyAgain(topology: string): string {
 
 /**
  * Returns the severity of a problem with these components: `degraded` if all of them are backup components, because
- * clients are not affected, and `wrong` otherwise.
+ * clients are not affected, and `error` otherwise.
  */
 export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
   return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'error';
