@@ -275,7 +275,7 @@ export class Agent implements DriverHost {
   private get isChangingMaster(): boolean {
     const { observed, memory } = this;
     const { failoverInProgress } = reportedMaster(observed, observed.now - MAX_OBSERVATION_AGE_MS);
-    return failoverInProgress || isSwitchingOver(memory.handOver) || memory.durable.candidate !== undefined;
+    return failoverInProgress || isSwitchingOver(memory.switchoverPhase) || memory.durable.candidate !== undefined;
   }
 
   private pollFiles(observed: MutableObservedState, now: number): void {

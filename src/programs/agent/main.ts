@@ -285,7 +285,7 @@ function endpoints(
         incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
         fenced: memory.durable.fenced,
-        isSwitchingOver: memory.handOver.phase !== undefined && memory.handOver.phase !== 'over',
+        isSwitchingOver: memory.switchoverPhase.phase !== undefined && memory.switchoverPhase.phase !== 'over',
         switchovers: memory.switchover.results,
         isCandidate: memory.durable.candidate !== undefined,
         why: { ...why, password, staleVotes: agent.staleVotes?.why },

@@ -135,14 +135,14 @@ export class Checks {
   }
 
   /**
-   * Allows earlier writes to be lost if `heir` is promoted while a majority of the servers is unavailable. Those writes
+   * Allows earlier writes to be lost if `chosen` is promoted while a majority of the servers is unavailable. Those writes
    * may exist only on the unavailable servers. Applies only at severity `beyond`.
    */
-  private checkPresence(heir: SimulatedServer): void {
+  private checkPresence(chosen: SimulatedServer): void {
     const { servers, setting } = this.world;
     if (setting.severity !== 'beyond') return;
     const here = servers.filter(
-      (other) => other === heir || (other.filled && other.alive && !other.stopped && this.world.reaches(heir, other)),
+      (other) => other === chosen || (other.filled && other.alive && !other.stopped && this.world.reaches(chosen, other)),
     );
     if (here.length <= servers.length / 2) this.excusedUntil = this.now;
   }
@@ -170,7 +170,7 @@ export class Checks {
     this.stalled = true;
   }
 
-  private checkNeeded(old: SimulatedServer, heir: SimulatedServer): void {
+  private checkNeeded(old: SimulatedServer, chosen: SimulatedServer): void {
     const { pods, events, setting, secrets } = this.world;
     // A Sentinel that connects while a certificate is expired considers a healthy server down.
     if (setting.severity === 'beyond' || secrets.trustedForMs < FAULT_AFTERMATH_MS) return;
@@ -181,7 +181,7 @@ export class Checks {
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
     this.violated(
       'an unnecessary failover',
-      `${heir.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
+      `${chosen.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
     );
   }
 

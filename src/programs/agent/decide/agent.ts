@@ -61,50 +61,50 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     return round.finish({ ...memory, waiting, sentinel: sentinel.sentinel, spinning, durable, numbers: round.numbers });
   }
 
-  const before = { switchover: memory.switchover, handOver: memory.handOver, durable };
+  const before = { switchover: memory.switchover, switchoverPhase: memory.switchoverPhase, durable };
   const requested = round.add('switchover', decideSwitchover(observed, before, nextNumber));
   // If the pod is stopped during a manually requested switchover, that switchover finishes first.
-  const handOver = requested.switchover.request
-    ? requested.handOver
-    : round.add('planned-stop', decidePlannedStop(observed, requested.handOver, nextNumber));
+  const switchoverPhase = requested.switchover.request
+    ? requested.switchoverPhase
+    : round.add('planned-stop', decidePlannedStop(observed, requested.switchoverPhase, nextNumber));
   const paused = { resume: memory.resume, durable: requested.durable };
-  const resumed = round.add('resume', decideResume(observed, paused, isSwitchingOver(handOver), nextNumber));
+  const resumed = round.add('resume', decideResume(observed, paused, isSwitchingOver(switchoverPhase), nextNumber));
   durable = resumed.durable;
-  const undisturbed = !isSwitchingOver(handOver) && !durable.fenced;
-  const followed = memory.care.role === 'replica' ? memory.care.followed : undefined;
+  const undisturbed = !isSwitchingOver(switchoverPhase) && !durable.fenced;
+  const followed = memory.maintenance.role === 'replica' ? memory.maintenance.followed : undefined;
   const starting = { start: memory.start, durable };
   const started = round.add('start', holdStart(observed, starting) ?? decideStart(observed, starting, nextNumber));
   const { start } = started;
   durable = started.durable;
-  const maintenance = round.add(
+  const maintained = round.add(
     'maintenance',
-    decideMaintenance(observed, { care: memory.care, durable }, undisturbed),
+    decideMaintenance(observed, { maintenance: memory.maintenance, durable }, undisturbed),
   );
-  durable = maintenance.durable;
+  durable = maintained.durable;
   const isolated = round.add('isolation', decideIsolation(observed, { cutOff: memory.cutOff, durable }));
   durable = isolated.durable;
   const fenced = round.add(
     'fence',
-    decideFence(observed, { fence: memory.fence, durable }, !isSwitchingOver(handOver)),
+    decideFence(observed, { fence: memory.fence, durable }, !isSwitchingOver(switchoverPhase)),
   );
   durable = fenced.durable;
-  const mayWrite = !isSwitchingOver(handOver) && !durable.fenced;
+  const mayWrite = !isSwitchingOver(switchoverPhase) && !durable.fenced;
   const leased = round.add('lease', decideLease(observed, memory.lease, fenced.fence, mayWrite, nextNumber));
   if (leased.hasRunOut) durable = { ...durable, fenced: true };
   const staleRole = round.add('stale-role', decideStaleRole(observed, memory.staleRole, durable.fenced));
   const nodeLoss = round.add('node-loss', decideNodeLoss(observed, memory.nodeLoss, nextNumber));
   const held = round.add(
     'blocked-connections',
-    decideBlockedConnections(observed, memory.held, handOver, durable.fenced),
+    decideBlockedConnections(observed, memory.held, switchoverPhase, durable.fenced),
   );
   const hang = round.add('hang', decideHang(observed, memory.hang, durable.seenAsMaster));
   const busy = round.add('busy', decideBusy(observed, memory.busy, durable.seenAsMaster, nextNumber));
-  const turnedFrom = maintenance.care.role === 'master' ? followed : undefined;
+  const turnedFrom = maintained.maintenance.role === 'master' ? followed : undefined;
   const demotion = round.add(
     'demotion',
-    decideDemotion(observed, memory.demotion, !isSwitchingOver(handOver), followed),
+    decideDemotion(observed, memory.demotion, !isSwitchingOver(switchoverPhase), followed),
   );
-  const crash = round.add('crash', decideCrash(observed, memory.crash, nextNumber, isPromoting(handOver)));
+  const crash = round.add('crash', decideCrash(observed, memory.crash, nextNumber, isPromoting(switchoverPhase)));
   const takeover = round.add('takeover', decideTakeover(observed, memory.takeover, isNodeLost(nodeLoss), nextNumber));
   const candidacyState = round.add(
     'candidacy',
@@ -114,15 +114,15 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const isOurs = [memory.takeover, memory.candidacy].some(({ switching, promoted }) => switching ?? promoted);
   const announcement = round.add(
     'announcement',
-    decideAnnouncement(observed, memory.proclamation, turnedFrom, isOurs, nextNumber),
+    decideAnnouncement(observed, memory.announcement, turnedFrom, isOurs, nextNumber),
   );
   const disagreement = round.add(
     'disagreement',
-    decideDisagreement(observed, memory.disagreement, !isSwitchingOver(handOver), nextNumber),
+    decideDisagreement(observed, memory.disagreement, !isSwitchingOver(switchoverPhase), nextNumber),
   );
   const foreignMaster = round.add(
     'foreign-master',
-    decideForeignMaster(observed, memory.foreignMaster, !isSwitchingOver(handOver), nextNumber),
+    decideForeignMaster(observed, memory.foreignMaster, !isSwitchingOver(switchoverPhase), nextNumber),
   );
   const stuck = round.add(
     'stuck-failover',
@@ -139,7 +139,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     durable,
     numbers: round.numbers,
     start,
-    care: maintenance.care,
+    maintenance: maintained.maintenance,
     cutOff: isolated.cutOff,
     fence: fenced.fence,
     lease: leased.lease,
@@ -150,13 +150,13 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     busy,
     demotion,
     crash,
-    proclamation: announcement,
+    announcement,
     disagreement,
     foreignMaster,
     takeover,
     stuck,
     candidacy: candidacyState.candidacy,
-    handOver,
+    switchoverPhase,
     switchover: requested.switchover,
     resume: resumed.resume,
     held,

@@ -83,8 +83,8 @@ export function decideBusy(
       again: 50,
     };
   }
-  const isConfirmed = memory.told || observed.results.get(memory.order) === 'done';
-  const next: BusyMemory = { ...memory, told: isConfirmed };
+  const isConfirmed = memory.isConfirmed || observed.results.get(memory.order) === 'done';
+  const next: BusyMemory = { ...memory, isConfirmed };
   const step = (orders: Order[], why: string, log?: AgentEvent[]) => ({
     memory: next,
     orders,

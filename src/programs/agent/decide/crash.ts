@@ -50,7 +50,7 @@ export function decideCrash(
   if (going.promoted) {
     const { promoted, orders } = repeatAnnouncement(observed, going.promoted, nextNumber);
     const needs = promoted ? { sentinels: 200 } : {};
-    return { memory: { ...going, promoted }, orders, needs, why: `${going.promoted.heir} was promoted`, again: 200 };
+    return { memory: { ...going, promoted }, orders, needs, why: `${going.promoted.chosen} was promoted`, again: 200 };
   }
   const reported = freshView(observed.sentinels.get(plan.nearest), Math.max(goneAt, now - 500));
   const needs = { nearest: 100 };
@@ -72,7 +72,7 @@ export function decideCrash(
   const infoOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), lately);
   const master = among.find((address) => infoOf(address)?.role === 'master');
   const { ordered } = going;
-  if (master !== undefined && master === ordered?.heir) {
+  if (master !== undefined && master === ordered?.chosen) {
     const switching = newFailover(observed, plan.me, master, infoOf(master)?.offset ?? 0, { after: ordered.epoch });
     return advanceFailover(observed, { ...going, switching }, nextNumber);
   }
@@ -85,17 +85,17 @@ export function decideCrash(
       again: 200,
     };
   }
-  const heir = selectBestReplica(observed, { among, since: goneAt, linked: false, slow: going.slow });
-  if (heir.kind === 'wait') {
+  const chosen = selectBestReplica(observed, { among, since: goneAt, linked: false, slow: going.slow });
+  if (chosen.kind === 'wait') {
     return {
-      memory: { ...going, slow: heir.slow },
+      memory: { ...going, slow: chosen.slow },
       orders: [],
       needs: { ...needs, servers: 20, replicas: 500 },
-      why: heir.why,
+      why: chosen.why,
       again: 20,
     };
   }
-  if (heir.kind === 'none')
+  if (chosen.kind === 'none')
     return {
       memory: going,
       orders: [],
@@ -103,7 +103,7 @@ export function decideCrash(
       why: 'no replica is eligible for promotion',
       again: 200,
     };
-  const switching = newFailover(observed, plan.me, heir.address, heir.offset, { after: ordered?.epoch });
+  const switching = newFailover(observed, plan.me, chosen.address, chosen.offset, { after: ordered?.epoch });
   return advanceFailover(observed, { ...going, switching }, nextNumber);
 }
 
@@ -122,8 +122,8 @@ function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumbe
   }
   const rest: CrashMemory = { ...memory, switching: undefined };
   if (step.outcome === 'lost') {
-    const { phase, heir, election } = switching;
-    const ordered = phase === 'promote' ? { heir, epoch: election.epoch } : memory.ordered;
+    const { phase, chosen, election } = switching;
+    const ordered = phase === 'promote' ? { chosen, epoch: election.epoch } : memory.ordered;
     return {
       memory: { ...rest, notBefore: now + ELECTION_RETRY_MS, lost: step.why, ordered },
       orders: [],
@@ -132,19 +132,19 @@ function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumbe
       log:
         memory.lost === step.why
           ? []
-          : [event('failover-failed', { to: switching.heir, reason: step.why.replaceAll(' ', '-') })],
+          : [event('failover-failed', { to: switching.chosen, reason: step.why.replaceAll(' ', '-') })],
       again: 100,
     };
   }
   const lastMs = Math.round(now - (memory.goneAt ?? now));
   return {
-    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.heir, step.epoch), lastMs },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.chosen, step.epoch), lastMs },
     orders: step.orders,
     needs: { sentinels: 200 },
-    why: `${switching.heir} was promoted`,
+    why: `${switching.chosen} was promoted`,
     log: [
       event('failover-completed', {
-        to: switching.heir,
+        to: switching.chosen,
         epoch: step.epoch,
         offset: switching.offset,
         reason: 'server-exited',

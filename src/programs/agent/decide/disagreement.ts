@@ -51,10 +51,10 @@ export function decideDisagreement(
   });
   if (runningInfo(observed)?.role !== 'master') return none('not master');
   if (!undisturbed) return none('a failover or switchover is in progress');
-  if (memory.told) {
-    const { promoted, orders } = repeatAnnouncement(observed, memory.told, nextNumber);
+  if (memory.announced) {
+    const { promoted, orders } = repeatAnnouncement(observed, memory.announced, nextNumber);
     const needs = { sentinels: promoted ? 200 : AGREEMENT_POLL_MS };
-    return { memory: promoted ? { told: promoted } : EMPTY_MEMORY, orders, needs, why: 're-elected', again: 200 };
+    return { memory: promoted ? { announced: promoted } : EMPTY_MEMORY, orders, needs, why: 're-elected', again: 200 };
   }
   const reported = countReportedMasters(observed);
   const rivals = [...reported.keys()].filter((address) => address !== plan.me);
@@ -95,7 +95,7 @@ export function decideDisagreement(
   if (step.outcome === 'lost') return waits(step.why, { ...going, election: undefined, since: now });
   const { epoch } = step;
   return {
-    memory: { told: newCompletedPromotion(observed, plan.me, epoch) },
+    memory: { announced: newCompletedPromotion(observed, plan.me, epoch) },
     orders: [{ do: 'announce', master: plan.me, epoch, number: nextNumber() }],
     needs: { sentinels: 100 },
     why: 're-elected',

@@ -38,7 +38,7 @@ export type FailoverStep =
   | { readonly outcome: 'lost'; readonly why: string; readonly again?: number };
 
 /**
- * Creates the state of a failover that replaces the master `old` with the replica `heir`.
+ * Creates the state of a failover that replaces the master `old` with the replica `chosen`.
  *
  * @param followers the replicas that may still confirm the old master's writes. Empty if its process is known to be
  *   dead.
@@ -48,12 +48,12 @@ export type FailoverStep =
 export function newFailover(
   observed: ObservedState,
   old: MemberAddress,
-  heir: MemberAddress,
+  chosen: MemberAddress,
   offset: number,
   { followers = [], after }: { readonly followers?: readonly MemberAddress[]; readonly after?: number } = {},
 ): Failover {
   const election = newElection(observed, old, after);
-  return { phase: 'elect', heir, offset, election, number: 0, since: observed.now, followers, leaving: [] };
+  return { phase: 'elect', chosen, offset, election, number: 0, since: observed.now, followers, leaving: [] };
 }
 
 /**
@@ -107,10 +107,10 @@ function detachReplicas(observed: ObservedState, switching: Failover, nextNumber
   if (followers.length === 0) return promote(observed, switching, nextNumber);
   // An agent that was elected earlier may have promoted a replica. That server may have accepted writes, so it must not
   // be demoted.
-  const heir = followers.find(
+  const chosen = followers.find(
     (address) => freshInfo(observed.servers.get(address), switching.since)?.role === 'master',
   );
-  if (heir !== undefined) return promote(observed, { ...switching, heir }, nextNumber);
+  if (chosen !== undefined) return promote(observed, { ...switching, chosen }, nextNumber);
   const orders = followers.map((server) => ({ do: 'follow', server, master: server, number: nextNumber() }) as const);
   const leaving = orders.map(({ number }) => number);
   return inProgress(
@@ -142,7 +142,7 @@ function choose(observed: ObservedState, switching: Failover, nextNumber: () => 
   const found = selectBestReplica(observed, { among: followers, since, linked: true, slow: [] });
   const hasMajorityReplied = reportedMaster(observed, since).answered >= majority(observed.plan.sentinels.length);
   if (found.kind === 'found' && hasMajorityReplied)
-    return promote(observed, { ...switching, heir: found.address, offset: found.offset }, nextNumber);
+    return promote(observed, { ...switching, chosen: found.address, offset: found.offset }, nextNumber);
   if (found.kind === 'none') return { outcome: 'lost', why: 'no replica is eligible for promotion' };
   const why = found.kind === 'wait' ? found.why : 'querying the Sentinels again';
   return observed.now - since >= DETACH_TIMEOUT_MS
@@ -151,46 +151,46 @@ function choose(observed: ObservedState, switching: Failover, nextNumber: () => 
 }
 
 function promote(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  const { heir } = switching;
+  const { chosen } = switching;
   const number = nextNumber();
   const next: Failover = { ...switching, phase: 'promote', number, since: observed.now };
-  return inProgress(next, `promoting ${heir}`, {}, [{ do: 'follow', server: heir, number }]);
+  return inProgress(next, `promoting ${chosen}`, {}, [{ do: 'follow', server: chosen, number }]);
 }
 
 function awaitPromotion(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
   const result = observed.results.get(switching.number);
   // The reply to the promotion may be lost, so the replica's role counts too.
-  const heir = freshInfo(observed.servers.get(switching.heir), switching.since);
-  if (result === 'done' || heir?.role === 'master') {
+  const chosen = freshInfo(observed.servers.get(switching.chosen), switching.since);
+  if (result === 'done' || chosen?.role === 'master') {
     const { epoch } = switching.election;
-    return { outcome: 'promoted', epoch, orders: announceMaster(observed, switching.heir, epoch, nextNumber()) };
+    return { outcome: 'promoted', epoch, orders: announceMaster(observed, switching.chosen, epoch, nextNumber()) };
   }
-  if (result === 'refused') return { outcome: 'lost', why: `${switching.heir} rejected the promotion` };
+  if (result === 'refused') return { outcome: 'lost', why: `${switching.chosen} rejected the promotion` };
   if (observed.now - switching.since >= PROMOTION_TIMEOUT_MS) {
-    return { outcome: 'lost', why: `${switching.heir} does not reply` };
+    return { outcome: 'lost', why: `${switching.chosen} does not reply` };
   }
-  const needs: PollNeeds = switching.heir === observed.plan.me ? { own: 100 } : { servers: 100 };
-  return inProgress(switching, `promoting ${switching.heir}`, needs);
+  const needs: PollNeeds = switching.chosen === observed.plan.me ? { own: 100 } : { servers: 100 };
+  return inProgress(switching, `promoting ${switching.chosen}`, needs);
 }
 
 /**
- * Returns the orders that announce the new master `heir` to the Sentinels, and make the other servers its replicas.
+ * Returns the orders that announce the new master `chosen` to the Sentinels, and make the other servers its replicas.
  * Both happen at once, because a `strict` master accepts no write until it has a replica.
  *
  * Only the configured servers are contacted, not the replicas that INFO lists. Any client that may run PSYNC can add an
  * address to INFO, and logging in there would reveal the agent's password. A server that a scale-up has added is
  * reconfigured by its own agent.
  */
-export function announceMaster({ plan }: ObservedState, heir: MemberAddress, epoch: number, number: number): Order[] {
-  const followers = plan.servers.filter((server) => server !== heir);
+export function announceMaster({ plan }: ObservedState, chosen: MemberAddress, epoch: number, number: number): Order[] {
+  const followers = plan.servers.filter((server) => server !== chosen);
   return [
-    { do: 'announce', master: heir, epoch, number },
-    ...followers.map((server): Order => ({ do: 'follow', server, master: heir })),
+    { do: 'announce', master: chosen, epoch, number },
+    ...followers.map((server): Order => ({ do: 'follow', server, master: chosen })),
   ];
 }
 
-export function newCompletedPromotion(observed: ObservedState, heir: MemberAddress, epoch: number): CompletedPromotion {
-  return { heir, epoch, since: observed.now, toldAt: observed.now };
+export function newCompletedPromotion(observed: ObservedState, chosen: MemberAddress, epoch: number): CompletedPromotion {
+  return { chosen, epoch, since: observed.now, toldAt: observed.now };
 }
 
 /**
@@ -204,13 +204,13 @@ export function repeatAnnouncement(
   nextNumber: () => number,
 ): { readonly promoted?: CompletedPromotion; readonly orders: readonly Order[] } {
   const { now, plan } = observed;
-  const { heir, epoch, since, toldAt } = promoted;
+  const { chosen, epoch, since, toldAt } = promoted;
   const reported = reportedMaster(observed, since);
   const agreed = reported.epoch >= epoch && reported.votes >= majority(plan.sentinels.length);
   if (agreed || now - since >= ANNOUNCE_TIMEOUT_MS) return { orders: [] };
   if (now - toldAt < ANNOUNCE_INTERVAL_MS) return { promoted, orders: [] };
   return {
     promoted: { ...promoted, toldAt: now },
-    orders: [{ do: 'announce', master: heir, epoch, number: nextNumber() }],
+    orders: [{ do: 'announce', master: chosen, epoch, number: nextNumber() }],
   };
 }

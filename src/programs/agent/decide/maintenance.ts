@@ -33,7 +33,7 @@ const MIN_POLL_GAP_FRACTION = 0.7;
 const VIEW_MAX_AGE_MS = 2500;
 
 export interface MaintenanceState {
-  readonly care: MaintenanceMemory;
+  readonly maintenance: MaintenanceMemory;
   readonly durable: DurableMemory;
 }
 
@@ -61,9 +61,9 @@ export function decideMaintenance(
 ): Step<MaintenanceState> {
   const info = runningInfo(observed);
   if (!info) {
-    const care = memory.care.role === undefined ? memory.care : { ...memory.care, role: undefined, file: undefined };
+    const maintenance = memory.maintenance.role === undefined ? memory.maintenance : { ...memory.maintenance, role: undefined, file: undefined };
     return {
-      memory: { care, durable: memory.durable },
+      memory: { maintenance, durable: memory.durable },
       orders: [],
       needs: { own: CATCH_UP_POLL_MS },
       why: 'no server is running',
@@ -76,15 +76,15 @@ export function decideMaintenance(
 
 function maintainMaster(
   observed: ObservedState,
-  { care, durable }: MaintenanceState,
+  { maintenance, durable }: MaintenanceState,
   info: ServerInfo,
   undisturbed: boolean,
 ): Step<MaintenanceState> {
   const orders: Order[] = [];
   const log: AgentEvent[] = [];
-  const file = trackDataFile(observed.plan, care, info, true, false);
+  const file = trackDataFile(observed.plan, maintenance, info, true, false);
   orders.push(...file.orders);
-  if (care.role !== 'master') {
+  if (maintenance.role !== 'master') {
     orders.push({ do: 'set-fact', fact: 'first-start', holds: false });
     if (durable.candidate) orders.push({ do: 'show-position' });
     if (info.priority !== 0) {
@@ -93,7 +93,7 @@ function maintainMaster(
     }
   }
   if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
-  let mark = care.mark;
+  let mark = maintenance.mark;
   let why = 'master';
   if (observed.plan.persistent && undisturbed && !info.loading) {
     const reported = reportedMaster(observed, observed.now - VIEW_MAX_AGE_MS);
@@ -116,7 +116,7 @@ function maintainMaster(
   // `linked` is cleared because, after a demotion, the server must first sync with its new master.
   const settled = durable.seenAsMaster && !durable.candidate && !durable.linked;
   const memory: MaintenanceState = {
-    care: { role: 'master', followed: care.followed, file: file.holds, mark },
+    maintenance: { role: 'master', followed: maintenance.followed, file: file.holds, mark },
     durable: settled ? durable : { ...durable, seenAsMaster: true, candidate: undefined, linked: false },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
@@ -135,7 +135,7 @@ function isEpochPropagating({ now, plan, sentinels }: ObservedState): boolean {
 
 function maintainReplica(
   observed: ObservedState,
-  { care, durable }: MaintenanceState,
+  { maintenance, durable }: MaintenanceState,
   info: ServerInfo,
 ): Step<MaintenanceState> {
   const orders: Order[] = [];
@@ -143,10 +143,10 @@ function maintainReplica(
   const inSync = info.linkUp && !info.syncing && !info.loading;
   const pollMs = inSync || durable.candidate ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
   const needs: PollNeeds = { own: isReportedAsMaster(observed) ? 0 : pollMs, nearest: STEADY_POLL_MS };
-  let { raisedAt } = care;
+  let { raisedAt } = maintenance;
   // In these cases a full sync may have finished between two polls.
-  const isNew = durable.seenAsMaster || !durable.linked || (care.role === 'replica' && care.file === undefined);
-  const file = trackDataFile(observed.plan, care, info, inSync, isNew);
+  const isNew = durable.seenAsMaster || !durable.linked || (maintenance.role === 'replica' && maintenance.file === undefined);
+  const file = trackDataFile(observed.plan, maintenance, info, inSync, isNew);
   orders.push(...file.orders);
   if (inSync) {
     if (durable.candidate) orders.push({ do: 'show-position' });
@@ -164,9 +164,9 @@ function maintainReplica(
   }
   const changed = durable.seenAsMaster || (inSync && (!durable.linked || durable.candidate));
   const memory: MaintenanceState = {
-    care: {
+    maintenance: {
       role: 'replica',
-      followed: isDetached(info, observed.plan.me) ? care.followed : info.master,
+      followed: isDetached(info, observed.plan.me) ? maintenance.followed : info.master,
       file: file.holds,
       raisedAt,
     },

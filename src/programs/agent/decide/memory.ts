@@ -14,7 +14,7 @@ export interface Memory {
   /** The last number that was given to an order. Orders are numbered so that their results can be looked up. */
   readonly numbers: number;
   readonly start: StartMemory;
-  readonly care: MaintenanceMemory;
+  readonly maintenance: MaintenanceMemory;
   readonly cutOff: IsolationMemory;
   readonly fence: FenceMemory;
   readonly lease: LeaseMemory;
@@ -25,13 +25,13 @@ export interface Memory {
   readonly busy: BusyMemory;
   readonly demotion: DemotionMemory;
   readonly crash: CrashMemory;
-  readonly proclamation: AnnouncementMemory;
+  readonly announcement: AnnouncementMemory;
   readonly disagreement: DisagreementMemory;
   readonly foreignMaster: ForeignMasterMemory;
   readonly takeover: TakeoverMemory;
   readonly stuck: StuckFailoverMemory;
   readonly candidacy: CandidacyMemory;
-  readonly handOver: SwitchoverPhase;
+  readonly switchoverPhase: SwitchoverPhase;
   readonly switchover: SwitchoverMemory;
   readonly resume: ResumeMemory;
   readonly held: BlockedConnectionsMemory;
@@ -72,7 +72,7 @@ export interface BusyMemory {
   /** The number of the order that raised down-after. */
   readonly order?: number;
   /** Whether all Sentinels have confirmed the raised down-after. */
-  readonly told?: boolean;
+  readonly isConfirmed?: boolean;
   /** Which Sentinels have had their normal down-after restored. */
   readonly leftTo?: 'own' | 'all';
   readonly endedAt?: number;
@@ -227,7 +227,7 @@ export interface Election {
 /** A failover that this agent leads. */
 export interface Failover {
   readonly phase: 'elect' | 'leave' | 'choose' | 'promote';
-  readonly heir: MemberAddress;
+  readonly chosen: MemberAddress;
   readonly offset: number;
   readonly election: Election;
   readonly number: number;
@@ -240,7 +240,7 @@ export interface Failover {
 
 /** A completed promotion, which the agent keeps announcing until a majority of the Sentinels reports it. */
 export interface CompletedPromotion {
-  readonly heir: MemberAddress;
+  readonly chosen: MemberAddress;
   readonly epoch: number;
   readonly since: number;
   readonly toldAt: number;
@@ -252,7 +252,7 @@ export interface CrashMemory {
   readonly switching?: Failover;
   readonly promoted?: CompletedPromotion;
   /** A promotion that was ordered but not confirmed. It may still take effect. */
-  readonly ordered?: { readonly heir: MemberAddress; readonly epoch: number };
+  readonly ordered?: { readonly chosen: MemberAddress; readonly epoch: number };
   /** The earliest time for the next election. */
   readonly notBefore?: number;
   /** Why the last attempt failed, so that the reason is logged only once. */
@@ -278,7 +278,7 @@ export interface DisagreementMemory {
   readonly since?: number;
   readonly election?: Election;
   /** The result of the election, while it is being announced. */
-  readonly told?: CompletedPromotion;
+  readonly announced?: CompletedPromotion;
   /** The disagreement that was last logged, so that it is logged only once. */
   readonly said?: string;
 }
@@ -374,7 +374,7 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
     numbers: 0,
     start: {},
-    care: {},
+    maintenance: {},
     cutOff: {},
     fence: {},
     lease: {},
@@ -385,13 +385,13 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     busy: {},
     demotion: {},
     crash: { slow: [] },
-    proclamation: {},
+    announcement: {},
     disagreement: {},
     foreignMaster: {},
     takeover: {},
     stuck: { raised: 'unknown' },
     candidacy: {},
-    handOver: {},
+    switchoverPhase: {},
     switchover: {},
     resume: {},
     held: {},

@@ -30,10 +30,10 @@ export function announceNewMaster(
   nextNumber: () => number,
 ): Step<SwitchoverPhase> {
   const { now, plan } = observed;
-  const { heir, epoch, pausedAt } = memory;
+  const { chosen, epoch, pausedAt } = memory;
   const lastMs = Math.round(observed.realNow - pausedAt);
   const retiresAt = observed.isProxied ? now + PROXY_DISCOVERY_MS : undefined;
-  const all = announceMaster(observed, heir, epoch, nextNumber());
+  const all = announceMaster(observed, chosen, epoch, nextNumber());
   const announcement =
     retiresAt === undefined ? demoteFirst(all, plan.me) : all.filter((order) => !isLocalDemotion(order, plan.me));
   return {
@@ -44,7 +44,7 @@ export function announceNewMaster(
       since: now,
       lastMs,
       retiresAt,
-      promoted: newCompletedPromotion(observed, heir, epoch),
+      promoted: newCompletedPromotion(observed, chosen, epoch),
     },
     orders: [...announcement, { do: 'drop-clients' }],
     needs: { sentinels: 0, servers: 0 },
@@ -58,11 +58,11 @@ export function awaitAgreement(
   memory: SwitchoverAgreeing,
   nextNumber: () => number,
 ): Step<SwitchoverPhase> {
-  const { since, retiresAt, heir } = memory;
+  const { since, retiresAt, chosen } = memory;
   if (retiresAt !== undefined) {
     const why = 'waiting for the proxies to detect the new master';
     if (observed.now < retiresAt) return { memory, orders: [], needs: {}, why, again: retiresAt - observed.now };
-    const demotion: Order = { do: 'follow', server: observed.plan.me, master: heir };
+    const demotion: Order = { do: 'follow', server: observed.plan.me, master: chosen };
     return {
       memory: { ...memory, retiresAt: undefined },
       orders: [demotion, { do: 'drop-clients' }],
@@ -90,7 +90,7 @@ export function awaitAgreement(
   return finishSwitchover(memory, 'the Sentinels do not agree', [
     event(
       'switchover-unconfirmed',
-      { reason: `sentinels-do-not-report-${memory.heir}` },
+      { reason: `sentinels-do-not-report-${memory.chosen}` },
       ', although it is the new master. Writes to this server stay paused',
     ),
   ]);
@@ -100,11 +100,11 @@ export function awaitAgreement(
 export function requestSentinelFailover(
   observed: ObservedState,
   memory: SwitchoverCatchingUp | SwitchoverPromoting,
-  heir: MemberAddress,
+  chosen: MemberAddress,
   reason: string,
 ): Step<SwitchoverPhase> {
   return {
-    memory: { ...memory, phase: 'by-sentinel', heir, since: observed.now },
+    memory: { ...memory, phase: 'by-sentinel', chosen, since: observed.now },
     orders: [],
     needs: { sentinels: 0, servers: 0 },
     why: 'querying the Sentinels for the master',
@@ -165,15 +165,15 @@ function mayStillAnnounce(
   memory: SwitchoverBySentinel,
   reported: ReportedMaster,
 ): memory is SwitchoverBySentinel & { readonly epoch: number } {
-  const { heir, epoch, since, pausedUntil } = memory;
+  const { chosen, epoch, since, pausedUntil } = memory;
   const { plan } = observed;
   if (epoch === undefined || observed.realNow >= pausedUntil) return false;
   if (reported.answered < majority(plan.sentinels.length) || reported.epoch >= epoch || reported.failoverInProgress)
     return false;
   const roleOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), since)?.role;
   return (
-    roleOf(heir) === 'master' &&
-    otherServers(observed).every((address) => address === heir || roleOf(address) !== 'master')
+    roleOf(chosen) === 'master' &&
+    otherServers(observed).every((address) => address === chosen || roleOf(address) !== 'master')
   );
 }
 

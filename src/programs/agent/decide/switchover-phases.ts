@@ -69,7 +69,7 @@ export interface SwitchoverCatchingUp extends PauseProgress {
 /** The agent waits for the chosen replica to confirm its promotion. */
 export interface SwitchoverPromoting extends PauseProgress {
   readonly phase: 'promote';
-  readonly heir: MemberAddress;
+  readonly chosen: MemberAddress;
   readonly epoch: number;
   /** The number of the order whose result is awaited. */
   readonly number: number;
@@ -78,7 +78,7 @@ export interface SwitchoverPromoting extends PauseProgress {
 /** The replica is promoted, and the agent waits for the Sentinels to report it. */
 export interface SwitchoverAgreeing extends PauseProgress {
   readonly phase: 'agree';
-  readonly heir: MemberAddress;
+  readonly chosen: MemberAddress;
   readonly epoch: number;
   readonly promoted?: CompletedPromotion;
   /**
@@ -91,6 +91,6 @@ export interface SwitchoverAgreeing extends PauseProgress {
 export interface SwitchoverBySentinel extends PauseProgress {
   readonly phase: 'by-sentinel';
   /** The replica that has caught up. It may already have been promoted. */
-  readonly heir: MemberAddress;
+  readonly chosen: MemberAddress;
   readonly askedFailoverAt?: number;
 }

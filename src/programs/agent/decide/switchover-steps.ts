@@ -275,8 +275,8 @@ function catchUp(
       theirInfo !== undefined && isPromotableReplica(theirInfo, observed.plan.me) && theirInfo.offset >= mine.offset
     );
   });
-  const heir = ready.includes(candidates[0] as string) || waited >= PREFERRED_REPLICA_WAIT_MS ? ready[0] : undefined;
-  if (!heir) {
+  const chosen = ready.includes(candidates[0] as string) || waited >= PREFERRED_REPLICA_WAIT_MS ? ready[0] : undefined;
+  if (!chosen) {
     if (waited < CATCH_UP_TIMEOUT_MS) return going;
     const log = [
       event(
@@ -293,14 +293,14 @@ function catchUp(
     ]);
   }
   if (epoch === undefined || hasStalledTooLong(observed, memory.election)) {
-    return requestSentinelFailover(observed, memory, heir, 'not-elected');
+    return requestSentinelFailover(observed, memory, chosen, 'not-elected');
   }
   const number = nextNumber();
   return {
-    memory: { ...memory, phase: 'promote', heir, epoch, number, since: now },
-    orders: [{ do: 'follow', server: heir, number }],
+    memory: { ...memory, phase: 'promote', chosen, epoch, number, since: now },
+    orders: [{ do: 'follow', server: chosen, number }],
     needs: {},
-    why: `promoting ${heir}`,
+    why: `promoting ${chosen}`,
     again: 20,
   };
 }
@@ -311,15 +311,15 @@ function awaitPromotion(
   nextNumber: () => number,
 ): Step<SwitchoverPhase> {
   const { now, results } = observed;
-  const { heir, since } = memory;
+  const { chosen, since } = memory;
   const result = results.get(memory.number);
   // The reply to the promotion may be lost, so the replica's role counts too.
-  const isMaster = freshInfo(observed.servers.get(heir), since)?.role === 'master';
+  const isMaster = freshInfo(observed.servers.get(chosen), since)?.role === 'master';
   if (hasStalledTooLong(observed, memory.election))
-    return requestSentinelFailover(observed, memory, heir, 'agent-stalled');
+    return requestSentinelFailover(observed, memory, chosen, 'agent-stalled');
   if (result === 'done' || isMaster) return announceNewMaster(observed, memory, nextNumber);
   if (now - since < 2000 && result !== 'refused') {
-    return { memory, orders: [], needs: { servers: 50 }, why: `promoting ${heir}`, again: 20 };
+    return { memory, orders: [], needs: { servers: 50 }, why: `promoting ${chosen}`, again: 20 };
   }
-  return requestSentinelFailover(observed, memory, heir, 'replica-not-promoted');
+  return requestSentinelFailover(observed, memory, chosen, 'replica-not-promoted');
 }

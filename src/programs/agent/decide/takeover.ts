@@ -102,19 +102,19 @@ function replaceMaster(
     const why = 'another server is already master';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
-  const heir = selectBestReplica(observed, {
+  const chosen = selectBestReplica(observed, {
     among,
     since: downSince,
     linked: true,
     slow: [],
     downAfterMs: SILENT_REPLICA_WAIT_MS,
   });
-  if (heir.kind === 'wait') return { memory: going, orders: [], needs: wanted, why: heir.why, again: 50 };
-  if (heir.kind === 'none')
+  if (chosen.kind === 'wait') return { memory: going, orders: [], needs: wanted, why: chosen.why, again: 50 };
+  if (chosen.kind === 'none')
     return { memory: going, orders: [], needs: wanted, why: 'no replica is eligible for promotion', again: 200 };
-  if (heir.address !== plan.me) {
+  if (chosen.address !== plan.me) {
     const leftSince = memory.leftSince ?? now;
-    const why = `${heir.address} is more up to date`;
+    const why = `${chosen.address} is more up to date`;
     if (now - leftSince < BEST_REPLICA_AGENT_WAIT_MS)
       return { memory: { ...going, leftSince }, orders: [], needs: wanted, why, again: 200 };
   }
@@ -127,7 +127,7 @@ function replaceMaster(
     const why = 'the master still replies to this agent, and too few eligible replicas do';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
-  const switching = newFailover(observed, old, heir.address, heir.offset, { followers });
+  const switching = newFailover(observed, old, chosen.address, chosen.offset, { followers });
   return stepTakeover(observed, going, switching, 'master-down', nextNumber);
 }
 
@@ -149,7 +149,7 @@ export function afterPromotion<M extends TakeoverProgress>(
 ): Step<M> {
   const { promoted, orders } = repeatAnnouncement(observed, promotion, nextNumber);
   const needs = promoted ? { sentinels: 200 } : {};
-  return { memory: { ...memory, promoted }, orders, needs, why: `promoted ${promotion.heir}`, again: 200 };
+  return { memory: { ...memory, promoted }, orders, needs, why: `promoted ${promotion.chosen}`, again: 200 };
 }
 
 /** Advances a failover by one step and logs its outcome. */
@@ -180,19 +180,19 @@ export function stepTakeover<M extends TakeoverProgress>(
       orders: [],
       needs: { sentinels: 200 },
       why: step.why,
-      log: memory.lost === step.why ? [] : [event('failover-failed', { to: switching.heir, reason: why })],
+      log: memory.lost === step.why ? [] : [event('failover-failed', { to: switching.chosen, reason: why })],
       again: 200,
     };
   }
   const old: MemberAddress = switching.election.old;
   return {
-    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.heir, step.epoch), lost: undefined },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.chosen, step.epoch), lost: undefined },
     orders: step.orders,
     needs: { own: 0, sentinels: 100 },
-    why: `promoted ${switching.heir}`,
+    why: `promoted ${switching.chosen}`,
     log: [
       event('failover-completed', {
-        to: switching.heir,
+        to: switching.chosen,
         epoch: step.epoch,
         offset: switching.offset,
         reason,

@@ -56,7 +56,7 @@ export function metrics(input: MetricsInput): string {
     gauge(
       'last_switchover_seconds',
       'How long writes were paused in the last switchover.',
-      seconds(memory.handOver.lastMs),
+      seconds(memory.switchoverPhase.lastMs),
     ),
     counter('failovers_total', 'Number of failovers that this agent performed or announced.', counters.failovers),
     gauge(

@@ -95,7 +95,7 @@ function master(observed: ObservedState, memory: Memory, now: number): NotReady 
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
   if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
-  if (memory.handOver.phase !== undefined) return certain('a switchover is in progress');
+  if (memory.switchoverPhase.phase !== undefined) return certain('a switchover is in progress');
   const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   const quorate = majority(plan.sentinels.length);
   if (named.answered < quorate)

@@ -111,7 +111,7 @@ describe('readiness', () => {
     [
       'master',
       'a master in a switchover',
-      { memory: { handOver: { phase: 'begin', since: 0 } } },
+      { memory: { switchoverPhase: { phase: 'begin', since: 0 } } },
       /a switchover is in progress/,
     ],
   ])('for %s: %s', (of, _, input, reason) => {
@@ -129,7 +129,7 @@ describe('the response to an HAProxy check', () => {
   it.each<[ReadinessKind, string, StateOverrides, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
     ['master', 'a fenced master', { memory: FENCED }, true],
-    ['master', 'a master in a switchover', { memory: { handOver: { phase: 'begin', since: 0 } } }, true],
+    ['master', 'a master in a switchover', { memory: { switchoverPhase: { phase: 'begin', since: 0 } } }, true],
     ['master', 'a master that has been replaced', { named: ALL_OTHER }, true],
     ['master', 'a server that refuses connections', { contact: 'refused' }, true],
     ['master', 'a server whose last reply is old', { infoAt: NOW - 7000 }, false],
@@ -215,7 +215,7 @@ describe('the metrics', () => {
 
   it('are well-formed: each family has its help and type once, and every sample a number', () => {
     const waiting = new Map([['server', { reason: 'a "quoted"\\ reason\nof two lines', since: NOW - 1500 }]]);
-    const lines = text({ memory: { handOver: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } } }, { waiting })
+    const lines = text({ memory: { switchoverPhase: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } } }, { waiting })
       .trim()
       .split('\n');
     const families = new Set<string>();
@@ -243,7 +243,7 @@ describe('the metrics', () => {
     ['epoch', {}, 'config_epoch 4'],
     ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
-    ['duration of the last switchover', { memory: { handOver: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
+    ['duration of the last switchover', { memory: { switchoverPhase: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
     [
       'number of Sentinels that agree',
       {
@@ -286,7 +286,7 @@ describe('the metrics', () => {
   it('are exactly those in docs/metrics.md, with the same types', () => {
     const { observed, memory } = observedState({
       info: WITH_REPLICAS,
-      memory: { handOver: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } },
+      memory: { switchoverPhase: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } },
     });
     const counters = new Counters();
     counters.role('master');

@@ -61,8 +61,8 @@ export function decideReceiving(input: ObservedState, before: Memory, round: Rou
  * Resets the agent's memory after its site was demoted, so that old failovers and fences do not resume after the next
  * promotion.
  */
-function afterDemotion({ durable, care, lease }: Memory): Memory {
-  return { ...newMemory({ seenAsMaster: durable.seenAsMaster, linked: durable.linked }), care, lease };
+function afterDemotion({ durable, maintenance, lease }: Memory): Memory {
+  return { ...newMemory({ seenAsMaster: durable.seenAsMaster, linked: durable.linked }), maintenance, lease };
 }
 
 function whileSaving(observed: ReceivingState): ReceivingState {
@@ -90,15 +90,15 @@ function whileReceiving(observed: ReceivingState, memory: Memory, round: Round):
  * replica's priority and volume ready for a failover.
  */
 function superviseServer(observed: ObservedState, memory: Memory, round: Round): Memory {
-  const maintenance = round.add(
+  const maintained = round.add(
     'maintenance',
-    decideMaintenance(observed, { care: memory.care, durable: memory.durable }, false),
+    decideMaintenance(observed, { maintenance: memory.maintenance, durable: memory.durable }, false),
   );
   // If server 0 hangs during a promotion, it may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
   const mayBecomeMaster = observed.incarnation?.record?.phase === 'promoting';
   const hang = round.add('hang', decideHang(observed, memory.hang, mayBecomeMaster));
-  const handOver = round.add('planned-stop', decidePlannedStop(observed, memory.handOver, round.nextNumber));
-  return { ...memory, ...maintenance, hang, handOver };
+  const switchoverPhase = round.add('planned-stop', decidePlannedStop(observed, memory.switchoverPhase, round.nextNumber));
+  return { ...memory, ...maintained, hang, switchoverPhase };
 }
 
 function waitingReason({ incarnation: { record }, server }: ReceivingState, round: Round): string | undefined {

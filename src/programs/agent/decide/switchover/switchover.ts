@@ -16,7 +16,7 @@ import { stepPreflight } from './preflight.js';
 const CATCH_UP_TIMEOUT_MS = 1000;
 const MAX_RESULTS = 4;
 
-export type SwitchoverState = Pick<Memory, 'switchover' | 'handOver' | 'durable'>;
+export type SwitchoverState = Pick<Memory, 'switchover' | 'switchoverPhase' | 'durable'>;
 
 /**
  * Runs a switchover that was requested with `cdkrs switchover`. It takes the same steps as the switchover before a pod
@@ -71,9 +71,9 @@ function check(
     const next = { ...state, switchover: { ...state.switchover, preflight: step.preflight } };
     return { ...idle(next, step.reason, { own: 20, servers: 20, sentinels: 20 }), again: 20 };
   }
-  const started = startElection(observed, state.handOver, step.candidates);
+  const started = startElection(observed, state.switchoverPhase, step.candidates);
   const switchover = { ...state.switchover, preflight: undefined };
-  return withMemory(started, { ...state, switchover, handOver: started.memory });
+  return withMemory(started, { ...state, switchover, switchoverPhase: started.memory });
 }
 
 function proceed(
@@ -82,7 +82,7 @@ function proceed(
   { id }: ReceivedSwitchover,
   nextNumber: () => number,
 ): Step<SwitchoverState> {
-  const before = state.handOver;
+  const before = state.switchoverPhase;
   const fail = (reason: string) =>
     finish(state, { id, outcome: before.phase === 'elect' ? 'refused' : 'aborted', reason });
   if (before.phase === 'catch-up' && observed.now - before.since >= CATCH_UP_TIMEOUT_MS) {
@@ -95,9 +95,9 @@ function proceed(
     const result = resultOf(observed, id, before);
     return result ? { ...finish(state, result), log: step.log } : fail(step.why);
   }
-  if (after.phase !== 'pause' || before.phase === 'pause') return withMemory(step, { ...state, handOver: after });
+  if (after.phase !== 'pause' || before.phase === 'pause') return withMemory(step, { ...state, switchoverPhase: after });
   if (after.epoch === undefined) return fail('the Sentinels did not elect this agent');
-  return withMemory(step, { ...state, handOver: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
+  return withMemory(step, { ...state, switchoverPhase: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
 }
 
 /**
@@ -108,13 +108,13 @@ function resultOf(observed: ObservedState, id: string, last: SwitchoverPhase): S
   if (last.phase !== 'agree') return undefined;
   const { servers, sentinels } = observed.plan;
   const reported = reportedMaster(observed, last.since);
-  if (reported.master !== last.heir || reported.votes <= sentinels.length / 2) return undefined;
-  return { id, outcome: 'switched', master: servers.indexOf(last.heir), writesPausedMs: last.lastMs ?? 0 };
+  if (reported.master !== last.chosen || reported.votes <= sentinels.length / 2) return undefined;
+  return { id, outcome: 'switched', master: servers.indexOf(last.chosen), writesPausedMs: last.lastMs ?? 0 };
 }
 
-function finish({ switchover, handOver, durable }: SwitchoverState, result: SwitchoverResult): Step<SwitchoverState> {
+function finish({ switchover, switchoverPhase, durable }: SwitchoverState, result: SwitchoverResult): Step<SwitchoverState> {
   return report(
-    { switchover: { results: switchover.results }, handOver: { lastMs: handOver.lastMs }, durable },
+    { switchover: { results: switchover.results }, switchoverPhase: { lastMs: switchoverPhase.lastMs }, durable },
     result,
   );
 }

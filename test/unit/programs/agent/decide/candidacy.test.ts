@@ -211,7 +211,7 @@ describe('a candidate', () => {
     scenario.scene.promoteOrdered = true;
     scenario.until(() => scenario.orders('announce').length > 0, 30_000);
     expect(scenario.at).toBeLessThan(2500);
-    expect(scenario.logged[0]).toContain('candidate-chosen reason=ordered');
+    expect(scenario.logged[0]).toContain('candidate-chosen reason=manual-promotion');
   });
 
   it('is not promoted manually while another server is master', () => {

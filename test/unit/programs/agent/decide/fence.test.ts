@@ -343,7 +343,7 @@ describe('paused writes', () => {
     cutOff(scene);
     scenario.until(() => scenario.memory.durable.fenced, 3000);
     scene.handOverAsked = scene.now;
-    scenario.until(() => scenario.memory.handOver.phase === 'catch-up', 5000);
+    scenario.until(() => scenario.memory.switchoverPhase.phase === 'catch-up', 5000);
     heal(scene);
     const before = scenario.given.length;
     scenario.run(100);

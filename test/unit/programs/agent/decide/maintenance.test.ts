@@ -10,7 +10,7 @@ const POSITION = { epoch: 4, offset: 10, bytes: 0 };
 
 function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<MaintenanceState> {
   const memory: MaintenanceState = {
-    care: {},
+    maintenance: {},
     durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
   };
   return new Play(scene, memory, (observed, before) => decideMaintenance(observed, before, undisturbed));

@@ -81,8 +81,8 @@ describe('the failover target for a lost master', () => {
       const scene = new Scene().says('s1', 'silent').says('s2', ORPHAN).flag('q0', 's1', flags).forget();
       const since = scene.now;
       scene.askAll().advance(10);
-      const heir = selectBestReplica(scene.observed(), { among: ['s1', 's2'], since, linked: false, slow: [] });
-      expect(heir.kind).toBe(kind);
+      const chosen = selectBestReplica(scene.observed(), { among: ['s1', 's2'], since, linked: false, slow: [] });
+      expect(chosen.kind).toBe(kind);
     },
   );
 
@@ -100,13 +100,13 @@ describe('the failover target for a lost master', () => {
   it('is not chosen from replies that predate the loss of the master', () => {
     const scene = new Scene().says('s1', ORPHAN).says('s2', ORPHAN).askAll();
     scene.advance(10);
-    const heir = selectBestReplica(scene.observed(), {
+    const chosen = selectBestReplica(scene.observed(), {
       among: ['s1', 's2'],
       since: scene.now,
       linked: false,
       slow: [],
     });
-    expect(heir.kind).toBe('wait');
+    expect(chosen.kind).toBe('wait');
   });
 
   it('is not chosen from replies older than 2 s', () => {

@@ -137,12 +137,12 @@ describe('the switchover target', () => {
     ['must be up', (scene) => scene.says('s1', 'refused'), 's2'],
     ['must accept the password', (scene) => scene.says('s1', 'denied'), 's2'],
     ['must have caught up', (scene) => scene.says('s1', { offset: 999 }), 's2'],
-  ])('%s', (_, change, heir) => {
+  ])('%s', (_, change, chosen) => {
     const scene = new Scene();
     change(scene);
     const scenario = untilOver(play(scene));
-    expect(promotions(scenario)).toEqual([heir]);
-    expect(scenario.logged.at(-1)).toContain(`switchover-completed to=${heir}`);
+    expect(promotions(scenario)).toEqual([chosen]);
+    expect(scenario.logged.at(-1)).toContain(`switchover-completed to=${chosen}`);
   });
 
   it('with the lowest ordinal gets 0.15 s to catch up', () => {
@@ -288,7 +288,7 @@ describe('failures during a switchover', () => {
         if (phase === 'promote' && order.do === 'follow' && !order.master) return hold;
         return phase === 'agree' && order.do === 'announce' && hold;
       };
-      scenario.until(() => scenario.memory.handOver.phase === phase, 5000);
+      scenario.until(() => scenario.memory.switchoverPhase.phase === phase, 5000);
       scene.serverIs('waiting');
       scene.says('s2', { ...ORPHAN, offset: 900 });
       if (phase === 'promote') scene.says('s1', ORPHAN);
@@ -358,7 +358,7 @@ describe('a switchover in the complete agent', () => {
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     scene.says('s1', { offset: 999 }).says('s2', { offset: 999 });
     scene.handOverAsked = scene.now;
-    scenario.until(() => scenario.memory.handOver.phase === 'catch-up', 5000);
+    scenario.until(() => scenario.memory.switchoverPhase.phase === 'catch-up', 5000);
     scene.says('s0', 'refused').says('s1', ORPHAN).says('s2', ORPHAN);
     scenario.run(3000);
     expect(promotions(scenario)).toEqual(['s1']);

@@ -39,14 +39,14 @@ function lost({ s1 = {}, s2 = {}, down = 2, ...props }: Case = {}): Scene {
   return scene.askAll().advance(1000);
 }
 
-/** The expected commands of a takeover in which the replicas in `left` detach and `heir` is promoted. */
-function takesOver(left: readonly string[] = ['s1', 's2'], heir = 's1') {
+/** The expected commands of a takeover in which the replicas in `left` detach and `chosen` is promoted. */
+function takesOver(left: readonly string[] = ['s1', 's2'], chosen = 's1') {
   return [
     { do: 'ask-votes', old: 's0', epoch: 6 },
     ...left.map((server) => ({ do: 'follow', server, master: server })),
-    { do: 'follow', server: heir },
-    { do: 'announce', master: heir, epoch: 6 },
-    ...['s0', 's1', 's2'].filter((one) => one !== heir).map((server) => ({ do: 'follow', server, master: heir })),
+    { do: 'follow', server: chosen },
+    { do: 'announce', master: chosen, epoch: 6 },
+    ...['s0', 's1', 's2'].filter((one) => one !== chosen).map((server) => ({ do: 'follow', server, master: chosen })),
   ];
 }
 const TAKES_OVER = takesOver();
@@ -96,10 +96,10 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
   it.each<[string, Case, string]>([
     ['another replica is more up to date', { s2: { offset: 1001 } }, 's2'],
     ['another replica has the same offset and a lower ordinal', { me: 's2' }, 's1'],
-  ])('gives the other agent a second if %s, and then promotes that replica itself', (_, props, heir) => {
+  ])('gives the other agent a second if %s, and then promotes that replica itself', (_, props, chosen) => {
     const scenario = play(lost(props)).run(900);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.run(3000).orders()).toMatchObject(takesOver(['s1', 's2'], heir));
+    expect(scenario.run(3000).orders()).toMatchObject(takesOver(['s1', 's2'], chosen));
   });
 
   it('compares offsets again after all replicas have detached, because the old master may have sent more', () => {
