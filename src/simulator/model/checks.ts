@@ -142,7 +142,8 @@ export class Checks {
     const { servers, setting } = this.world;
     if (setting.severity !== 'beyond') return;
     const here = servers.filter(
-      (other) => other === chosen || (other.filled && other.alive && !other.stopped && this.world.reaches(chosen, other)),
+      (other) =>
+        other === chosen || (other.filled && other.alive && !other.stopped && this.world.reaches(chosen, other)),
     );
     if (here.length <= servers.length / 2) this.excusedUntil = this.now;
   }

@@ -138,7 +138,15 @@ function standForElection(
     return waits(`querying ${reported.master}, which the Sentinels report as master`);
   if (seen.unknown.length > 0) return waits(`querying ${seen.unknown.join(' ')}`);
   if (observed.promoteOrdered)
-    return promote(observed, memory, asCandidate, reported?.master ?? info.master, info, nextNumber, 'manual-promotion');
+    return promote(
+      observed,
+      memory,
+      asCandidate,
+      reported?.master ?? info.master,
+      info,
+      nextNumber,
+      'manual-promotion',
+    );
   const found = rankCandidates(observed);
   const quorate = majority(plan.servers.length);
   if (found.count < quorate)

@@ -189,7 +189,11 @@ export function announceMaster({ plan }: ObservedState, chosen: MemberAddress, e
   ];
 }
 
-export function newCompletedPromotion(observed: ObservedState, chosen: MemberAddress, epoch: number): CompletedPromotion {
+export function newCompletedPromotion(
+  observed: ObservedState,
+  chosen: MemberAddress,
+  epoch: number,
+): CompletedPromotion {
   return { chosen, epoch, since: observed.now, toldAt: observed.now };
 }
 

@@ -61,7 +61,10 @@ export function decideMaintenance(
 ): Step<MaintenanceState> {
   const info = runningInfo(observed);
   if (!info) {
-    const maintenance = memory.maintenance.role === undefined ? memory.maintenance : { ...memory.maintenance, role: undefined, file: undefined };
+    const maintenance =
+      memory.maintenance.role === undefined
+        ? memory.maintenance
+        : { ...memory.maintenance, role: undefined, file: undefined };
     return {
       memory: { maintenance, durable: memory.durable },
       orders: [],
@@ -145,7 +148,8 @@ function maintainReplica(
   const needs: PollNeeds = { own: isReportedAsMaster(observed) ? 0 : pollMs, nearest: STEADY_POLL_MS };
   let { raisedAt } = maintenance;
   // In these cases a full sync may have finished between two polls.
-  const isNew = durable.seenAsMaster || !durable.linked || (maintenance.role === 'replica' && maintenance.file === undefined);
+  const isNew =
+    durable.seenAsMaster || !durable.linked || (maintenance.role === 'replica' && maintenance.file === undefined);
   const file = trackDataFile(observed.plan, maintenance, info, inSync, isNew);
   orders.push(...file.orders);
   if (inSync) {

@@ -243,7 +243,11 @@ describe('the metrics', () => {
     ['epoch', {}, 'config_epoch 4'],
     ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
-    ['duration of the last switchover', { memory: { switchoverPhase: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
+    [
+      'duration of the last switchover',
+      { memory: { switchoverPhase: { lastMs: 120 } } },
+      'last_switchover_seconds 0.12',
+    ],
     [
       'number of Sentinels that agree',
       {

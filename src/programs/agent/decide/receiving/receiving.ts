@@ -97,7 +97,10 @@ function superviseServer(observed: ObservedState, memory: Memory, round: Round):
   // If server 0 hangs during a promotion, it may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
   const mayBecomeMaster = observed.incarnation?.record?.phase === 'promoting';
   const hang = round.add('hang', decideHang(observed, memory.hang, mayBecomeMaster));
-  const switchoverPhase = round.add('planned-stop', decidePlannedStop(observed, memory.switchoverPhase, round.nextNumber));
+  const switchoverPhase = round.add(
+    'planned-stop',
+    decidePlannedStop(observed, memory.switchoverPhase, round.nextNumber),
+  );
   return { ...memory, ...maintained, hang, switchoverPhase };
 }
 

@@ -95,9 +95,14 @@ function proceed(
     const result = resultOf(observed, id, before);
     return result ? { ...finish(state, result), log: step.log } : fail(step.why);
   }
-  if (after.phase !== 'pause' || before.phase === 'pause') return withMemory(step, { ...state, switchoverPhase: after });
+  if (after.phase !== 'pause' || before.phase === 'pause')
+    return withMemory(step, { ...state, switchoverPhase: after });
   if (after.epoch === undefined) return fail('the Sentinels did not elect this agent');
-  return withMemory(step, { ...state, switchoverPhase: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
+  return withMemory(step, {
+    ...state,
+    switchoverPhase: after,
+    durable: { ...state.durable, switchoverEpoch: after.epoch },
+  });
 }
 
 /**
@@ -112,7 +117,10 @@ function resultOf(observed: ObservedState, id: string, last: SwitchoverPhase): S
   return { id, outcome: 'switched', master: servers.indexOf(last.chosen), writesPausedMs: last.lastMs ?? 0 };
 }
 
-function finish({ switchover, switchoverPhase, durable }: SwitchoverState, result: SwitchoverResult): Step<SwitchoverState> {
+function finish(
+  { switchover, switchoverPhase, durable }: SwitchoverState,
+  result: SwitchoverResult,
+): Step<SwitchoverState> {
   return report(
     { switchover: { results: switchover.results }, switchoverPhase: { lastMs: switchoverPhase.lastMs }, durable },
     result,
