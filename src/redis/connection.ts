@@ -97,7 +97,7 @@ export class Connection {
     this.parser = new Parser((reply, push) => this.receive(reply, push), options.limits ?? LIMITS);
     this.socket = dial(endpoint);
     this.socket.on('data', (chunk: Buffer) => this.take(chunk));
-    this.socket.on('error', (error) => this.end(outcomeOfError(error, this.onTimeout())));
+    this.socket.on('error', (error) => this.end(outcomeOfError(error, this.waitedMs())));
     this.socket.on('close', () => this.end({ kind: 'refused', message: 'the connection was closed' }));
     this.authenticate();
   }
@@ -125,18 +125,18 @@ export class Connection {
   /**
    * Sends a command and resolves with its outcome. A timeout does not close the connection, and the command may still
    * run.
-   * @param unanswered a command to send first, with its reply suppressed by `CLIENT REPLY SKIP`
+   * @param noReplyCommand a command to send first, with its reply suppressed by `CLIENT REPLY SKIP`
    * @param timeoutMs how long to wait for the reply
    * @default - as long as the connection lasts
    */
-  send(args: readonly string[], timeoutMs?: number, unanswered?: readonly string[]): Promise<Outcome> {
+  send(args: readonly string[], timeoutMs?: number, noReplyCommand?: readonly string[]): Promise<Outcome> {
     if (this.ended) return Promise.resolve(this.ended);
     const [oldest] = this.pending;
     if (oldest && this.pending.length >= (this.options.maxPending ?? MAX_PENDING)) {
       const afterMs = performance.now() - oldest.sentAt;
       return Promise.resolve({ kind: 'silent', afterMs, message: `${this.pending.length} commands without a reply` });
     }
-    if (unanswered) this.outbox += encode(SKIP_REPLY) + encode(unanswered);
+    if (noReplyCommand) this.outbox += encode(SKIP_REPLY) + encode(noReplyCommand);
     return new Promise((settle) => this.enqueue(args, settle, timeoutMs));
   }
 
@@ -150,7 +150,7 @@ export class Connection {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
     const auth = authCommand(this.endpoint);
     this.connectTimer = new Timer(connectTimeoutMs, () => {
-      if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.onTimeout() });
+      if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.waitedMs() });
     });
     if (!auth) {
       this.socket.once(tls ? 'secureConnect' : 'connect', () => this.becomeReady({ kind: 'reply', reply: 'OK' }));
@@ -235,7 +235,7 @@ export class Connection {
    * Returns how long the oldest pending command has waited, in milliseconds. If there is none, returns the age of the
    * connection.
    */
-  private onTimeout(): number {
+  private waitedMs(): number {
     return performance.now() - (this.oldestPendingSince ?? this.openedAt);
   }
 

@@ -70,7 +70,7 @@ const TLS_FAILURE =
 export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): Failure {
   if (error instanceof AggregateError) return outcomeOfAll(error.errors, afterMs);
   const { code = '', message } = error;
-  if (code === 'ECONNREFUSED') return { kind: 'refused', message, nobodyListens: true };
+  if (code === 'ECONNREFUSED') return { kind: 'refused', message, isNotListening: true };
   if (CLOSED_ERROR_CODES.includes(code)) return { kind: 'refused', message };
   if (TLS_FAILURE.test(code)) return { kind: 'untrusted', message };
   return { kind: 'silent', afterMs, message };
@@ -85,5 +85,5 @@ function outcomeOfAll(errors: readonly NodeJS.ErrnoException[], afterMs: number)
   const message = errors.map((error) => error.message).join('; ');
   const tried = errors.filter(({ code = '' }) => !NO_SUCH_FAMILY.includes(code));
   const isRefused = tried.length > 0 && tried.every(({ code }) => code === 'ECONNREFUSED');
-  return isRefused ? { kind: 'refused', message, nobodyListens: true } : { kind: 'silent', afterMs, message };
+  return isRefused ? { kind: 'refused', message, isNotListening: true } : { kind: 'silent', afterMs, message };
 }

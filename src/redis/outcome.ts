@@ -32,7 +32,7 @@ export type Outcome =
        * No process is listening on the port (`ECONNREFUSED`), so the command definitely did not run.
        * @default - the connection was closed
        */
-      readonly nobodyListens?: true;
+      readonly isNotListening?: true;
     }
   /** The TLS handshake failed, for example because either side rejected the other's certificate. */
   | { readonly kind: 'untrusted'; readonly message: string }

@@ -53,14 +53,14 @@ export class ReconnectingConnection {
   ): ReconnectingConnection {
     const { first = 0 } = options;
     const find = (attempt: number) => findMaster(discovery, first + attempt, watch.ask);
-    const lasting = new ReconnectingConnection(find, options);
+    const reconnecting = new ReconnectingConnection(find, options);
     const move = (host: string) => {
-      const { current } = lasting;
-      if (current && current.endpoint.host !== host) lasting.leave(`a Sentinel reports ${host} as master`);
+      const { current } = reconnecting;
+      if (current && current.endpoint.host !== host) reconnecting.disconnect(`a Sentinel reports ${host} as master`);
     };
     watch.on('change', move);
-    lasting.cleanUp = () => watch.off('change', move);
-    return lasting;
+    reconnecting.cleanUp = () => watch.off('change', move);
+    return reconnecting;
   }
 
   /** Connects to one fixed endpoint. */
@@ -85,21 +85,21 @@ export class ReconnectingConnection {
     if (!connection) return { kind: 'refused', message: `not connected: ${this.lastFailure}` };
     const outcome = await connection.send(args, timeoutMs);
     if (outcome.kind === 'error' && outcome.message.startsWith('READONLY')) {
-      this.leave(outcome.message, connection);
+      this.disconnect(outcome.message, connection);
     } else if (outcome.kind === 'silent' && this.options.closeOnTimeout) {
-      this.leave(describe(outcome), connection);
+      this.disconnect(describe(outcome), connection);
     }
     return outcome;
   }
 
   /** Waits for a connection. Resolves with undefined after `close()`. */
-  found(): Promise<Connection | undefined> {
+  connected(): Promise<Connection | undefined> {
     if (this.current || this.ended) return Promise.resolve(this.current);
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
   /** Closes a connection, and reconnects if it was the current one. */
-  leave(why: string, connection = this.current): void {
+  disconnect(why: string, connection = this.current): void {
     if (!connection) return;
     this.onLost(connection, why);
     connection.close();
@@ -115,20 +115,20 @@ export class ReconnectingConnection {
   }
 
   private async reconnect(): Promise<void> {
-    const { retryMs = 20, onEvent: tell } = this.options;
+    const { retryMs = 20, onEvent } = this.options;
     for (let attempt = 0; !this.ended; attempt++) {
       const found = await this.find(attempt);
       if (found instanceof Connection) {
-        this.take(found);
+        this.adopt(found);
         return;
       }
       this.lastFailure = describe(found);
-      tell?.('error', this.lastFailure);
+      onEvent?.('error', this.lastFailure);
       await sleep(retryMs);
     }
   }
 
-  private take(connection: Connection): void {
+  private adopt(connection: Connection): void {
     if (this.ended) {
       connection.close();
       return;

@@ -12,7 +12,7 @@ export class Timer {
 
   constructor(
     private readonly ms: number,
-    private readonly act: () => void,
+    private readonly onTimeout: () => void,
   ) {
     this.dueAt = performance.now() + ms;
     this.timeout = setTimeout(() => this.due(), ms);
@@ -26,12 +26,12 @@ export class Timer {
   private due(): void {
     const lateMs = performance.now() - this.dueAt;
     // Node.js reads sockets between timers and immediates, so replies that have arrived are handled first.
-    const act = () => setImmediate(() => this.stopped || this.act());
+    const onTimeout = () => setImmediate(() => this.stopped || this.onTimeout());
     if (lateMs < STALL_THRESHOLD_MS) {
-      act();
+      onTimeout();
       return;
     }
-    this.timeout = setTimeout(act, Math.min(lateMs, this.ms));
+    this.timeout = setTimeout(onTimeout, Math.min(lateMs, this.ms));
   }
 }
 

@@ -18,7 +18,7 @@ const PING_INTERVAL_MS = 1000;
  */
 export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   private readonly connections = new Map<number, Connection>();
-  private readonly asked = new Map<number, Connection>();
+  private readonly queryConnections = new Map<number, Connection>();
   /** The master that each Sentinel last reported. */
   private readonly reported = new Map<number, string>();
   private readonly pinging: NodeJS.Timeout;
@@ -35,15 +35,15 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
    * Queries a Sentinel over a persistent connection that all clients share. Otherwise each attempt of each client would
    * need a TLS handshake, which would take CPU away from the failover.
    */
-  readonly ask: SentinelSender = async (index, question, timeoutMs) => {
+  readonly ask: SentinelSender = async (index, command, timeoutMs) => {
     const sentinel = this.discovery.sentinels()[index];
     if (this.closed || !sentinel) return { kind: 'refused', message: 'the connections to the Sentinels are closed' };
-    let connection = this.asked.get(index);
+    let connection = this.queryConnections.get(index);
     if (!connection || connection.state === 'closed') {
       connection = Connection.open({ ...sentinel, connectTimeoutMs: timeoutMs });
-      this.asked.set(index, connection);
+      this.queryConnections.set(index, connection);
     }
-    const outcome = await connection.send(question, timeoutMs);
+    const outcome = await connection.send(command, timeoutMs);
     if (outcome.kind === 'silent') connection.close();
     return outcome;
   };
@@ -51,7 +51,7 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   close(): void {
     this.closed = true;
     clearInterval(this.pinging);
-    for (const connection of [...this.connections.values(), ...this.asked.values()]) connection.close();
+    for (const connection of [...this.connections.values(), ...this.queryConnections.values()]) connection.close();
   }
 
   private subscribe(index: number): void {
@@ -61,7 +61,7 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
     const connection = Connection.open(sentinel, {
       onPush: ([, , text]) => {
         const [name, , , host] = String(text).split(' ');
-        if (name === masterName && host) this.take(index, host);
+        if (name === masterName && host) this.recordMaster(index, host);
       },
     });
     this.connections.set(index, connection);
@@ -69,13 +69,13 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
     // noticed.
     void connection.send(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]).then((outcome) => {
       const address = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
-      if (address) this.take(index, address.host);
+      if (address) this.recordMaster(index, address.host);
     });
     void connection.send(['SUBSCRIBE', '+switch-master']);
     void connection.closed.then(() => setTimeout(() => this.subscribe(index), RESUBSCRIBE_DELAY_MS).unref());
   }
 
-  private take(index: number, host: string): void {
+  private recordMaster(index: number, host: string): void {
     const before = this.reported.get(index);
     this.reported.set(index, host);
     if (before !== undefined && before !== host) this.emit('change', host);

@@ -64,7 +64,7 @@ const unguarded = withOrders((orders, observed) => {
 
 /** Does not pause writes during a switchover. */
 const unpaused = withOrders((orders, observed) =>
-  observed.handOverAsked === undefined
+  observed.stopRequestedAt === undefined
     ? orders
     : orders.map((order) => (order.do === 'pause' ? { ...order, ms: 0 } : order)),
 );
@@ -77,7 +77,7 @@ const oneSentinelDecides = withObserved((observed) => {
 
 /** Treats every replica as caught up during a switchover. */
 const undrained = withObserved((observed) => {
-  if (observed.handOverAsked === undefined) return observed;
+  if (observed.stopRequestedAt === undefined) return observed;
   return withServers(observed, (seen) =>
     seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: Number.MAX_SAFE_INTEGER } } : seen,
   );
@@ -99,7 +99,7 @@ export function withServers(observed: ObservedState, change: (seen: ObservedServ
 /** Starts using a new password without waiting until all members accept it. */
 const hasty: typeof decidePassword = (observed, memory, look) => {
   const { survey } = observed;
-  const agreeing = survey && { ...survey, refusers: [], unanswered: [] };
+  const agreeing = survey && { ...survey, rejectedBy: [], unanswered: [] };
   return decidePassword({ ...observed, ordinal: 0, survey: agreeing }, memory, look);
 };
 
@@ -128,7 +128,7 @@ const trustsInfo = withOrders((orders, { plan, servers }) => {
 });
 
 /** The agent leaves a non-member in place when the Sentinels name it as master. */
-const unrepaired: Decide = (observed, memory) => decide(observed, { ...memory, foreignMaster: { wasNamed: false } });
+const unrepaired: Decide = (observed, memory) => decide(observed, { ...memory, foreignMaster: { wasReported: false } });
 
 export const SABOTAGES: readonly Sabotage[] = [
   {
@@ -179,7 +179,7 @@ export const SABOTAGES: readonly Sabotage[] = [
   },
   {
     name: 'the fence',
-    differences: { decide: without('pause', ({ handOverAsked }) => handOverAsked !== undefined) },
+    differences: { decide: without('pause', ({ stopRequestedAt }) => stopRequestedAt !== undefined) },
     // min-replicas-to-write is turned off, because it also stops an isolated master after max-lag.
     inBoth: { engine: { minReplicas: 0 } },
     choice: { profile: 'strict', severity: 'many' },

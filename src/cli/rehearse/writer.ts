@@ -118,13 +118,13 @@ export class Writer {
     const { perSecond = 100 } = this.options;
     const period = perSecond > 0 ? 1000 / perSecond : 0;
     for (let count = 0; this.stoppedAt === undefined; count++) {
-      const connection = await Promise.race([client.found(), ended]);
+      const connection = await Promise.race([client.connected(), ended]);
       if (!connection) return;
       const failure = await this.writeOnce(connection, `${this.prefix}:${index}:${count}`);
       if (failure) {
         this.lastError = describe(failure);
         // Drop the connection with its pending commands, so that the client looks up the master again.
-        client.leave(this.lastError, connection);
+        client.disconnect(this.lastError, connection);
       }
       const due = this.startedAt + (count + 1) * period - performance.now();
       await sleep(Math.min(Math.max(due, 0), period));

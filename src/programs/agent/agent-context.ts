@@ -27,7 +27,7 @@ export interface AgentContext {
   readonly memberNames: MemberNames;
   readonly accounts: Accounts;
   /** The password hashes of users that have their own Secret. Undefined if there are no such users. */
-  readonly listed?: UserPasswords;
+  readonly userPasswords?: UserPasswords;
   readonly clock: Clock;
   /** Reports that the observed state has changed, so that the agent runs its decision loop soon. */
   changed(): void;

@@ -79,7 +79,7 @@ export class Agent implements DriverHost {
   private readonly lifecycle: Lifecycle;
   private readonly executor: Executor;
   private readonly tasks: readonly PeriodicTask[];
-  private files = new Periodic(FILE_CHECK_INTERVAL_MS);
+  private fileCheck = new Periodic(FILE_CHECK_INTERVAL_MS);
   private proxyCheckedAt = -Infinity;
   private stalledAt?: number;
   private timer?: NodeJS.Timeout;
@@ -93,7 +93,7 @@ export class Agent implements DriverHost {
     waiting: WaitTracker,
     private readonly whenDecided: () => void,
   ) {
-    const { settings, plan, clock, tlsStore, listed, accounts, passwords, sentinelPasswords, log } = context;
+    const { settings, plan, clock, tlsStore, userPasswords, accounts, passwords, sentinelPasswords, log } = context;
     this.clock = clock;
     this.transport = new SocketTransport(context);
     const { servers, sentinels } = this.transport;
@@ -101,11 +101,11 @@ export class Agent implements DriverHost {
     this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.isLocalConnected);
     const { redis, sentinel, volume } = this.lifecycle;
     const now = clock.now();
-    if (this.files.isUp(now)) this.lifecycle.poll(now);
+    if (this.fileCheck.startIfDue(now)) this.lifecycle.poll(now);
     const savedMemory = this.lifecycle.loadState();
     const { data, sentinelState } = this.lifecycle;
     const observed = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
-    const incarnation = new PodIncarnation(context, (job) => this.executor.inFiles('save-incarnation', job));
+    const incarnation = new PodIncarnation(context, (job) => this.executor.enqueueWrite('save-incarnation', job));
     this.driver = new Driver({ host: this, plan, transport: this.transport, observed, savedMemory, incarnation });
     const { peers, results } = this.driver;
     const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
@@ -114,12 +114,13 @@ export class Agent implements DriverHost {
       peers.expireServer(server),
     );
     this.passwordRotations = rotatablePasswords(context).map(
-      (change) => new PasswordRotation(context, change, this.transport, peers.sentinels, orders),
+      (password) => new PasswordRotation(context, password, this.transport, peers.sentinels, orders),
     );
     const sentinelRuns = () => sentinel.process.state === 'running';
     const killSentinel = () => this.executor.execute({ do: 'end-sentinel' });
     this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, this.transport, sentinelRuns, killSentinel);
-    this.userPasswordRotation = listed && new UserPasswordRotation(context, listed, accounts, this.transport);
+    this.userPasswordRotation =
+      userPasswords && new UserPasswordRotation(context, userPasswords, accounts, this.transport);
     if (plan.hasSentinel && settings.engine === 'valkey') {
       this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, killSentinel);
     }
@@ -204,11 +205,11 @@ export class Agent implements DriverHost {
     const { settings, log } = this.context;
     const poll = ({ message }: Error) => {
       log(event('polling-files', {}, message));
-      this.files = new Periodic(FILE_POLL_MS);
+      this.fileCheck = new Periodic(FILE_POLL_MS);
     };
     try {
       watch(settings.runDir, { persistent: false }, () => {
-        this.files.makeDue();
+        this.fileCheck.makeDue();
         this.changed();
       }).on('error', poll);
     } catch (error) {
@@ -237,8 +238,8 @@ export class Agent implements DriverHost {
   }
 
   observe(observed: MutableObservedState, now: number): number {
-    if (this.files.isUp(now)) this.pollFiles(observed, now);
-    let due = this.files.due;
+    if (this.fileCheck.startIfDue(now)) this.pollFiles(observed, now);
+    let due = this.fileCheck.due;
     for (const task of this.tasks) due = Math.min(due, task.tick(now));
     observed.sentinelCpu = this.transport.sentinels.cpu;
     observed.clientsDisconnected = this.transport.servers.disconnected;
@@ -282,7 +283,7 @@ export class Agent implements DriverHost {
     const { runDir } = this.context.settings;
     this.lifecycle.poll(now);
     const asked = existsSync(join(runDir, 'hand-over.asked'));
-    observed.handOverAsked = asked ? (observed.handOverAsked ?? now) : undefined;
+    observed.stopRequestedAt = asked ? (observed.stopRequestedAt ?? now) : undefined;
     observed.switchover = takeSwitchoverRequest(runDir, observed.realNow) ?? observed.switchover;
     observed.promoteOrdered = existsSync(join(runDir, 'promote'));
   }

@@ -51,23 +51,23 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
   }
   const isDefaultOpen = users?.default !== 'closed';
   if (user === 'default' && isDefaultOpen) return topologyPassword(settings, part);
-  const ownUser = users && INTERNAL_USERS.find((name) => name === user);
-  if (ownUser) return derivedPassword(topologyPassword(settings, part) ?? '', ownUser);
-  const observed = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['exporter'] : [])];
-  throw new Error(`User '${user}' cannot log in. Use one of: ${observed.join(', ')}.`);
+  const internalUser = users && INTERNAL_USERS.find((name) => name === user);
+  if (internalUser) return derivedPassword(topologyPassword(settings, part) ?? '', internalUser);
+  const validUsers = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['exporter'] : [])];
+  throw new Error(`User '${user}' cannot log in. Use one of: ${validUsers.join(', ')}.`);
 }
 
 /**
  * Returns the password that the pod currently logs in with. During a rotation, it differs from the one in the Secret.
  */
 function topologyPassword(
-  { passwordFile, sentinelPassword, keptDir }: AgentSettings,
+  { passwordFile, sentinelPassword, passwordsDir }: AgentSettings,
   part: Target,
 ): string | undefined {
   const own = part === 'sentinel' ? sentinelPassword : 'same';
   const file = typeof own === 'object' ? own.file : passwordFile;
   if (own === 'none' || file === undefined) return undefined;
-  const passwords = Passwords.load(keptDir, readSecret(file), own === 'same' ? 'passwords' : 'sentinel-passwords');
+  const passwords = Passwords.load(passwordsDir, readSecret(file), own === 'same' ? 'passwords' : 'sentinel-passwords');
   if (!passwords) throw new Error("The topology's Secret has no valid password. Run status to see why.");
   return passwords.used;
 }

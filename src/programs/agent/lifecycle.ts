@@ -71,48 +71,48 @@ export class Lifecycle {
 
   /** Whether the running server was started by this agent process instead of an earlier one. */
   get hasStarted(): boolean {
-    return this.startedHere !== undefined && this.startedHere === this.redis.runs;
+    return this.startedHere !== undefined && this.startedHere === this.redis.runningToken;
   }
 
   /** Restores the previous agent's state for the processes that are still running. Call `poll()` first. */
   loadState(): Partial<DurableMemory> {
     const { durable = {}, server, sentinelToken } = this.saved;
-    const sameServer = server !== undefined && server.token === this.redis.runs;
-    const sameSentinel = sentinelToken !== undefined && sentinelToken === this.sentinel.runs;
+    const sameServer = server !== undefined && server.token === this.redis.runningToken;
+    const sameSentinel = sentinelToken !== undefined && sentinelToken === this.sentinel.runningToken;
     if (sameServer) this.data = server.data;
     const { patient, ...ofServer } = durable;
     // `patient` means that the Sentinel's down-after is raised. Without saved state for this Sentinel, assume that the
     // agent that started it has raised down-after, or was about to.
     const hasRaisedDownAfter = sameSentinel ? patient : true;
-    const isKnown = this.sentinel.runs !== undefined && hasRaisedDownAfter !== undefined;
+    const isKnown = this.sentinel.runningToken !== undefined && hasRaisedDownAfter !== undefined;
     return { ...(sameServer && ofServer), ...(isKnown && { patient: hasRaisedDownAfter }) };
   }
 
   saveState(durable: DurableMemory, observed: ObservedState): void {
-    const { saved: remembered } = this;
-    let { server } = remembered;
-    const runs = this.redis.runs;
-    const sentinelToken = this.sentinel.runs ?? remembered.sentinelToken;
-    if (server && server.token === runs && !server.loaded) {
+    const { saved } = this;
+    let { server } = saved;
+    const serverToken = this.redis.runningToken;
+    const sentinelToken = this.sentinel.runningToken ?? saved.sentinelToken;
+    if (server && server.token === serverToken && !server.loaded) {
       const seen = observed.servers.get(observed.plan.me);
       if (seen?.info?.loading === false && seen.infoAt >= observed.server.since) server = { ...server, loaded: true };
-    } else if (runs !== undefined && server?.token !== runs) {
+    } else if (serverToken !== undefined && server?.token !== serverToken) {
       // There is no record of this server's start, so assume that it has loaded its data.
-      server = { token: runs, data: this.data, loaded: true };
+      server = { token: serverToken, data: this.data, loaded: true };
     }
-    const starts = server?.loaded === true && server.token === runs;
-    if (starts) this.waiting.clear(START_WAIT_KEY);
-    const blameless = starts ? undefined : remembered.blameless;
-    const same = server === remembered.server && sentinelToken === remembered.sentinelToken;
-    if (!same || durable !== remembered.durable || blameless !== remembered.blameless) {
-      this.write({ ...remembered, durable, server, sentinelToken, blameless });
+    const hasLoaded = server?.loaded === true && server.token === serverToken;
+    if (hasLoaded) this.waiting.clear(START_WAIT_KEY);
+    const blameless = hasLoaded ? undefined : saved.blameless;
+    const same = server === saved.server && sentinelToken === saved.sentinelToken;
+    if (!same || durable !== saved.durable || blameless !== saved.blameless) {
+      this.write({ ...saved, durable, server, sentinelToken, blameless });
     }
   }
 
-  private write(remembered: SavedState): void {
-    this.saved = remembered;
+  private write(saved: SavedState): void {
+    this.saved = saved;
     try {
-      this.stateFile.write(remembered);
+      this.stateFile.write(saved);
       this.waiting.clear('notes');
     } catch (error) {
       // The state is only needed after a restart of the agent, so continue without it.
@@ -130,14 +130,15 @@ export class Lifecycle {
       this.waiting.set(START_WAIT_KEY, why, 'error');
     }
     await this.retryUntilSuccess('server', async () => {
-      await this.volume.freeSpace();
+      await this.volume.ensureWritable();
       const suspect = this.failedToLoad(status);
       if (suspect !== undefined && this.saved.server?.aside) await this.restoreSetAside();
-      const blamed = this.saved.blameless ? undefined : suspect;
-      const failure = blamed === undefined ? this.saved.failure : { status: blamed };
+      const loadFailureStatus = this.saved.blameless ? undefined : suspect;
+      const failure = loadFailureStatus === undefined ? this.saved.failure : { status: loadFailureStatus };
       const id = readIncarnation(settings.dataDir)?.id;
       const { data, fingerprint, removed } = await this.volume.inspect(run.version, failure, id);
-      if (blamed !== undefined) this.write({ ...this.saved, failure: { status: blamed, fingerprint } });
+      if (loadFailureStatus !== undefined)
+        this.write({ ...this.saved, failure: { status: loadFailureStatus, fingerprint } });
       if (removed.length > 0) log(event('temp-files-removed', { files: removed.join(',') }));
       if (data.fault !== undefined) log(event('data-unreadable', {}, data.fault));
       this.data = data;
@@ -149,11 +150,11 @@ export class Lifecycle {
    * does not count.
    */
   private exitedEarly(): number | undefined {
-    const ended = this.redis.lastExit();
+    const exit = this.redis.lastExit();
     const { server } = this.saved;
-    if (!server || ended?.token !== server.token || server.loaded) return undefined;
-    const isByItself = (ended.status > 0 && ended.status < SIGNAL_STATUS) || CRASH_STATUSES.includes(ended.status);
-    return isByItself ? ended.status : undefined;
+    if (!server || exit?.token !== server.token || server.loaded) return undefined;
+    const isFailureOrCrash = (exit.status > 0 && exit.status < SIGNAL_STATUS) || CRASH_STATUSES.includes(exit.status);
+    return isFailureOrCrash ? exit.status : undefined;
   }
 
   /** Returns the exit status if the data files may have caused the exit. */

@@ -89,23 +89,24 @@ async function run(settings: AgentSettings): Promise<void> {
   await serveEndpoints({ port: settings.agentPort, bind: settings.bind, endpoints: all, longPolls });
   const roles = new RoleFeed(() => roleOf(all.readyz));
   if (settings.hasServer) await roles.serve(settings.rolePort, settings.bind);
-  const findAll = () => resolveMembers({ settings, waiting: (reason) => waiting.set('agent', reason) });
+  const resolveAll = () => resolveMembers({ settings, waiting: (reason) => waiting.set('agent', reason) });
   // With TLS, the other containers need the hosts file before they start.
-  const early = settings.tls && (await findAll());
+  const early = settings.tls && (await resolveAll());
   if (early) writeHosts(settings, early);
   start.hasNames = true;
   const passwords = await awaitPassword(settings, settings.passwordFile, 'passwords', waiting);
   const sentinelPasswords = await awaitSentinelPassword(settings, passwords, waiting);
   const tlsStore = await awaitCertificate(settings, waiting);
-  const addresses = early ?? (await findAll());
+  const addresses = early ?? (await resolveAll());
   waiting.clear('agent');
   const planned = announcedAddresses(settings, addresses);
   const plan = podConfigOf(settings, planned);
   const memberNames = memberNamesOf(settings, addresses, planned, readFormerAddresses(settings.runDir));
   const endpointOf = endpointResolver(settings, tlsStore, addresses);
-  const { usersDir, keptDir } = settings;
-  const listed = usersDir === undefined ? undefined : new UserPasswords(keptDir, usersDir, listedUsers(settings));
-  const accounts = new Accounts(settings, passwords, listed);
+  const { usersDir, passwordsDir } = settings;
+  const userPasswords =
+    usersDir === undefined ? undefined : new UserPasswords(passwordsDir, usersDir, listedUsers(settings));
+  const accounts = new Accounts(settings, passwords, userPasswords);
   agent = new Agent(
     {
       settings,
@@ -116,7 +117,7 @@ async function run(settings: AgentSettings): Promise<void> {
       endpointOf,
       memberNames,
       accounts,
-      listed,
+      userPasswords,
       clock,
       log,
       changed: () => agent?.changed(),
@@ -179,7 +180,7 @@ async function awaitPassword(
   if (file === undefined) return Passwords.none();
   for (;;) {
     const secret = readSecret(file);
-    const passwords = Passwords.load(settings.keptDir, secret, name);
+    const passwords = Passwords.load(settings.passwordsDir, secret, name);
     if (passwords) return passwords;
     waiting.set(
       'agent',
@@ -200,8 +201,8 @@ async function awaitCertificate(settings: AgentSettings, waiting: WaitTracker): 
   for (;;) {
     const { value, fault = '', missing } = readCertificate(tls.dir, certificateRequirements(settings, tls));
     if (value) {
-      const isBlind = settings.exporter !== undefined && dialsTls(settings) && !isValidFor(value, local);
-      if (isBlind)
+      const exporterCannotConnect = settings.exporter !== undefined && dialsTls(settings) && !isValidFor(value, local);
+      if (exporterCannotConnect)
         log(
           event(
             'error',
@@ -233,17 +234,17 @@ function endpoints(
   },
   running: () => Agent | undefined,
 ): AgentEndpoints {
-  const notYet = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
+  const startupReason = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
   return {
     livez() {
       const agent = running();
       const late = agent ? clock.realNow() - agent.decidedAt : 0;
       return late > LIVENESS_TIMEOUT_MS ? `no decision for ${Math.round(late / 1000)} s` : undefined;
     },
-    startedz: () => (start.hasNames ? undefined : notYet()),
+    startedz: () => (start.hasNames ? undefined : startupReason()),
     readyz(of) {
       const agent = running();
-      if (!agent) return { reason: notYet(), certain: false };
+      if (!agent) return { reason: startupReason(), certain: false };
       const reason = whyNotReady(of, agent.observed, agent.memory, clock.now());
       const listener = listeners.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
       return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
@@ -277,7 +278,7 @@ function endpoints(
       if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
       const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordRotations.map((change) => change.status.text).join('; ') || 'no password';
+      const password = agent.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
       return {
         version: AGENT_STATUS_VERSION,
         canTestConnections: true,

@@ -30,7 +30,7 @@ const REQUEST_TIMEOUT_MS = 1000;
  * @throws Error with the reason if nothing was done
  */
 export async function promote(settings: AgentSettings, acceptsIncomplete = false): Promise<AgentEvent> {
-  const { runDir, keptDir, podName, redisPort } = settings;
+  const { runDir, passwordsDir, podName, redisPort } = settings;
   const record = readIncarnation(settings.dataDir);
   const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
   if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
@@ -38,7 +38,7 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   if (!addresses)
     throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");
   const file = settings.passwordFile;
-  const passwords = file === undefined ? Passwords.none() : Passwords.load(keptDir, readSecret(file));
+  const passwords = file === undefined ? Passwords.none() : Passwords.load(passwordsDir, readSecret(file));
   if (!passwords) throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");
   const endpointOf = endpointResolverOf(settings, addresses);
   for (const host of announcedAddresses(settings, addresses).servers) {

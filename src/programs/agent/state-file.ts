@@ -50,8 +50,8 @@ export class StateFile {
     }
   }
 
-  write(remembered: SavedState): void {
-    const text = JSON.stringify(remembered);
+  write(state: SavedState): void {
+    const text = JSON.stringify(state);
     if (text === this.text) return;
     replaceFile(this.path, text);
     this.text = text;

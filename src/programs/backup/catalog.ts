@@ -53,7 +53,7 @@ export async function readIncarnation(root: Store, owner: FolderOwner): Promise<
     if (name === undefined || file !== manifestOf(name)) continue;
     const text = await readSmallFile(store, file, sizes);
     if (text === undefined) continue;
-    const manifest = checked(parseManifest(text), name, owner, sizes.get(dumpOf(name)));
+    const manifest = validateManifest(parseManifest(text), name, owner, sizes.get(dumpOf(name)));
     if (typeof manifest === 'string') {
       invalid.push(`${file} is ignored because ${manifest}`);
       continue;
@@ -68,7 +68,7 @@ export async function readIncarnation(root: Store, owner: FolderOwner): Promise<
  * Checks that a manifest matches its folder, its file name and the size of its dump.
  * @returns the manifest, or the reason why it is invalid
  */
-function checked(
+function validateManifest(
   manifest: BackupManifest | string,
   name: string,
   owner: FolderOwner,

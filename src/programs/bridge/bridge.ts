@@ -44,7 +44,7 @@ const PEER_TIMEOUT_MS = 3000;
  * user has given up.
  */
 const REQUEST_TIMEOUT_MS = 15_000;
-const STORE_SYNC_TIME_MS = 10_000;
+const SAVE_SYNCED_AT_INTERVAL_MS = 10_000;
 
 interface OpenRequest {
   readonly request: SiteRequest;
@@ -213,7 +213,7 @@ export class Bridge {
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });
     if (save) return this.save(observed, save);
     if (action === 'allow-start') await this.local.allowStart(observed);
-    if (syncedAt !== undefined && syncedAt - (record.syncedAt ?? 0) >= STORE_SYNC_TIME_MS && !this.open) {
+    if (syncedAt !== undefined && syncedAt - (record.syncedAt ?? 0) >= SAVE_SYNCED_AT_INTERVAL_MS && !this.open) {
       await this.local.save(observed, { ...record, syncedAt });
     }
     if (action === 'replicate' && peer) replication.ensure(peer);

@@ -54,14 +54,14 @@ export class LocalSite {
    */
   async observe(): Promise<ObservedSite> {
     const { connections, topology } = this;
-    const orNothing = <T>(reply: Promise<T>) => within(REPLY_TIMEOUT_MS, reply).catch(() => undefined);
+    const orUndefined = <T>(reply: Promise<T>) => within(REPLY_TIMEOUT_MS, reply).catch(() => undefined);
     const observeServer = async (connection: PolledConnection) => {
-      const info = await orNothing(connection.ask('INFO').then(infoIn));
-      const heartbeats = info?.get('loading') === '0' ? await orNothing(readHeartbeats(connection)) : undefined;
+      const info = await orUndefined(connection.ask('INFO').then(infoIn));
+      const heartbeats = info?.get('loading') === '0' ? await orUndefined(readHeartbeats(connection)) : undefined;
       return { info, heartbeats: heartbeats ?? [] };
     };
     const [agents, servers] = await Promise.all([
-      Promise.all(connections.map((_, ordinal) => orNothing(topology.status(ordinal)))),
+      Promise.all(connections.map((_, ordinal) => orUndefined(topology.status(ordinal)))),
       Promise.all(connections.map(observeServer)),
     ]);
     const infos = servers.map(({ info }) => info);

@@ -95,6 +95,6 @@ export function chooseReplica(
   const linked = replicas.filter(({ info }) => info.get('master_link_status') === 'up');
   if (!requested) return linked.at(-1)?.at;
   const resuming = linked.findLast(({ info }) => canResume(info, requested));
-  const isSoonAble = mayWait && replicas.some(({ info }) => includesHistory(info, requested));
-  return resuming?.at ?? (isSoonAble ? undefined : linked.at(-1)?.at);
+  const mayResumeSoon = mayWait && replicas.some(({ info }) => includesHistory(info, requested));
+  return resuming?.at ?? (mayResumeSoon ? undefined : linked.at(-1)?.at);
 }

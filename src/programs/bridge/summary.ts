@@ -37,7 +37,7 @@ export function summarize(
   if (!record || id === undefined) return undefined;
   const positions = infos.map(positionOf);
   const sorted = inOneStream(positions);
-  const [lead = replies[0]] = masters;
+  const [primaryInfo = replies[0]] = masters;
   const hasRole = (agent?: IncarnationStatus) =>
     isActive(record) ? agent?.phase === 'active' : agent?.phase === 'receiving' && !needsSentinel(record, agent);
   const isLoaded = (info?: Info) => info?.get('loading') === '0';
@@ -55,7 +55,7 @@ export function summarize(
     position: end[record.role === 'fenced' ? 'demoted' : record.role],
     commonPosition: sorted.length === infos.length ? sorted[0] : undefined,
     heartbeats: (master ? heartbeats[infos.indexOf(master)] : newest) ?? [],
-    needs: lead && needsOf(lead),
+    needs: primaryInfo && needsOf(primaryInfo),
   };
 }
 
@@ -87,11 +87,13 @@ export function positionOf(info: Info | undefined): SitePosition | undefined {
   if (info?.get('loading') !== '0') return undefined;
   const isMaster = info.get('role') === 'master';
   if (!isMaster && info.get('repl_backlog_active') !== '1') return undefined;
-  const takeover = Number(info.get('second_repl_offset'));
+  const promotionOffset = Number(info.get('second_repl_offset'));
   return {
     replicationId: info.get('master_replid') ?? '',
     offset: Number(info.get('master_repl_offset')),
-    ...(takeover > 0 && { previous: { replicationId: info.get('master_replid2') ?? '', offset: takeover - 1 } }),
+    ...(promotionOffset > 0 && {
+      previous: { replicationId: info.get('master_replid2') ?? '', offset: promotionOffset - 1 },
+    }),
   };
 }
 

@@ -8,17 +8,17 @@ import { hashesWithFieldTtls } from './sync/start-command-sync.js';
  * Keys with a TTL are not counted, because each master expires them at its own time.
  */
 export async function assertSameKeyCounts(writer: ServerConnection, follower: ServerConnection): Promise<number> {
-  const [ours, theirs] = await Promise.all([countKeys(writer), countKeys(follower)]);
+  const [atWriter, atFollower] = await Promise.all([countKeys(writer), countKeys(follower)]);
   // A hash disappears with its last field, so it can expire without having a TTL.
-  const tolerance = Math.max(hashesWithFieldTtls(ours.info), hashesWithFieldTtls(theirs.info));
-  for (const database of new Set([...ours.counts.keys(), ...theirs.counts.keys()])) {
-    const [expected, found] = [ours.counts.get(database) ?? 0, theirs.counts.get(database) ?? 0];
+  const tolerance = Math.max(hashesWithFieldTtls(atWriter.info), hashesWithFieldTtls(atFollower.info));
+  for (const database of new Set([...atWriter.counts.keys(), ...atFollower.counts.keys()])) {
+    const [expected, found] = [atWriter.counts.get(database) ?? 0, atFollower.counts.get(database) ?? 0];
     if (Math.abs(expected - found) <= tolerance) continue;
     throw new Error(
       `The copy has ${found} keys without a TTL in ${database} instead of ${expected}. Run 'cdkrs cutover --check --compare all' to find them.`,
     );
   }
-  return [...ours.counts.values()].reduce((sum, count) => sum + count, 0);
+  return [...atWriter.counts.values()].reduce((sum, count) => sum + count, 0);
 }
 
 async function countKeys(server: ServerConnection): Promise<{ info: Info; counts: Map<string, number> }> {

@@ -56,11 +56,11 @@ export async function inspect(
   const { writerName, followerName } = roles;
   const copy = session.follower.endpoint;
   await roles.writer.onMaster(async (master) => {
-    const [ours, theirs] = await Promise.all([
+    const [atWriter, atFollower] = await Promise.all([
       queryInfo(master.endpoint).then(engineOf),
       queryInfo(copy).then(engineOf),
     ]);
-    const missing = ours.modules.filter((name) => !theirs.modules.includes(name)).join(', ');
+    const missing = atWriter.modules.filter((name) => !atFollower.modules.includes(name)).join(', ');
     if (missing !== '') {
       log({
         event: 'warning',

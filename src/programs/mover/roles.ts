@@ -47,7 +47,7 @@ export class Roles {
 
   /**
    * Restores the write permissions on the side that should accept writes, and deletes the mover's checkpoint key there.
-   * Does nothing before the first cutover.
+   * Does nothing until a cutover has been started.
    */
   async openWriter(): Promise<void> {
     const { id, record } = this.ownership;

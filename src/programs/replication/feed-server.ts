@@ -98,7 +98,7 @@ export class FeedServer {
     let isLoggedIn = this.password === undefined;
     let link: ReplicaLink | undefined;
     const handshakeTimer = setTimeout(() => link ?? socket.destroy(), HANDSHAKE_TIMEOUT_MS).unref();
-    let answeredBytes = 0;
+    let handledBytes = 0;
     const handle = ({ name, args }: Frame) => {
       const [, first = '', second = ''] = args.map(String);
       const query = this.options.queries?.[name];
@@ -112,8 +112,8 @@ export class FeedServer {
       else if (query) {
         // A client that keeps polling stays connected.
         handshakeTimer.refresh();
-        void this.answer(socket, query).then(() => {
-          answeredBytes = socket.bytesRead;
+        void this.replyToQuery(socket, query).then(() => {
+          handledBytes = socket.bytesRead;
         });
       } else if (name === 'PING') socket.write('+PONG\r\n');
       else socket.write(name === 'REPLCONF' ? '+OK\r\n' : '-ERR this server only feeds replicas\r\n');
@@ -130,7 +130,7 @@ export class FeedServer {
     });
     socket.on('data', (chunk: Buffer) => {
       try {
-        if (!link && socket.bytesRead - answeredBytes > MAX_HANDSHAKE_BYTES) socket.destroy();
+        if (!link && socket.bytesRead - handledBytes > MAX_HANDSHAKE_BYTES) socket.destroy();
         else for (const frame of framer.push(chunk)) handle(frame);
         if (isLoggedIn) this.loggedIn.add(remote);
       } catch {
@@ -140,7 +140,7 @@ export class FeedServer {
     });
   }
 
-  private async answer(socket: Socket, query: () => Promise<string>): Promise<void> {
+  private async replyToQuery(socket: Socket, query: () => Promise<string>): Promise<void> {
     const bulk = (text: string) => `$${Buffer.byteLength(text)}\r\n${text}\r\n`;
     socket.write(await query().then(bulk, ({ message }: Error) => `-ERR ${message.replace(/\s+/g, ' ')}\r\n`));
   }

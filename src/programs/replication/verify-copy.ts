@@ -26,7 +26,7 @@ export interface VerifyCopyOptions {
 }
 
 /** The servers have applied all commands, but their data is wrong or too large. Waiting does not fix this. */
-export class BadCopy extends Error {}
+export class InvalidCopy extends Error {}
 
 const FIRST_POLL_MS = 2;
 const MAX_POLL_MS = 100;
@@ -43,7 +43,7 @@ export function errorCount(info: Info): number {
  * Waits until all servers have applied and persisted the data, and then checks it.
  * @param servers server 0, followed by its replicas
  * @returns the number of keys
- * @throws BadCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
+ * @throws InvalidCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
  * @throws LinkClosed - if server 0 no longer replicates from this program
  */
 export async function verifyCopy(
@@ -84,23 +84,23 @@ function waitReason(info: Info, position: ReplicationPosition): string | undefin
 function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): number {
   const failed = errorCount(head) - expected.errors;
   if (failed !== 0) {
-    throw new BadCopy(`${failed} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`);
+    throw new InvalidCopy(`${failed} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`);
   }
   const keys = totalKeys(head);
   if (expected.keys !== undefined && keys !== expected.keys) {
-    throw new BadCopy(`The copy has ${keys} keys instead of ${expected.keys}.`);
+    throw new InvalidCopy(`The copy has ${keys} keys instead of ${expected.keys}.`);
   }
   const counts = (info: Info) => [...keyCounts(info)].map(([database, count]) => `db${database}=${count}`).join(' ');
   for (const [ordinal, info] of infos.entries()) {
     // While writes continue, only servers at the same offset can be compared.
     const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
     if (isComparable && counts(info) !== counts(head)) {
-      throw new BadCopy(
+      throw new InvalidCopy(
         `The key counts differ: server 0 has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`,
       );
     }
     const problem = memoryProblem(dataMemory(info), info);
-    if (problem) throw new BadCopy(problem);
+    if (problem) throw new InvalidCopy(problem);
   }
   return keys;
 }

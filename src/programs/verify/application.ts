@@ -83,9 +83,10 @@ export class ApplicationConnection implements CommandTarget {
   }
 
   private explained(error: unknown): Error {
-    const vague = !isRefusal(error) && /Connection is closed|max retries per request/.test(messageOf(error));
-    const cause = vague ? (this.lastError ?? error) : error;
-    if (isRefusal(cause)) return new ReplyError(cause.message);
+    const isGeneric =
+      !isIoredisReplyError(error) && /Connection is closed|max retries per request/.test(messageOf(error));
+    const cause = isGeneric ? (this.lastError ?? error) : error;
+    if (isIoredisReplyError(cause)) return new ReplyError(cause.message);
     const text = /timed? ?out/i.test(messageOf(cause)) ? noReplyMessage() : messageOf(cause);
     return new NoReply(`${this.address}: ${text}`);
   }
@@ -146,6 +147,6 @@ export class ReconnectingApplicationConnection {
 }
 
 /** Whether the error is an error reply from the server, as opposed to a connection failure. */
-export function isRefusal(error: unknown): error is Error {
+export function isIoredisReplyError(error: unknown): error is Error {
   return error instanceof RedisReplyError;
 }

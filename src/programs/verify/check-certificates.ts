@@ -19,11 +19,11 @@ export async function certificates({ survey, settings }: CheckContext): Promise<
   const check = async (address: Address): Promise<string | undefined> => {
     const certificate = await certificateOf(address, settings);
     presented.push(certificate);
-    const endsAt = Date.parse(certificate.valid_to);
-    first = Math.min(first, endsAt);
-    const days = (endsAt - Date.now()) / DAY_MS;
+    const expiresAt = Date.parse(certificate.valid_to);
+    first = Math.min(first, expiresAt);
+    const days = (expiresAt - Date.now()) / DAY_MS;
     return days < MIN_VALIDITY_DAYS
-      ? `the certificate of ${formatAddress(address)} expires in ${days.toFixed(1)} days, on ${day(endsAt)}`
+      ? `the certificate of ${formatAddress(address)} expires in ${days.toFixed(1)} days, on ${day(expiresAt)}`
       : undefined;
   };
   await checkEach(all, check, {

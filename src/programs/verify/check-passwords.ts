@@ -8,50 +8,54 @@ import { knownServers } from './survey.js';
 
 /** Checks that a client without a password is rejected if a password is configured, and accepted otherwise. */
 export async function noPassword(context: CheckContext): Promise<string> {
-  const { locked, open } = await allEndpoints(context);
-  await checkEach(locked, (door) => unexpectedReply(door, context, ['PING'], 'NOAUTH'), {
+  const { withPassword, withoutPassword } = await allEndpoints(context);
+  await checkEach(withPassword, (address) => unexpectedReply(address, context, ['PING'], 'NOAUTH'), {
     expected: "the error 'NOAUTH' from each",
     fix: 'restart that pod to restore its password, and find the client that removed it',
   });
-  await checkEach(open, (door) => unexpectedReply(door, context, ['PING']), {
+  await checkEach(withoutPassword, (address) => unexpectedReply(address, context, ['PING']), {
     expected: "'PONG', because the topology sets no password",
     fix: 'restart that pod to remove the password, and find the client that set it',
   });
-  return found(locked, open);
+  return summarize(withPassword, withoutPassword);
 }
 
 /** Checks that a wrong password is rejected. */
 export async function wrongPassword(context: CheckContext): Promise<string> {
-  const { locked, open } = await allEndpoints(context);
+  const { withPassword, withoutPassword } = await allEndpoints(context);
   const wrong = randomBytes(16).toString('hex');
-  await checkEach(locked, (door) => unexpectedReply(door, context, ['AUTH', wrong], 'WRONGPASS'), {
+  await checkEach(withPassword, (address) => unexpectedReply(address, context, ['AUTH', wrong], 'WRONGPASS'), {
     expected: "the error 'WRONGPASS' from each",
     fix: "restart that pod if ACL LIST shows 'nopass' for its default user",
   });
-  return found(locked, open);
+  return summarize(withPassword, withoutPassword);
 }
 
 interface Endpoints {
-  readonly locked: readonly Address[];
+  readonly withPassword: readonly Address[];
   /** The servers and Sentinels that are configured without a password. */
-  readonly open: readonly Address[];
+  readonly withoutPassword: readonly Address[];
 }
 
 async function allEndpoints({ survey, settings }: CheckContext): Promise<Endpoints> {
   const { password, sentinelPassword, sentinels } = settings;
   const servers = knownServers(await survey());
-  const ifLocked = (lock: string | undefined, endpoints: readonly Address[]) => (lock === undefined ? [] : endpoints);
-  const ifOpen = (lock: string | undefined, endpoints: readonly Address[]) => (lock === undefined ? endpoints : []);
+  const ifSet = (secret: string | undefined, endpoints: readonly Address[]) => (secret === undefined ? [] : endpoints);
+  const ifUnset = (secret: string | undefined, endpoints: readonly Address[]) =>
+    secret === undefined ? endpoints : [];
   return {
-    locked: [...ifLocked(password, servers), ...ifLocked(sentinelPassword, sentinels)],
-    open: [...ifOpen(password, servers), ...ifOpen(sentinelPassword, sentinels)],
+    withPassword: [...ifSet(password, servers), ...ifSet(sentinelPassword, sentinels)],
+    withoutPassword: [...ifUnset(password, servers), ...ifUnset(sentinelPassword, sentinels)],
   };
 }
 
-function found({ length: locked }: Endpoints['locked'], { length: open }: Endpoints['open']): string {
-  if (open === 0) return `refused on all ${locked} servers and Sentinels`;
-  const are = `${open} servers and Sentinels have no password, as configured`;
-  return locked === 0 ? `all ${are}` : `refused on ${locked}; ${are}`;
+function summarize(
+  { length: withPassword }: Endpoints['withPassword'],
+  { length: withoutPassword }: Endpoints['withoutPassword'],
+): string {
+  if (withoutPassword === 0) return `refused on all ${withPassword} servers and Sentinels`;
+  const unprotected = `${withoutPassword} servers and Sentinels have no password, as configured`;
+  return withPassword === 0 ? `all ${unprotected}` : `refused on ${withPassword}; ${unprotected}`;
 }
 
 /** Sends a command without logging in, and describes the reply unless it is the expected one. */

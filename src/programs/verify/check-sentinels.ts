@@ -34,9 +34,9 @@ export async function sentinelsAgree({ survey }: CheckContext): Promise<string> 
 export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
   const answered = responding(await survey());
   const byId = new Map(answered.map(({ address, view }) => [view.id, address]));
-  const faults = answered.flatMap(({ address, view }) => {
+  const problems = answered.flatMap(({ address, view }) => {
     const others = view.otherSentinels;
-    const ghosts = others
+    const stale = others
       .filter(({ id }) => !byId.has(id))
       .map((one) => `the stale Sentinel ${formatAddress(one)} (id ${one.id})`);
     const down = others
@@ -46,14 +46,14 @@ export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
     const unknown = answered
       .filter((one) => one.view.id !== view.id && !known.has(one.view.id))
       .map((one) => `no entry for ${one.address}`);
-    const wrong = [...ghosts, ...down, ...unknown];
+    const wrong = [...stale, ...down, ...unknown];
     return wrong.length === 0 ? [] : [`${address} sees ${listed(wrong)}`];
   });
   if (byId.size < answered.length)
-    faults.push(`${answered.length} addresses belong to only ${byId.size} different Sentinels`);
-  if (faults.length > 0) {
+    problems.push(`${answered.length} addresses belong to only ${byId.size} different Sentinels`);
+  if (problems.length > 0) {
     throw new Unhealthy(
-      faults.join('; '),
+      problems.join('; '),
       `${answered.length} different Sentinels, each listing exactly the ${answered.length - 1} others as up`,
       'restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs',
     );
@@ -72,11 +72,11 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
       `run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed it`,
     );
   }
-  const unreachable = answered.filter(({ view }) => !view.checkedQuorum.startsWith('OK'));
+  const unreachable = answered.filter(({ view }) => !view.ckquorumReply.startsWith('OK'));
   if (unreachable.length > 0) {
     throw new Unhealthy(
       unreachable
-        .map(({ address, view }) => `SENTINEL CKQUORUM on ${address} replied '${view.checkedQuorum}'`)
+        .map(({ address, view }) => `SENTINEL CKQUORUM on ${address} replied '${view.ckquorumReply}'`)
         .join(', '),
       "'OK ...' from each Sentinel",
       'bring the unreachable Sentinels back, because no failover is possible without them',

@@ -14,7 +14,7 @@ export async function serverRoles({ survey, settings }: CheckContext): Promise<s
   const seen = await survey();
   const master = onlyMaster(seen);
   const expected = settings.servers - 1;
-  const faults = [
+  const problems = [
     ...(master.view.role === 'master'
       ? []
       : [`${master.address} is the Sentinels' master, but its ROLE is ${master.view.role}`]),
@@ -24,9 +24,9 @@ export async function serverRoles({ survey, settings }: CheckContext): Promise<s
     ...replicaProblems(seen, master.address),
     ...seen.sentinels.flatMap(({ address, view }) => (view ? listProblems(address, view.replicas, expected) : [])),
   ];
-  if (faults.length > 0) {
+  if (problems.length > 0) {
     throw new Unhealthy(
-      faults.join('; '),
+      problems.join('; '),
       `master ${master.address} and its ${expected} linked replicas, and no other server`,
       `run cdk8s-redis-sentinel status ${settings.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`,
     );

@@ -68,12 +68,12 @@ export function evaluateDrill(
   found: ReadonlyMap<string, string | null>,
   drill: DrillSettings,
 ): DrillFailure[] {
-  const faults: DrillFailure[] = [];
+  const problems: DrillFailure[] = [];
   const lost = lostOf(acks, found);
   const lostConfirmed = lost.filter(({ confirmed }) => confirmed);
   // A crash may lose unconfirmed writes, except in the durable profile. A switchover must lose none.
   if (lostConfirmed.length > 0 || ((drill.mode === 'switchover' || drill.isLossless) && lost.length > 0)) {
-    faults.push({
+    problems.push({
       found: `${lost.length} acknowledged writes lost, ${lostConfirmed.length} of them confirmed by WAIT`,
       fix: 'check the logs of the Sentinels and agents for a split brain, or for a FAILOVER that did not pause writes. If memory is full, evicted keys also count as lost',
     });
@@ -82,12 +82,12 @@ export function evaluateDrill(
   if (silentMs > OPEN_OUTAGE_MS) {
     const fix =
       "find the master and check its reply to a SET. If the failover was only slow, raise the drill's 'limit'";
-    faults.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
+    problems.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
   } else if (timeline.to !== undefined && timeline.healthyAt === undefined) {
     const fix = "run the verification for details. If the recovery was only slow, raise the drill's 'limit'";
-    faults.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
+    problems.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
   }
-  return faults;
+  return problems;
 }
 
 /** Summarizes the measurements in one line. */

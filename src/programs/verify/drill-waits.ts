@@ -26,12 +26,12 @@ export function health(settings: ProgramSettings): Condition {
   return (survey) => {
     const lacking = missing(survey, settings);
     if (lacking.length > 0) return lacking;
-    const barred = survey.sentinels.flatMap(({ address, view }) => {
+    const unpromotable = survey.sentinels.flatMap(({ address, view }) => {
       const replicas = view?.replicas.filter(({ priority }) => priority === 0) ?? [];
       return replicas.map((replica) => `Sentinel ${address}: cannot promote ${formatAddress(replica)} (priority 0)`);
     });
-    const alone = settings.servers < 2 ? ['a replica to switch to'] : [];
-    return [...unsettled(survey, settings), ...barred, ...alone];
+    const noReplica = settings.servers < 2 ? ['a replica to switch to'] : [];
+    return [...unsettled(survey, settings), ...unpromotable, ...noReplica];
   };
 }
 

@@ -32,29 +32,29 @@ export interface DrillContext {
  * @throws Unhealthy if guaranteed writes were lost, or the topology did not recover in time
  * @throws Unknown if the drill did not start, or its result cannot be determined
  */
-export async function runDrill(stage: DrillContext, checks: readonly CheckReport[]): Promise<string> {
-  const survey = await assertHealthy(stage, checks);
+export async function runDrill(context: DrillContext, checks: readonly CheckReport[]): Promise<string> {
+  const survey = await assertHealthy(context, checks);
   const keys = new TestKeys();
-  const load = new DrillLoad(stage.settings, stage.drill, keys);
+  const load = new DrillLoad(context.settings, context.drill, keys);
   // ioredis 6.0.0 does not handle a timeout when it resubscribes to a Sentinel, and the rejection would terminate the
   // process.
   const ignore = () => {};
   process.on('unhandledRejection', ignore);
   try {
-    const { story: timeline, failure } = await underLoad(stage, survey, load);
-    return await conclude(stage, timeline, load, failure);
+    const { timeline, failure } = await underLoad(context, survey, load);
+    return await conclude(context, timeline, load, failure);
   } finally {
     await load.stop();
-    await deleteKeys(stage.settings, keys.toDelete).catch((error) => {
-      stage.report(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
+    await deleteKeys(context.settings, keys.toDelete).catch((error) => {
+      context.report(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
     });
     process.off('unhandledRejection', ignore);
   }
 }
 
 async function assertHealthy({ settings, stop }: DrillContext, checks: readonly CheckReport[]): Promise<Survey> {
-  const doubtful = checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
-  if (doubtful.length > 0) throw refusal(`${listed(doubtful)} not healthy`, 'Fix these checks first');
+  const notHealthy = checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
+  if (notHealthy.length > 0) throw refusal(`${listed(notHealthy)} not healthy`, 'Fix these checks first');
   const survey = await waitFor(settings, DRILL_STEPS_MS.promotable, health(settings), stop);
   if (typeof survey !== 'string') return survey;
   throw refusal(survey, 'Bring back every server and Sentinel, and check that each replica can be promoted');
@@ -72,7 +72,7 @@ async function underLoad(
   { settings, drill, report, stop }: DrillContext,
   survey: Survey,
   load: DrillLoad,
-): Promise<{ story: DrillTimeline; failure: unknown }> {
+): Promise<{ timeline: DrillTimeline; failure: unknown }> {
   const [from = ''] = mastersOf(survey);
   const began = performance.now();
   const deadline = began + drill.limitSeconds * 1000;
@@ -105,7 +105,7 @@ async function underLoad(
     failure = error;
   }
   await load.stop();
-  return { story: { ...timeline, ended: performance.now() }, failure };
+  return { timeline: { ...timeline, ended: performance.now() }, failure };
 }
 
 /**
@@ -130,13 +130,13 @@ async function conclude(
   } catch (error) {
     errors.push(`no master to read the writes back from: ${messageOf(error)}`);
   }
-  const faults = evaluateDrill(timeline, load, found, drill);
-  if (failure instanceof Unhealthy) faults.unshift(failure);
-  if (faults.length > 0) {
+  const problems = evaluateDrill(timeline, load, found, drill);
+  if (failure instanceof Unhealthy) problems.unshift(failure);
+  if (problems.length > 0) {
     throw new Unhealthy(
-      [...faults.map((fault) => fault.found), ...errors, line].join('; '),
+      [...problems.map((problem) => problem.found), ...errors, line].join('; '),
       `no ${drill.mode === 'switchover' ? '' : 'confirmed '}write lost, and recovery within the limit`,
-      [...new Set(faults.map((fault) => fault.fix))].join('; '),
+      [...new Set(problems.map((problem) => problem.fix))].join('; '),
     );
   }
   if (errors.length > 0) throw new Unknown([...errors, line].join('; '));

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_RATE, DRILL_WRITES } from '../../contract/verification-limits.js';
-import { isRefusal, ReconnectingApplicationConnection } from './application.js';
+import { isIoredisReplyError, ReconnectingApplicationConnection } from './application.js';
 import { messageOf } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import type { TestKeys } from './keys.js';
@@ -36,7 +36,7 @@ export class DrillLoad implements DrillHistory {
   refused = 0;
   unanswered = 0;
   private readonly connections: ReconnectingApplicationConnection[];
-  private readonly served = new Set<number>();
+  private readonly acknowledgedWriters = new Set<number>();
   private running: Promise<unknown> = Promise.resolve();
   private stopped = false;
   private refusal = '';
@@ -55,7 +55,7 @@ export class DrillLoad implements DrillHistory {
 
   /** Whether each of the drill's clients has had a write acknowledged. */
   get flowing(): boolean {
-    return this.served.size === this.drill.writers;
+    return this.acknowledgedWriters.size === this.drill.writers;
   }
 
   /** The last error reply or connection error, for messages. */
@@ -91,12 +91,12 @@ export class DrillLoad implements DrillHistory {
     try {
       await set;
       const at = performance.now();
-      this.served.add(writer);
+      this.acknowledgedWriters.add(writer);
       this.acks.push({ key, value, at, confirmed: (await wait) >= replicas });
     } catch (error) {
       await wait;
       // A rejected write was not applied, but a write without a reply may have been.
-      if (isRefusal(error)) {
+      if (isIoredisReplyError(error)) {
         this.refused++;
         this.refusal = messageOf(error);
       } else this.unanswered++;

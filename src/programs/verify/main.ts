@@ -44,7 +44,7 @@ void main().then((code) => process.exit(code));
 async function main(): Promise<VerificationReport['exitCode']> {
   let master: string | null = null;
   try {
-    const settings = settingsOrFindings();
+    const settings = readSettingsOrReport();
     if (settings) master = await verify(settings, listener, stop.signal);
   } catch (error) {
     // A bug in this program gives no information about the topology, so the verdict is unknown.
@@ -67,7 +67,7 @@ async function main(): Promise<VerificationReport['exitCode']> {
   return report.exitCode;
 }
 
-function settingsOrFindings(): ProgramSettings | undefined {
+function readSettingsOrReport(): ProgramSettings | undefined {
   try {
     return readSettings(process.env);
   } catch (error) {

@@ -13,9 +13,9 @@ export function missing(survey: Survey, settings: ProgramSettings): string[] {
   const silent = survey.sentinels.flatMap(({ address, failure }) =>
     failure === undefined ? [] : [`Sentinel ${address}: ${failure}`],
   );
-  const [master, ...rivals] = mastersOf(survey);
+  const [master, ...otherMasters] = mastersOf(survey);
   // Sentinels that disagree count as unsettled, not as missing. If they still disagree later, a check fails.
-  if (master === undefined || rivals.length > 0) return silent;
+  if (master === undefined || otherMasters.length > 0) return silent;
   return [...silent, ...missingServers(survey, master, settings.servers - 1)];
 }
 
@@ -61,11 +61,11 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
  */
 function unsettledView(view: SentinelReplies, settings: ProgramSettings): string[] {
   const up = (peers: readonly SentinelPeer[]) => peers.filter((one) => downFlags(one) === '').length;
-  const against = downFlags(view.master);
+  const masterFlags = downFlags(view.master);
   const others = settings.sentinels.length - 1;
   const replicas = settings.servers - 1;
   return [
-    ...(against === '' ? [] : [`sees the master as ${against}`]),
+    ...(masterFlags === '' ? [] : [`sees the master as ${masterFlags}`]),
     ...(up(view.otherSentinels) < others ? [`sees ${up(view.otherSentinels)} of ${others} other Sentinels`] : []),
     ...(up(view.replicas) < replicas ? [`sees ${up(view.replicas)} of ${replicas} replicas`] : []),
   ];

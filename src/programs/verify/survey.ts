@@ -14,7 +14,7 @@ export interface SentinelReplies extends FullSentinelView {
   /** The master's address as the Sentinel reports it to clients. */
   readonly named: string;
   /** The reply to `SENTINEL CKQUORUM`, or its error message. */
-  readonly checkedQuorum: string;
+  readonly ckquorumReply: string;
 }
 
 /** The replication state that a server reports. */
@@ -49,12 +49,12 @@ export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
   const sentinels = await Promise.all(
     settings.sentinels.map((address) =>
       observe(address, { ...settings, password: settings.sentinelPassword }, (one) =>
-        viewSentinel(one, settings.masterName),
+        querySentinel(one, settings.masterName),
       ),
     ),
   );
   const servers = await Promise.all(
-    serverAddresses({ sentinels }).map((address) => observe(address, settings, viewServer)),
+    serverAddresses({ sentinels }).map((address) => observe(address, settings, queryServer)),
   );
   return { sentinels, servers: await normalizeAddresses(servers) };
 }
@@ -71,8 +71,8 @@ async function normalizeAddresses(servers: readonly Observed<SurveyedServer>[]):
   return Promise.all(
     servers.map(async (server) => {
       if (!server.view || !isOther(server)) return server;
-      const place = resolved.indexOf(await resolve(server.view.follows));
-      return place < 0 ? server : { ...server, view: { ...server.view, follows: known[place] as string } };
+      const index = resolved.indexOf(await resolve(server.view.follows));
+      return index < 0 ? server : { ...server, view: { ...server.view, follows: known[index] as string } };
     }),
   );
 }
@@ -117,11 +117,11 @@ async function observe<T>(
   }
 }
 
-export async function viewSentinel(
+export async function querySentinel(
   sentinel: Pick<CheckConnection, 'send' | 'address'>,
   masterName: string,
 ): Promise<SentinelReplies> {
-  const ask = (...question: string[]) => sentinel.send(['SENTINEL', ...question]);
+  const ask = (...args: string[]) => sentinel.send(['SENTINEL', ...args]);
   const [id, address, whole, quorum] = await Promise.all([
     ask('MYID'),
     ask('GET-MASTER-ADDR-BY-NAME', masterName),
@@ -135,11 +135,11 @@ export async function viewSentinel(
     ...whole,
     id: String(replyIn(id, sentinel.address)),
     named: formatAddress(named),
-    checkedQuorum: quorum.kind === 'error' ? quorum.message : String(replyIn(quorum, sentinel.address)),
+    ckquorumReply: quorum.kind === 'error' ? quorum.message : String(replyIn(quorum, sentinel.address)),
   };
 }
 
-async function viewServer(server: CheckConnection): Promise<SurveyedServer> {
+async function queryServer(server: CheckConnection): Promise<SurveyedServer> {
   const [role, info] = await Promise.all([server.call('ROLE'), server.call('INFO', 'replication')]);
   const [name, second, third, link] = role as [string, string, number, string];
   const isReplica = name === 'slave';

@@ -37,14 +37,14 @@ export class Participants {
    * @throws Unknown if any server or Sentinel does not reply
    */
   async assertAllRespond(): Promise<void> {
-    const everyone = [...this.settings.sentinels, this.master, ...this.replicas];
-    await Promise.all(everyone.map((address) => this.ask(address, 'PING'))).catch((error) => {
+    const members = [...this.settings.sentinels, this.master, ...this.replicas];
+    await Promise.all(members.map((address) => this.ask(address, 'PING'))).catch((error) => {
       throw new Unknown(`the switchover was refused, and the master was not moved: ${messageOf(error)}`);
     });
   }
 
   async downAfter(sentinel: Address): Promise<number> {
-    return (await this.asSeenBy(sentinel)).downAfterMs;
+    return (await this.queryView(sentinel)).downAfterMs;
   }
 
   /**
@@ -68,7 +68,7 @@ export class Participants {
    * Waits until all replicas have reached the master's offset, and returns the reason if time runs out. The replicas
    * are queried directly, because the master's view can be a second old.
    */
-  async caughtUp(inTime: () => boolean): Promise<string | undefined> {
+  async awaitCatchUp(inTime: () => boolean): Promise<string | undefined> {
     const target = Number((await this.info(this.master)).get('master_repl_offset'));
     for (;;) {
       const infos = await Promise.all(this.replicas.map((one) => this.info(one)));
@@ -84,7 +84,7 @@ export class Participants {
   }
 
   /** Sends `SENTINEL FAILOVER`, and retries while time remains. Returns the error, or undefined on success. */
-  async order(sentinel: Address, inTime: () => boolean): Promise<string | undefined> {
+  async requestFailover(sentinel: Address, inTime: () => boolean): Promise<string | undefined> {
     for (;;) {
       try {
         await this.ask(sentinel, 'SENTINEL', 'FAILOVER', this.settings.masterName);
@@ -100,27 +100,27 @@ export class Participants {
    * Waits for the promotion while keeping writes paused. Returns the new master, or undefined if no replica was
    * promoted.
    */
-  async promoted(sentinel: Address, downAfter: number): Promise<Address | undefined> {
+  async awaitPromotion(sentinel: Address, downAfter: number): Promise<Address | undefined> {
     const renewal = Math.min(MAX_PAUSE_MS, downAfter);
     // Renew the pause on a separate timer, because a query to a hung server can take longer than the pause.
     const renew = () => this.ask(this.master, 'CLIENT', ...pauseArguments(renewal)).catch(() => {});
     const renewing = setInterval(renew, renewal / 3);
     try {
-      return await this.promotedBy(sentinel, performance.now() + DRILL_STEPS_MS.promoted);
+      return await this.pollPromotion(sentinel, performance.now() + DRILL_STEPS_MS.promoted);
     } finally {
       clearInterval(renewing);
     }
   }
 
-  private async promotedBy(sentinel: Address, deadline: number): Promise<Address | undefined> {
+  private async pollPromotion(sentinel: Address, deadline: number): Promise<Address | undefined> {
     // Require two idle polls in a row, because the failover flag can clear just before the new role is seen.
     for (let idle = 0; idle < 2 && performance.now() < deadline; await sleep(20)) {
       const [seen, ...roles] = await Promise.all([
-        this.asSeenBy(sentinel).catch(() => undefined),
+        this.queryView(sentinel).catch(() => undefined),
         ...this.replicas.map((one) => this.ask(one, 'ROLE').catch(() => [])),
       ]);
-      const heir = this.replicas.find((_, i) => Array.isArray(roles[i]) && roles[i][0] === 'master');
-      if (heir) return heir;
+      const newMaster = this.replicas.find((_, i) => Array.isArray(roles[i]) && roles[i][0] === 'master');
+      if (newMaster) return newMaster;
       // A Sentinel that does not reply may still be running the failover.
       const busy = seen === undefined || seen.master.flags.includes('failover_in_progress');
       idle = busy ? 0 : idle + 1;
@@ -133,9 +133,9 @@ export class Participants {
    * Returns whether that succeeded. If not, its agent and the Sentinels demote it later, and the drill detects any lost
    * writes.
    */
-  demote(heir: Address): Promise<boolean> {
+  demote(newMaster: Address): Promise<boolean> {
     const request = withConnection(CheckConnection.to(this.master, this.settings), async (old) => {
-      await old.call('REPLICAOF', heir.host, heir.port);
+      await old.call('REPLICAOF', newMaster.host, newMaster.port);
       await old.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
     });
     return request.then(
@@ -148,7 +148,7 @@ export class Participants {
     return parseInfo(String(await this.ask(server, 'INFO', 'replication')));
   }
 
-  private async asSeenBy(sentinel: Address): Promise<SentinelView> {
+  private async queryView(sentinel: Address): Promise<SentinelView> {
     return viewOf(await this.ask(sentinel, 'SENTINEL', 'MASTER', this.settings.masterName));
   }
 

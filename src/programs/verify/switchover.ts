@@ -1,5 +1,5 @@
 // A switchover from outside the pods that loses no writes. With `SENTINEL FAILOVER` only, the old master would
-// acknowledge writes until it is demoted, and those would be lost. The steps are therefore the same as in the agent's
+// acknowledge writes until it is demoted, and those would be lost. The steps are therefore similar to the agent's
 // switchover:
 // 1. Pause writes on the master.
 // 2. Wait until all replicas have caught up, so that Sentinel may choose any of them.
@@ -76,15 +76,15 @@ async function attemptSwitch(participants: Participants, sentinel: Address): Pro
   let mayUnpause = true;
   try {
     await participants.pause(0.9 * downAfter);
-    const behind = await participants.caughtUp(inTime);
+    const behind = await participants.awaitCatchUp(inTime);
     if (behind) return behind;
-    const refusal = await participants.order(sentinel, inTime);
+    const refusal = await participants.requestFailover(sentinel, inTime);
     if (refusal) return refusal;
     mayUnpause = false;
-    const heir = await participants.promoted(sentinel, downAfter);
-    mayUnpause = heir === undefined || (await participants.demote(heir));
-    if (!heir) return 'gave up without promoting a replica';
-    return { to: formatAddress(heir), orderedAt, pausedMs: since() };
+    const newMaster = await participants.awaitPromotion(sentinel, downAfter);
+    mayUnpause = newMaster === undefined || (await participants.demote(newMaster));
+    if (!newMaster) return 'gave up without promoting a replica';
+    return { to: formatAddress(newMaster), orderedAt, pausedMs: since() };
   } finally {
     // If the old master may still be a master next to the new one, leave it paused, because its writes would be lost.
     if (mayUnpause) await participants.unpause();

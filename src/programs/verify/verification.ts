@@ -33,7 +33,7 @@ export async function verify(
   stop: AbortSignal,
 ): Promise<string | null> {
   const checks: CheckReport[] = [];
-  const safeListener: VerificationListener = {
+  const recordingListener: VerificationListener = {
     waiting: listener.waiting,
     checked: (check) => {
       checks.push(check);
@@ -41,13 +41,13 @@ export async function verify(
     },
   };
   const deadline = Date.now() + settings.readyTimeoutSeconds * 1000;
-  const ready = await becomeReady(settings, safeListener, stop);
-  if (ready !== undefined) await runChecks(settings, safeListener, stop);
+  const ready = await becomeReady(settings, recordingListener, stop);
+  if (ready !== undefined) await runChecks(settings, recordingListener, stop);
   if (ready !== undefined && settings.services.length > 0 && checks.every(({ verdict }) => verdict === 'healthy')) {
-    safeListener.checked(await timedCheck('services', () => clientServices(settings, deadline, stop)));
+    recordingListener.checked(await timedCheck('services', () => clientServices(settings, deadline, stop)));
   }
   if (settings.drill !== undefined)
-    safeListener.checked(await runDrillCheck(settings, settings.drill, checks, listener, stop));
+    recordingListener.checked(await runDrillCheck(settings, settings.drill, checks, listener, stop));
   return (ready && mastersOf(ready)[0]) ?? null;
 }
 

@@ -244,7 +244,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     observed.isProxied = this.world.setting.isProxied;
     observed.data = pod.data;
     observed.sentinelState = pod.sentinelState;
-    observed.handOverAsked = pod.run.handOverAsked ? (observed.handOverAsked ?? now) : undefined;
+    observed.stopRequestedAt = pod.run.handOverAsked ? (observed.stopRequestedAt ?? now) : undefined;
     observed.promoteOrdered = pod.run.promoteOrdered;
     const { switchover } = pod.run;
     if (switchover) {

@@ -199,7 +199,7 @@ function sentinelOf(
  * succeeded.
  */
 function sendToAll(agent: SimulatedAgent, number: number | undefined, run: (sentinel: Sentinel) => unknown): void {
-  const ended = agent.driver.results.ofSeveral(number, agent.plan.sentinels.length);
+  const ended = agent.driver.results.collector(number, agent.plan.sentinels.length);
   for (const address of agent.plan.sentinels) sentinelOf(agent, address, run, ended, ANNOUNCE_TIMEOUT_MS);
 }
 
@@ -210,7 +210,7 @@ function requestVotes(
   epoch: number,
   candidate: string,
 ): void {
-  const ended = agent.driver.results.ofSeveral(number, agent.plan.sentinels.length);
+  const ended = agent.driver.results.collector(number, agent.plan.sentinels.length);
   for (const address of agent.plan.sentinels) {
     const sentinel = agent.world.sentinelAt(address) as Sentinel;
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;

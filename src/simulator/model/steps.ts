@@ -79,7 +79,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     return true;
   }
 
-  apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void {
     const { agent, active } = this;
     const { server, sentinel } = agent.pod;
     const process = (part === 'server' ? server : sentinel) as Process;
@@ -157,7 +157,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     });
   }
 
-  askSeesDown(done: (seesDown: boolean) => void): void {
+  askSeesPeerDown(done: (seesDown: boolean) => void): void {
     const { sentinel } = this.agent.pod;
     if (sentinel === undefined) {
       done(false);
@@ -243,9 +243,9 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
 }
 
 export class SimulatedVotes extends StepHost implements StaleVotesHost {
-  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void {
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void {
     const sentinel = this.agent.pod.sentinel as Sentinel;
-    const read = () => ({ isCalm: isStable(sentinel), others: flagsOfOthers(sentinel) });
-    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen) => done(seen ?? { isCalm: false, others: [] }));
+    const read = () => ({ seesMasterUp: isStable(sentinel), others: flagsOfOthers(sentinel) });
+    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen) => done(seen ?? { seesMasterUp: false, others: [] }));
   }
 }

@@ -80,7 +80,7 @@ async function statusOfStart(dir: string, options: ServerOptions = {}): Promise<
 describe('a volume', () => {
   it('has no data when it is new', async () => {
     const volume = new DataDirectory(temporary(), true);
-    await volume.freeSpace();
+    await volume.ensureWritable();
     expect((await volume.inspect(VERSION, undefined)).data).toEqual({
       there: false,
       firstStart: false,
@@ -149,7 +149,7 @@ describe('a volume', () => {
   it('reports the cause if it is not writable', async () => {
     const blocker = join(temporary(), 'file');
     writeFileSync(blocker, '');
-    await expect(new DataDirectory(blocker, true).freeSpace()).rejects.toThrow(
+    await expect(new DataDirectory(blocker, true).ensureWritable()).rejects.toThrow(
       /volume: .*\/redis cannot be written by uid \d+ \(ENOTDIR\).*fsGroup/,
     );
   });

@@ -49,7 +49,7 @@ it.skipIf(!hasHaproxy)(
     expect(await proxy.ask(['PING'], MASTER_PROXY_PORT, password)).toMatchObject({ reply: 'PONG' });
     // The master lists such a replica under the proxy's IP and the replica's own port.
     for (const port of [6379, 6380]) {
-      expect(await proxy.ask(['PING'], port, password)).toMatchObject({ kind: 'refused', nobodyListens: true });
+      expect(await proxy.ask(['PING'], port, password)).toMatchObject({ kind: 'refused', isNotListening: true });
     }
   },
 );

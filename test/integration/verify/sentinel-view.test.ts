@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { downFlags, viewSentinel } from '../../../src/programs/verify/survey.js';
+import { downFlags, querySentinel } from '../../../src/programs/verify/survey.js';
 import type { Outcome, Reply } from '../../../src/redis/outcome.js';
 
 const ANSWERS: Record<string, Reply> = {
@@ -19,21 +19,21 @@ function sentinel(changes: Record<string, Outcome> = {}) {
 }
 
 test("parses a Sentinel's replies into its view of the master", async () => {
-  expect(await viewSentinel(sentinel(), 'mymaster')).toMatchObject({
+  expect(await querySentinel(sentinel(), 'mymaster')).toMatchObject({
     id: 'first',
     named: '10.0.0.1:6379',
     master: { host: '10.0.0.1', port: 6379, flags: ['master'] },
     quorum: 2,
     otherSentinels: [{ id: 'second', host: '10.0.0.2', port: 26379, flags: ['sentinel'] }],
     replicas: [],
-    checkedQuorum: 'OK 2 usable Sentinels',
+    ckquorumReply: 'OK 2 usable Sentinels',
   });
 });
 
 test('treats a NOQUORUM error as a valid reply', async () => {
   const message = 'NOQUORUM 1 usable Sentinels';
-  const view = await viewSentinel(sentinel({ CKQUORUM: { kind: 'error', message } }), 'mymaster');
-  expect(view.checkedQuorum).toBe(message);
+  const view = await querySentinel(sentinel({ CKQUORUM: { kind: 'error', message } }), 'mymaster');
+  expect(view.ckquorumReply).toBe(message);
 });
 
 test.each<[name: string, changes: Record<string, Outcome>, message: string]>([
@@ -45,7 +45,7 @@ test.each<[name: string, changes: Record<string, Outcome>, message: string]>([
   ['refuses the password', { MYID: { kind: 'denied', message: 'WRONGPASS no' } }, 'WRONGPASS no'],
   ['does not reply', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no answer within 3 s'],
 ])('fails for a Sentinel that %s', async (_, changes, message) => {
-  await expect(viewSentinel(sentinel(changes), 'mymaster')).rejects.toThrow(message);
+  await expect(querySentinel(sentinel(changes), 'mymaster')).rejects.toThrow(message);
 });
 
 test.each(['s_down', 'o_down', 'disconnected', 'failover_in_progress'])(

@@ -31,7 +31,7 @@ const SENTINELS: SentinelReplies[] = [0, 1, 2].map((n) => ({
   heardMs: 100,
   otherSentinels: [0, 1, 2].filter((other) => other !== n).map((other) => up('sentinel', other, 26379)),
   replicas: [1, 2].map((other) => ({ ...up('slave', other, 6379), priority: 100, linkUp: true, master: 's0' })),
-  checkedQuorum: 'OK 3 usable Sentinels.',
+  ckquorumReply: 'OK 3 usable Sentinels.',
 }));
 const REPLICA: SurveyedServer = {
   role: 'replica',
@@ -114,7 +114,7 @@ describe('a survey', () => {
     [
       'a Sentinel cannot reach the quorum',
       quorum,
-      survey({ checkedQuorum: 'NOQUORUM 1 usable' }),
+      survey({ ckquorumReply: 'NOQUORUM 1 usable' }),
       "CKQUORUM on s2:26379 replied 'NOQUORUM 1 usable'",
     ],
     [

@@ -43,7 +43,7 @@ describe('with detectNodeLoss', () => {
 
   it('a Sentinel with a stale role for the new master does not demote it when a short partition heals', () => {
     const keepingSentinel: Decide = (observed, memory) =>
-      decide(observed, { ...memory, staleRole: { hasEnded: true } });
+      decide(observed, { ...memory, staleRole: { hasRestarted: true } });
     const broken = (differences = {}) =>
       runSeed(2_005_297, { severity: 'few', detectNodeLoss: true, differences }).violations.map((one) => one.invariant);
     expect(broken()).toEqual([]);

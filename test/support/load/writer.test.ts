@@ -20,7 +20,7 @@ async function written(ms: number, options: Partial<WriterOptions>, answer: Answ
     () => server.stop(),
     () => connection.close(),
   );
-  await connection.found();
+  await connection.connected();
   const entries: WriteEntry[] = [];
   const writer = new Writer(3, connection, { run: 'r', rate: 50, wait: 0, ...options }, (entry) => entries.push(entry));
   const running = writer.run();

@@ -11,7 +11,7 @@ test('a name whose addresses all refuse the connection is reported as refused, s
   const socket = connect({ host: 'of-two-addresses', port: 1, lookup, autoSelectFamily: true });
   const error = await new Promise<Error>((resolve) => socket.once('error', resolve));
   const outcome = outcomeOfError(error, 0);
-  expect(outcome).toEqual({ kind: 'refused', message: expect.stringMatching(REFUSED), nobodyListens: true });
+  expect(outcome).toEqual({ kind: 'refused', message: expect.stringMatching(REFUSED), isNotListening: true });
   expect(resultOf(outcome)).toBe('refused');
 });
 

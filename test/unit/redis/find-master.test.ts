@@ -78,15 +78,18 @@ class FakeTopology implements Discovery {
   }
 }
 
-function lastingOf(topology: FakeTopology, first = 0) {
+function connectTo(topology: FakeTopology, first = 0) {
   const watch = new MasterWatch(topology);
   const events: string[] = [];
-  const lasting = ReconnectingConnection.toMaster(topology, watch, { first, onEvent: (event) => events.push(event) });
+  const reconnecting = ReconnectingConnection.toMaster(topology, watch, {
+    first,
+    onEvent: (event) => events.push(event),
+  });
   atEnd.push(
     () => watch.close(),
-    () => lasting.close(),
+    () => reconnecting.close(),
   );
-  return { lasting, watch, events };
+  return { reconnecting, watch, events };
 }
 
 describe('one attempt to find the master', () => {
@@ -120,32 +123,32 @@ describe('one attempt to find the master', () => {
 describe('a reconnecting connection to the master', () => {
   test('finds the new master after a disconnect', async () => {
     const topology = await FakeTopology.start();
-    const { lasting, events } = lastingOf(topology);
-    const before = await lasting.found();
+    const { reconnecting, events } = connectTo(topology);
+    const before = await reconnecting.connected();
     topology.named.fill(1);
     topology.roles.splice(0, 2, 'slave', 'master');
     for (const socket of topology.servers[0]?.sockets ?? []) socket.destroy();
-    await until(() => lasting.current !== undefined && lasting.current !== before);
-    expect(lasting.current?.endpoint).toEqual(topology.server(1));
+    await until(() => reconnecting.current !== undefined && reconnecting.current !== before);
+    expect(reconnecting.current?.endpoint).toEqual(topology.server(1));
     expect(events.filter((event) => event !== 'error')).toEqual(['ready', 'close', 'ready']);
   });
 
   test('switches without a disconnect when a Sentinel reports a new master', async () => {
     const topology = await FakeTopology.start();
-    const { lasting } = lastingOf(topology, 1);
-    await lasting.found();
+    const { reconnecting } = connectTo(topology, 1);
+    await reconnecting.connected();
     await until(() => topology.watchers.every(({ commands }) => commands.some(([name]) => name === 'SUBSCRIBE')));
     topology.move(1, 1);
-    await until(() => lasting.current?.endpoint.host === '127.0.0.2');
+    await until(() => reconnecting.current?.endpoint.host === '127.0.0.2');
   });
 
   test('does not reconnect when a second Sentinel reports the same change', async () => {
     const topology = await FakeTopology.start();
-    const { lasting, watch, events } = lastingOf(topology, 1);
-    await lasting.found();
+    const { reconnecting, watch, events } = connectTo(topology, 1);
+    await reconnecting.connected();
     await until(() => topology.watchers.every(({ commands }) => commands.some(([name]) => name === 'SUBSCRIBE')));
     topology.move(1, 1);
-    await until(() => lasting.current?.endpoint.host === '127.0.0.2');
+    await until(() => reconnecting.current?.endpoint.host === '127.0.0.2');
     const count = events.length;
     const heard = new Promise((resolve) => watch.once('change', resolve));
     topology.move(1, 0);
@@ -155,12 +158,12 @@ describe('a reconnecting connection to the master', () => {
 
   test('reconnects after READONLY, and does not resend the write', async () => {
     const topology = await FakeTopology.start();
-    const { lasting } = lastingOf(topology);
-    await lasting.found();
+    const { reconnecting } = connectTo(topology);
+    await reconnecting.connected();
     topology.roles.splice(0, 2, 'slave', 'master');
     topology.named.fill(1);
-    expect(await lasting.send(['SET', 'a', '1'], 5000)).toMatchObject({ kind: 'error' });
-    await until(() => lasting.current?.endpoint.host === '127.0.0.2');
+    expect(await reconnecting.send(['SET', 'a', '1'], 5000)).toMatchObject({ kind: 'error' });
+    await until(() => reconnecting.current?.endpoint.host === '127.0.0.2');
     const writes = topology.servers.flatMap(({ commands }) => commands.filter(([name]) => name === 'SET'));
     expect(writes).toHaveLength(1);
   });
@@ -168,9 +171,9 @@ describe('a reconnecting connection to the master', () => {
   test('fails a command immediately with the reason while it is not connected', async () => {
     const topology = await FakeTopology.start();
     topology.roles.fill('slave');
-    const { lasting } = lastingOf(topology);
-    await until(() => lasting.lastFailure !== 'none');
-    expect(await lasting.send(['SET', 'a', '1'], 5000)).toMatchObject({
+    const { reconnecting } = connectTo(topology);
+    await until(() => reconnecting.lastFailure !== 'none');
+    expect(await reconnecting.send(['SET', 'a', '1'], 5000)).toMatchObject({
       kind: 'refused',
       message: expect.stringMatching(/^not connected: .* is not master$/),
     });
@@ -179,9 +182,9 @@ describe('a reconnecting connection to the master', () => {
   test('releases waiting callers when it is closed', async () => {
     const topology = await FakeTopology.start();
     topology.roles.fill('slave');
-    const { lasting } = lastingOf(topology);
-    const waiting = lasting.found();
-    lasting.close();
+    const { reconnecting } = connectTo(topology);
+    const waiting = reconnecting.connected();
+    reconnecting.close();
     expect(await waiting).toBeUndefined();
   });
 });

@@ -36,7 +36,7 @@ export class AddressRepair {
   ) {}
 
   tick(now: number): number {
-    if (this.schedule.isUp(now) && !this.isRunning) {
+    if (this.schedule.startIfDue(now) && !this.isRunning) {
       this.isRunning = true;
       void this.repair().finally(() => {
         this.isRunning = false;
@@ -50,8 +50,8 @@ export class AddressRepair {
     const own = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
     // With TLS the server announces its name, which does not change.
     if (!settings.tls) await send(own, 'CONFIG', 'SET', 'replica-announce-ip', plan.me);
-    const { use, master } = await this.observe();
-    const { orders, memory } = decideAddressRepair(use, this.memory, clock.now());
+    const { usage, master } = await this.observe();
+    const { orders, memory } = decideAddressRepair(usage, this.memory, clock.now());
     this.memory = memory;
     for (const order of orders) {
       log(event('address-repair', { order, master }));
@@ -61,7 +61,7 @@ export class AddressRepair {
     }
   }
 
-  private async observe(): Promise<{ readonly use: FormerAddressUse; readonly master?: MemberAddress }> {
+  private async observe(): Promise<{ readonly usage: FormerAddressUse; readonly master?: MemberAddress }> {
     const { plan, memberNames } = this.context;
     const { canonical, isFormer } = memberNames;
     const upstreamOf = (info?: ServerInfo) => (info?.role === 'replica' ? canonical(info.master) : undefined);
@@ -73,7 +73,7 @@ export class AddressRepair {
     // The role is read last, so that an order cannot demote a server that was promoted during the other requests.
     const own = await ownInfo();
     const isReplica = own !== undefined && master !== plan.me && upstreamOf(own) === master && master !== undefined;
-    const use: FormerAddressUse = {
+    const usage: FormerAddressUse = {
       replica: isReplica ? { usesFormerMaster: isFormer(own.master), isSyncing: own.syncing } : undefined,
       master: former && {
         listsFormerReplica: former.length > 0,
@@ -82,7 +82,7 @@ export class AddressRepair {
       sentinel,
       isChangingMaster: this.hooks.isChangingMaster(),
     };
-    return { use, master };
+    return { usage, master };
   }
 
   private async observeSentinel() {

@@ -19,7 +19,7 @@ import { sentinelConf } from '../render/sentinel-conf.js';
 import { ownName } from '../tls/tls-store.js';
 import { bindOf } from '../tls/transition.js';
 
-type Started<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
+type OrderOf<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
 /**
  * Starts and kills the pod's server and Sentinel. To start either, it writes the configuration file and then sends an
@@ -38,8 +38,8 @@ export class Engines {
     private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
   ) {}
 
-  async startServer({ master, position, setAside }: Started<'start-server'>): Promise<void> {
-    const run = this.redis.waits;
+  async startServer({ master, position, setAside }: OrderOf<'start-server'>): Promise<void> {
+    const run = this.redis.waitingRun;
     if (!run) return;
     const { settings, plan, passwords, accounts, tlsStore, log } = this.context;
     if (setAside) log(event('data-moved-aside', { files: await this.volume.setAside(), reason: 'unreadable' }));
@@ -70,17 +70,17 @@ export class Engines {
   }
 
   killServer(): void {
-    const token = this.redis.runs;
+    const token = this.redis.runningToken;
     if (token !== undefined) this.redis.order('kill', token);
   }
 
   killSentinel(): void {
-    const token = this.sentinel.runs;
+    const token = this.sentinel.runningToken;
     if (token !== undefined) this.sentinel.order('kill', token);
   }
 
-  async startSentinel({ master, ...epochs }: Started<'start-sentinel'>): Promise<void> {
-    const run = this.sentinel.waits;
+  async startSentinel({ master, ...epochs }: OrderOf<'start-sentinel'>): Promise<void> {
+    const run = this.sentinel.waitingRun;
     if (!run) return;
     const { settings, plan, passwords, sentinelPasswords, accounts, tlsStore } = this.context;
     const dir = join(settings.dataDir, 'sentinel');

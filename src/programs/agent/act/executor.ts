@@ -32,13 +32,13 @@ export class Executor {
    * The connection that writes the master's epoch and offset into the AOF. It is separate because a pause of writes
    * would block every later command on it.
    */
-  private readonly marks: Link;
+  private readonly markLink: Link;
   private readonly lease: Lease;
   /**
    * The queue of writes to the volume. They run in sequence, so that flags such as `incomplete` are on disk before a
    * server starts.
    */
-  private files: Promise<void> = Promise.resolve();
+  private writeQueue: Promise<void> = Promise.resolve();
   private readonly unwritten = new Set<VolumeFact>();
 
   constructor(
@@ -52,7 +52,7 @@ export class Executor {
     private readonly expire: (server: MemberAddress) => void,
   ) {
     this.lease = new Lease(context, results);
-    this.marks = new Link(serverLink(context, context.settings.local, 'mark'));
+    this.markLink = new Link(serverLink(context, context.settings.local, 'mark'));
   }
 
   execute(order: HostOrder): void {
@@ -60,18 +60,18 @@ export class Executor {
   }
 
   private readonly byKind: { readonly [Kind in HostOrder['do']]: (order: Extract<Order, { do: Kind }>) => void } = {
-    'start-server': (order) => this.inFiles(order.do, () => this.startServer(order)),
-    'start-sentinel': (order) => this.inFiles(order.do, () => this.engines.startSentinel(order)),
+    'start-server': (order) => this.enqueueWrite(order.do, () => this.startServer(order)),
+    'start-sentinel': (order) => this.enqueueWrite(order.do, () => this.engines.startSentinel(order)),
     'end-server': (order) => this.attempt(order.do, () => this.engines.killServer()),
     'end-sentinel': (order) => this.attempt(order.do, () => this.engines.killSentinel()),
-    'set-fact': ({ fact, holds }) => this.inFiles(`set-fact ${fact}`, () => this.setFact(fact, holds)),
+    'set-fact': ({ fact, holds }) => this.enqueueWrite(`set-fact ${fact}`, () => this.setFact(fact, holds)),
     'forget-promote': (order) => this.attempt(order.do, () => remove(join(this.context.settings.runDir, 'promote'))),
     'release-hook': (order) =>
       this.attempt(order.do, () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), '')),
     'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
     follow: ({ server, master, number }) => this.follow(server, master, number),
     'follow-feeder': ({ host, port, number }) => this.sendToLocal(['REPLICAOF', host, String(port)], number),
-    'keep-dump': ({ file, number }) => this.inFiles('keep-dump', () => this.keepDump(file, number)),
+    'keep-dump': ({ file, number }) => this.enqueueWrite('keep-dump', () => this.keepDump(file, number)),
     'drop-clients': () => this.sendToLocal(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
     pause: ({ ms, number }) => this.pause(ms, number),
     'hold-lease': (order) => this.lease.hold(order),
@@ -180,13 +180,13 @@ export class Executor {
     );
   }
 
-  private mark(mark: Mark, again = true): void {
+  private mark(mark: Mark, mayRetry = true): void {
     for (const command of markCommands(mark)) {
-      this.marks.ask(
+      this.markLink.ask(
         command,
         ({ kind }) => {
           // The connection may just have been closed, as when all clients are disconnected, so retry once.
-          if (kind === 'refused' && again && command[0] === 'EXEC') this.mark(mark, false);
+          if (kind === 'refused' && mayRetry && command[0] === 'EXEC') this.mark(mark, false);
         },
         COMMAND_TIMEOUT_MS,
       );
@@ -194,11 +194,11 @@ export class Executor {
   }
 
   /** Runs a job after all earlier jobs that write to the volume. */
-  inFiles(what: string, job: () => Promise<void>): void {
-    this.files = this.files.then(job).catch((error: Error) => this.failed(what, error));
+  enqueueWrite(what: string, job: () => Promise<void>): void {
+    this.writeQueue = this.writeQueue.then(job).catch((error: Error) => this.failed(what, error));
   }
 
-  /** Runs a job on the pod's in-memory volume at once, and logs its error. */
+  /** Runs a synchronous job at once, and logs its error. */
   private attempt(what: string, job: () => void): void {
     try {
       job();

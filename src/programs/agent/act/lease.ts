@@ -67,7 +67,7 @@ export class Lease {
     this.release = undefined;
     if (!mayWrite) return;
     const link = this.open();
-    this.allow(link, () => link.abort());
+    this.allowWrites(link, () => link.abort());
   }
 
   private get now(): number {
@@ -76,11 +76,11 @@ export class Lease {
 
   private begin(link: Link, ms: number, number: number): LeaseTerm {
     const term = { link, endsBy: Infinity, isRevoked: false };
-    const begun = () => {
+    const onStarted = () => {
       term.endsBy = this.now + ms;
     };
-    this.allow(link, begun, ['PUBLISH', LEASE_CHANNEL, this.context.plan.me]);
-    wait(link, ms);
+    this.allowWrites(link, onStarted, ['PUBLISH', LEASE_CHANNEL, this.context.plan.me]);
+    sendWait(link, ms);
     setMinReplicas(link, UNREACHABLE_REPLICA_COUNT, () => {
       if (!term.isRevoked) this.results.set(number, 'done');
     });
@@ -93,7 +93,7 @@ export class Lease {
     // Close the connection if a stalled server started this period late. It could end after the next period, and would
     // then allow writes that the next period has blocked.
     if (term.endsBy >= nextEndsAt || link.connectedSince === undefined) link.abort();
-    else this.allow(link, () => (this.term ? this.spare.push(link) : link.abort()));
+    else this.allowWrites(link, () => (this.term ? this.spare.push(link) : link.abort()));
   }
 
   private releaseAfter(ms: number): void {
@@ -101,8 +101,8 @@ export class Lease {
     if (release?.link.connectedSince !== undefined && release.at >= now + ms) return;
     // If the server has no room for this connection, there is no lease, and the other agents rely on down-after.
     const link = this.openReplacement(release?.link, () => this.end(false));
-    wait(link, ms + RELEASE_STEP_MS);
-    this.allow(link);
+    sendWait(link, ms + RELEASE_STEP_MS);
+    this.allowWrites(link);
     this.release = { link, at: now + ms + RELEASE_STEP_MS };
   }
 
@@ -138,17 +138,17 @@ export class Lease {
     return new Link(serverLink(this.context, this.context.settings.local, 'lease'));
   }
 
-  private allow(link: Link, done?: () => void, unanswered?: readonly string[]): void {
-    setMinReplicas(link, this.context.plan.minReplicas, done, unanswered);
+  private allowWrites(link: Link, done?: () => void, noReplyCommand?: readonly string[]): void {
+    setMinReplicas(link, this.context.plan.minReplicas, done, noReplyCommand);
   }
 }
 
-function wait(link: Link, ms: number): void {
+function sendWait(link: Link, ms: number): void {
   link.ask(['WAIT', String(UNREACHABLE_REPLICA_COUNT), String(ms)], () => {});
 }
 
 /** Sets `min-replicas-to-write`, and calls `done` if that succeeds. */
-function setMinReplicas(link: Link, replicas: number, done?: () => void, unanswered?: readonly string[]): void {
+function setMinReplicas(link: Link, replicas: number, done?: () => void, noReplyCommand?: readonly string[]): void {
   const command = ['CONFIG', 'SET', 'min-replicas-to-write', String(replicas)];
-  link.ask(command, ({ kind }) => kind === 'reply' && done?.(), undefined, unanswered);
+  link.ask(command, ({ kind }) => kind === 'reply' && done?.(), undefined, noReplyCommand);
 }

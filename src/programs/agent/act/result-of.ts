@@ -10,7 +10,7 @@ export function resultOf(outcome: Outcome): OrderResult {
     case 'reply':
       return 'done';
     case 'refused':
-      return outcome.nobodyListens ? 'refused' : 'failed';
+      return outcome.isNotListening ? 'refused' : 'failed';
     case 'silent':
       return 'failed';
     default:

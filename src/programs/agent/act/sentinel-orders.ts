@@ -47,8 +47,8 @@ export class SentinelOrders {
     const { plan } = this.context;
     const nearest = plan.sentinels.indexOf(plan.nearest);
     const all = this.all(number);
-    for (const [place, address] of plan.sentinels.entries()) {
-      const sender = place === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
+    for (const [ordinal, address] of plan.sentinels.entries()) {
+      const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
       const message = this.hello(address, sender, master, epoch);
       this.send(address, ['PUBLISH', '__sentinel__:hello', message], all, ANNOUNCE_TIMEOUT_MS);
     }
@@ -110,8 +110,8 @@ export class SentinelOrders {
 
   /** Returns a callback that sets the order's result once all Sentinels have finished. */
   private all(number: number | undefined): OutcomeCallback {
-    const ended = this.results.ofSeveral(number, this.context.plan.sentinels.length);
-    return (outcome) => ended(resultOf(outcome));
+    const collect = this.results.collector(number, this.context.plan.sentinels.length);
+    return (outcome) => collect(resultOf(outcome));
   }
 
   /**

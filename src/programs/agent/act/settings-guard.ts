@@ -44,8 +44,8 @@ export interface SettingsGuardHost {
 export class SettingsGuard {
   private readonly checks = new Periodic(CHECK_INTERVAL_MS);
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
-  private readonly serverChanges?: SettingValues;
-  private readonly sentinelChanges?: SettingValues;
+  private readonly expectedServer?: SettingValues;
+  private readonly expectedSentinel?: SettingValues;
   private hadForeignDownAfter = false;
   private wasRemoved = false;
 
@@ -56,8 +56,8 @@ export class SettingsGuard {
   ) {
     const { plan, settings } = context;
     const read = (name: string) => readFileSync(join(settings.configDir, name), 'utf8');
-    if (plan.hasServer) this.serverChanges = expectedServerSettings(read('redis.conf'), plan);
-    if (plan.hasSentinel) this.sentinelChanges = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
+    if (plan.hasServer) this.expectedServer = expectedServerSettings(read('redis.conf'), plan);
+    if (plan.hasSentinel) this.expectedSentinel = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
   /**
@@ -73,7 +73,7 @@ export class SettingsGuard {
 
   /** Checks the settings if a check is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (this.checks.isUp(now)) {
+    if (this.checks.startIfDue(now)) {
       Promise.all([this.checkServer(), this.checkSentinel()]).catch((error: Error) =>
         this.host.log(event('error', {}, `restoring settings: ${error.message}`)),
       );
@@ -83,16 +83,16 @@ export class SettingsGuard {
 
   private async checkServer(): Promise<void> {
     const link = this.transport.servers.link(this.context.plan.me);
-    if (!this.serverChanges || link?.connectedSince === undefined) return;
-    const outcome = await send(link, ['CONFIG', 'GET', ...this.serverChanges.keys()]);
+    if (!this.expectedServer || link?.connectedSince === undefined) return;
+    const outcome = await send(link, ['CONFIG', 'GET', ...this.expectedServer.keys()]);
     if (outcome.kind !== 'reply') return;
-    await this.restore(link, ['CONFIG', 'SET'], changedSettings(this.serverChanges, fieldsOf(outcome.reply)));
+    await this.restore(link, ['CONFIG', 'SET'], changedSettings(this.expectedServer, fieldsOf(outcome.reply)));
   }
 
   private async checkSentinel(): Promise<void> {
     const { plan, settings } = this.context;
     const link = this.transport.sentinels.link(plan.nearest);
-    if (!this.sentinelChanges || link?.connectedSince === undefined) return;
+    if (!this.expectedSentinel || link?.connectedSince === undefined) return;
     const [master, debug] = await Promise.all([
       send(link, ['SENTINEL', 'MASTER', settings.masterName]),
       send(link, ['SENTINEL', 'DEBUG']),
@@ -102,7 +102,7 @@ export class SettingsGuard {
       await this.restore(link, ['SENTINEL', 'DEBUG'], changed);
     }
     if (master.kind === 'reply') {
-      const changed = this.withoutAgentsChanges(this.sentinelChanges, fieldsOf(master.reply));
+      const changed = this.withoutAgentsChanges(this.expectedSentinel, fieldsOf(master.reply));
       await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.

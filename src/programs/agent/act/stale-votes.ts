@@ -15,11 +15,11 @@ const REQUEST_TIMEOUT_MS = 1000;
 export class StaleVotes implements StaleVotesHost {
   private readonly driver = new StaleVotesDriver(this);
 
-  /** @param runs returns whether the local Sentinel is running */
+  /** @param isSentinelRunning returns whether the local Sentinel is running */
   constructor(
     private readonly context: AgentContext,
     private readonly sentinels: SentinelConnections,
-    private readonly runs: () => boolean,
+    private readonly isSentinelRunning: () => boolean,
     readonly killSentinel: () => void,
   ) {}
 
@@ -40,7 +40,7 @@ export class StaleVotes implements StaleVotesHost {
   }
 
   get sentinelRuns(): boolean {
-    return this.runs();
+    return this.isSentinelRunning();
   }
 
   now(): number {
@@ -51,14 +51,14 @@ export class StaleVotes implements StaleVotesHost {
     this.context.log(event);
   }
 
-  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void {
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void {
     const { plan, settings } = this.context;
     const link = this.sentinels.link(plan.nearest);
-    let isCalm = false;
+    let seesMasterUp = false;
     link?.ask(
       ['SENTINEL', 'MASTER', settings.masterName],
       (outcome) => {
-        isCalm = outcome.kind === 'reply' && viewOf(outcome.reply).master.flags.join(',') === 'master';
+        seesMasterUp = outcome.kind === 'reply' && viewOf(outcome.reply).master.flags.join(',') === 'master';
       },
       REQUEST_TIMEOUT_MS,
     );
@@ -66,7 +66,7 @@ export class StaleVotes implements StaleVotesHost {
       ['SENTINEL', 'SENTINELS', settings.masterName],
       (outcome) => {
         const peers = outcome.kind === 'reply' ? sentinelPeers(outcome.reply) : [];
-        done({ isCalm, others: peers.map(({ flags }) => flags) });
+        done({ seesMasterUp, others: peers.map(({ flags }) => flags) });
       },
       REQUEST_TIMEOUT_MS,
     );

@@ -16,10 +16,10 @@ export class VolumeFacts {
 
   async write(fact: VolumeFact, holds: boolean): Promise<void> {
     // The `outdated` file holds the name of the AOF base file, which may have changed, so it is always written again.
-    const isOfFile = holds && fact === 'outdated';
-    if (this.cached.get(fact) === holds && !isOfFile) return;
+    const namesBaseFile = holds && fact === 'outdated';
+    if (this.cached.get(fact) === holds && !namesBaseFile) return;
     const path = factPath(this.dataDir, fact);
-    if (isOfFile) await replaceFileOnDisk(path, await baseOf(this.dataDir));
+    if (namesBaseFile) await replaceFileOnDisk(path, await baseOf(this.dataDir));
     else {
       if (holds) await (await open(path, 'a', 0o600)).close();
       else await rm(path, { force: true });

@@ -51,7 +51,7 @@ export class Accounts {
     private readonly settings: Pick<AgentSettings, 'users' | 'configDir'>,
     /** The topology's password, from which the passwords of the internal users are derived. */
     private readonly passwords: ActivePasswords,
-    private readonly listed: UserPasswords | undefined,
+    private readonly userPasswords: UserPasswords | undefined,
   ) {}
 
   /**
@@ -61,46 +61,46 @@ export class Accounts {
    */
   lines(part: PasswordProcess, passwords: ActivePasswords, rules: readonly string[] = []): string[] {
     if (this.settings.users) return this.userLines(part).map((line) => [line, ...rules].join(' '));
-    return [...authDirectives(passwords, rules), ...(this.listed ? this.userLines(part) : [])];
+    return [...authDirectives(passwords, rules), ...(this.userPasswords ? this.userLines(part) : [])];
   }
 
   private userLines(part: PasswordProcess): string[] {
-    return this.templates(part).map(({ name, rights }) => {
-      const hashes = this.hashesOf(name, rights);
-      if (hashes === undefined) return `user ${name} ${rights}`;
-      return `user ${name} ${passwordRules(hashes)} ${rights}`;
+    return this.templates(part).map(({ name, permissions }) => {
+      const hashes = this.hashesOf(name, permissions);
+      if (hashes === undefined) return `user ${name} ${permissions}`;
+      return `user ${name} ${passwordRules(hashes)} ${permissions}`;
     });
   }
 
   /** The commands that make the internal users and `default` accept the current passwords. */
   internalUserCommands(part: PasswordProcess): string[][] {
     const commands: string[][] = [];
-    for (const { name, rights } of this.templates(part)) {
-      const hashes = this.isListed(name) ? undefined : this.hashesOf(name, rights);
+    for (const { name, permissions } of this.templates(part)) {
+      const hashes = this.hasOwnSecret(name) ? undefined : this.hashesOf(name, permissions);
       if (hashes) commands.push(setUser(name, hashes));
     }
     return commands;
   }
 
   /** The command that sets the current passwords of a user that has its own Secret. */
-  listedUserCommands(name: string): string[] {
-    return setUser(name, this.listed?.hashesOf(name) ?? []);
+  userPasswordCommand(name: string): string[] {
+    return setUser(name, this.userPasswords?.hashesOf(name) ?? []);
   }
 
   /** Returns the hashes of a user's valid passwords, or undefined if the user is disabled or needs no password. */
-  private hashesOf(name: string, rights: string): readonly string[] | undefined {
-    if (/^(off|on nopass)\b/.test(rights)) return undefined;
-    if (this.isListed(name)) return this.listed?.hashesOf(name) ?? [];
+  private hashesOf(name: string, permissions: string): readonly string[] | undefined {
+    if (/^(off|on nopass)\b/.test(permissions)) return undefined;
+    if (this.hasOwnSecret(name)) return this.userPasswords?.hashesOf(name) ?? [];
     const { used, accepted } = this.passwords;
-    const isOwn = INTERNAL_USERS.includes(name as InternalUser);
+    const isInternal = INTERNAL_USERS.includes(name as InternalUser);
     return [used, accepted].flatMap((password) => {
       if (password === undefined) return [];
-      return hashOf(isOwn ? derivedPassword(password, name as InternalUser) : password);
+      return hashOf(isInternal ? derivedPassword(password, name as InternalUser) : password);
     });
   }
 
-  private isListed(name: string): boolean {
-    return isListed(name);
+  private hasOwnSecret(name: string): boolean {
+    return hasOwnSecret(name);
   }
 
   private templates(part: PasswordProcess) {
@@ -113,17 +113,17 @@ export class Accounts {
  */
 export function listedUsers({ configDir }: Pick<AgentSettings, 'configDir'>): string[] {
   const text = readFileSync(join(configDir, ACL_TEMPLATES.server), 'utf8');
-  return templatesIn(text).flatMap(({ name }) => (isListed(name) ? name : []));
+  return templatesIn(text).flatMap(({ name }) => (hasOwnSecret(name) ? name : []));
 }
 
-function isListed(name: string): boolean {
+function hasOwnSecret(name: string): boolean {
   return name !== 'default' && !INTERNAL_USERS.includes(name as InternalUser);
 }
 
-function templatesIn(text: string): { readonly name: string; readonly rights: string }[] {
+function templatesIn(text: string): { readonly name: string; readonly permissions: string }[] {
   return text.split('\n').flatMap((line) => {
-    const [, name, rights] = /^user (\S+) (.+)$/.exec(line) ?? [];
-    return name === undefined || rights === undefined ? [] : { name, rights };
+    const [, name, permissions] = /^user (\S+) (.+)$/.exec(line) ?? [];
+    return name === undefined || permissions === undefined ? [] : { name, permissions };
   });
 }
 

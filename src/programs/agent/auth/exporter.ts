@@ -43,7 +43,7 @@ export class ExporterPasswords {
   tick(now: number): number {
     const { exporter } = this.settings;
     if (!exporter) return Infinity;
-    const wanted = this.map();
+    const wanted = this.fileContent();
     const isNew = wanted !== this.written;
     if ((isNew || this.needsReload) && now - this.triedAt >= RELOAD_RETRY_MS) {
       this.triedAt = now;
@@ -56,11 +56,11 @@ export class ExporterPasswords {
     return isNew || this.needsReload ? this.triedAt + RELOAD_RETRY_MS : Infinity;
   }
 
-  private map(): string {
+  private fileContent(): string {
     const { local, redisPort, sentinelPort } = this.settings;
     const scheme = dialsTls(this.settings) ? 'rediss' : 'redis';
-    const observed = { [redisPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
-    const entries = Object.entries(observed).flatMap(([port, one]) => {
+    const passwordByPort = { [redisPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
+    const entries = Object.entries(passwordByPort).flatMap(([port, one]) => {
       const { user, password } = loginOf(this.settings, 'exporter', one);
       return password === undefined
         ? []

@@ -29,15 +29,15 @@ export interface RotatablePassword {
 /** Lists the topology's distinct passwords: none, one or two. */
 export function rotatablePasswords({ settings, passwords, sentinelPasswords }: AgentContext): RotatablePassword[] {
   const { passwordFile, sentinelPassword } = settings;
-  const isOne = sentinelPassword === 'same';
-  const changes: RotatablePassword[] = [];
+  const isShared = sentinelPassword === 'same';
+  const rotatable: RotatablePassword[] = [];
   if (passwordFile !== undefined) {
-    changes.push({ of: isOne ? 'all' : 'servers', file: passwordFile, active: passwords });
+    rotatable.push({ of: isShared ? 'all' : 'servers', file: passwordFile, active: passwords });
   }
   if (typeof sentinelPassword === 'object') {
-    changes.push({ of: 'sentinels', file: sentinelPassword.file, active: sentinelPasswords });
+    rotatable.push({ of: 'sentinels', file: sentinelPassword.file, active: sentinelPasswords });
   }
-  return changes;
+  return rotatable;
 }
 
 /**
@@ -49,7 +49,7 @@ export class PasswordRotation implements PasswordHost {
 
   constructor(
     private readonly context: AgentContext,
-    private readonly changing: RotatablePassword,
+    private readonly rotated: RotatablePassword,
     private readonly transport: SocketTransport,
     private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
     private readonly sentinelOrders: SentinelOrders,
@@ -57,7 +57,7 @@ export class PasswordRotation implements PasswordHost {
 
   /** The name of this password in the status report. */
   get of(): string {
-    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.changing.of];
+    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.rotated.of];
   }
 
   get status(): PasswordStatus {
@@ -76,18 +76,18 @@ export class PasswordRotation implements PasswordHost {
   }
 
   get secret(): MountedPassword {
-    return readSecret(this.changing.file);
+    return readSecret(this.rotated.file);
   }
 
   get active(): { readonly used: string; readonly accepted?: string } {
-    const { used = '', accepted } = this.changing.active;
+    const { used = '', accepted } = this.rotated.active;
     return { used, accepted };
   }
 
   get parts(): PasswordProcess[] {
     const { hasServer, hasSentinel } = this.plan;
-    const ofServer = hasServer && this.changing.of !== 'sentinels';
-    return [...(ofServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+    const includesServer = hasServer && this.rotated.of !== 'sentinels';
+    return [...(includesServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
   }
 
   now(): number {
@@ -100,11 +100,11 @@ export class PasswordRotation implements PasswordHost {
 
   activate(used: string, accepted: string): boolean {
     try {
-      this.changing.active.activate(used, accepted);
+      this.rotated.active.activate(used, accepted);
       return true;
     } catch {
-      const { keptDir } = this.context.settings;
-      const text = `volume: the passwords in ${keptDir} cannot be written, so the previous password stays in use`;
+      const { passwordsDir } = this.context.settings;
+      const text = `volume: the passwords in ${passwordsDir} cannot be written, so the previous password stays in use`;
       this.log(event('error', {}, text));
       return false;
     }
@@ -114,7 +114,7 @@ export class PasswordRotation implements PasswordHost {
     this.sentinelOrders.reconnect();
   }
 
-  apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void {
     const link = this.linkOf(part);
     const commands = this.commands(part, step);
     if (!link || commands.length === 0) {
@@ -134,14 +134,16 @@ export class PasswordRotation implements PasswordHost {
    */
   private commands(part: PasswordProcess, step: PasswordStepName): Command[] {
     const { settings, accounts } = this.context;
-    const { of } = this.changing;
+    const { of } = this.rotated;
     const { used, accepted } = this.active;
     const login = (user: 'replication' | 'sentinel') => loginOf(settings, user, used).password ?? '';
     const both = [`>${used}`, ...(accepted === undefined ? [] : [`>${accepted}`])];
     // A Sentinel with its own password sends the servers' password, but does not accept it from clients.
-    const admits = part === 'server' || of !== 'servers';
-    const admitting = settings.users ? accounts.internalUserCommands(part) : [['ACL', 'SETUSER', 'default', ...both]];
-    const commands: Command[] = admits ? admitting : [];
+    const acceptsPassword = part === 'server' || of !== 'servers';
+    const acceptCommands = settings.users
+      ? accounts.internalUserCommands(part)
+      : [['ACL', 'SETUSER', 'default', ...both]];
+    const commands: Command[] = acceptsPassword ? acceptCommands : [];
     if (step === 'use' && part === 'server') commands.push(['CONFIG', 'SET', 'masterauth', login('replication')]);
     if (step === 'use' && part === 'sentinel') {
       if (of !== 'servers') commands.push(['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login('sentinel')]);
@@ -155,9 +157,9 @@ export class PasswordRotation implements PasswordHost {
     return part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
   }
 
-  askAll(password: string, done: (answers: readonly PasswordReply[]) => void): void {
+  askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
     const { plan, settings } = this.context;
-    const { of } = this.changing;
+    const { of } = this.rotated;
     const master = this.seen.get(plan.nearest)?.view?.master;
     const servers = of === 'sentinels' ? [] : plan.servers;
     const sentinels = of === 'servers' ? [] : plan.sentinels;
@@ -184,7 +186,7 @@ export class PasswordRotation implements PasswordHost {
     return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
   }
 
-  askSeesDown(done: (seesDown: boolean) => void): void {
+  askSeesPeerDown(done: (seesDown: boolean) => void): void {
     const link = this.linkOf('sentinel');
     if (!link || !this.plan.hasSentinel) {
       done(false);
@@ -205,6 +207,6 @@ export class PasswordRotation implements PasswordHost {
       flags('REPLICAS', replicaPeers),
       flags('SENTINELS', sentinelPeers),
     ];
-    void Promise.all(all).then((told) => done(told.flat().includes('s_down')));
+    void Promise.all(all).then((flagLists) => done(flagLists.flat().includes('s_down')));
   }
 }

@@ -62,8 +62,8 @@ export class Passwords {
     name: 'passwords' | 'sentinel-passwords' = 'passwords',
   ): Passwords | undefined {
     const path = join(runDir, name);
-    const kept = readText(path);
-    if (kept) return new Passwords(path, parse(kept));
+    const stored = readText(path);
+    if (stored) return new Passwords(path, parse(stored));
     if (secret.value === undefined) return undefined;
     // The `promote` subcommand can get here at the same time. Linking fails if the file exists, so the first process
     // wins.

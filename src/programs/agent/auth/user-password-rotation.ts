@@ -23,7 +23,7 @@ export class UserPasswordRotation {
 
   constructor(
     private readonly context: AgentContext,
-    private readonly listed: UserPasswords,
+    private readonly userPasswords: UserPasswords,
     private readonly accounts: Accounts,
     private readonly transport: SocketTransport,
   ) {
@@ -32,12 +32,12 @@ export class UserPasswordRotation {
 
   /** The rotation state, by user. */
   get states(): Readonly<Record<string, PasswordStatus>> {
-    return Object.fromEntries(this.listed.users.map((user) => [user, this.stateOf(user)]));
+    return Object.fromEntries(this.userPasswords.users.map((user) => [user, this.stateOf(user)]));
   }
 
   /** Reads the users' Secrets and applies new passwords if a check is due. Returns the time of the next check. */
   tick(now: number): number {
-    if (this.schedule.isUp(now)) {
+    if (this.schedule.startIfDue(now)) {
       this.poll();
       for (const part of this.parts()) this.apply(part);
     }
@@ -45,7 +45,7 @@ export class UserPasswordRotation {
   }
 
   private stateOf(user: string): PasswordStatus {
-    const count = this.listed.hashesOf(user).length;
+    const count = this.userPasswords.hashesOf(user).length;
     if (count === 0) return { state: 'missing', text: 'no password' };
     if (count === 1) return { state: 'stable', text: 'one password' };
     const isPending = this.parts().some((part) => this.pending[part].has(user));
@@ -55,18 +55,19 @@ export class UserPasswordRotation {
   private poll(): void {
     const { log, settings } = this.context;
     try {
-      for (const { user, changed, fault } of this.listed.refresh()) {
+      for (const { user, changed, fault } of this.userPasswords.refresh()) {
         this.logProblem(user, fault);
         if (!changed) continue;
         for (const part of this.parts()) this.pending[part].add(user);
-        if (this.listed.hashesOf(user).length > 1) log(event('user-password-changed', { user, accepted: 'both' }));
+        if (this.userPasswords.hashesOf(user).length > 1)
+          log(event('user-password-changed', { user, accepted: 'both' }));
       }
     } catch {
       log(
         event(
           'error',
           {},
-          `volume: the passwords in ${settings.keptDir} cannot be written, so the previous passwords stay in use`,
+          `volume: the passwords in ${settings.passwordsDir} cannot be written, so the previous passwords stay in use`,
         ),
       );
     }
@@ -78,7 +79,7 @@ export class UserPasswordRotation {
     this.faults.set(user, fault);
     if (fault === undefined) return;
     const rest =
-      this.listed.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
+      this.userPasswords.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
     this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
   }
 
@@ -92,11 +93,11 @@ export class UserPasswordRotation {
     const { plan } = this.context;
     const link = part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
     for (const user of this.pending[part]) {
-      const command = this.accounts.listedUserCommands(user);
+      const command = this.accounts.userPasswordCommand(user);
       link?.ask(
         command,
         ({ kind }) => {
-          if (kind === 'reply' && command.join() === this.accounts.listedUserCommands(user).join())
+          if (kind === 'reply' && command.join() === this.accounts.userPasswordCommand(user).join())
             this.pending[part].delete(user);
         },
         REQUEST_TIMEOUT_MS,

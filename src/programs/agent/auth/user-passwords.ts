@@ -22,12 +22,12 @@ export class UserPasswords {
   private stored: Readonly<Record<string, readonly string[]>>;
 
   constructor(
-    keptDir: string,
+    passwordsDir: string,
     /** The directory of the mounted Secrets, with one file per user. */
     private readonly dir: string,
     readonly users: readonly string[],
   ) {
-    this.path = join(keptDir, 'user-passwords');
+    this.path = join(passwordsDir, 'user-passwords');
     this.stored = parse(readText(this.path));
   }
 

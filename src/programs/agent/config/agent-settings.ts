@@ -74,7 +74,7 @@ export interface AgentSettings extends Policy {
    * The directory that stores the current passwords. If `users` is set, only the agent can access it. Otherwise it is
    * the same as `runDir`.
    */
-  readonly keptDir: string;
+  readonly passwordsDir: string;
   /**
    * The directory with one password file for each user that has its own Secret. It can be set without `users`, for the
    * `backup` user.
@@ -166,7 +166,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     configDir: read.path('CONFIG_DIR'),
     dataDir: read.path('DATA_DIR'),
     runDir: read.path('RUN_DIR'),
-    keptDir: read.path(read.has('KEPT_DIR') ? 'KEPT_DIR' : 'RUN_DIR'),
+    passwordsDir: read.path(read.has('KEPT_DIR') ? 'KEPT_DIR' : 'RUN_DIR'),
   };
 }
 

@@ -43,22 +43,22 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const receiving = decideReceiving(observed, memory, round);
   if (receiving) return receiving;
 
-  const otherSide = round.add('client-redirect', decideClientRedirect(observed, memory.otherSide));
+  const clientRedirect = round.add('client-redirect', decideClientRedirect(observed, memory.clientRedirect));
   const watched = { sentinel: memory.sentinel, durable };
-  const staysAway = otherSide.isAway && observed.sentinel.state === 'waiting';
+  const staysStopped = clientRedirect.isSentinelStopped && observed.sentinel.state === 'waiting';
   const sentinel = round.add(
     'sentinel',
-    staysAway
+    staysStopped
       ? idle(watched, 'stays stopped, because the other side of the partition may have a master')
       : decideSentinel(withPromotedSentinel(observed), watched),
   );
   durable = sentinel.durable;
-  const spinning = round.add('busy-loop', decideBusyLoop(observed, memory.spinning));
+  const busyLoop = round.add('busy-loop', decideBusyLoop(observed, memory.busyLoop));
   if (!plan.hasServer) {
     const isWaiting = observed.sentinel.state === 'waiting' && sentinel.sentinel.startedAt === undefined;
     const reason = isWaiting ? round.reasonOf('sentinel') : undefined;
     const waiting = round.logWaiting(observed.now, memory.waiting, reason);
-    return round.finish({ ...memory, waiting, sentinel: sentinel.sentinel, spinning, durable, numbers: round.numbers });
+    return round.finish({ ...memory, waiting, sentinel: sentinel.sentinel, busyLoop, durable, numbers: round.numbers });
   }
 
   const before = { switchover: memory.switchover, switchoverPhase: memory.switchoverPhase, durable };
@@ -70,7 +70,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const paused = { resume: memory.resume, durable: requested.durable };
   const resumed = round.add('resume', decideResume(observed, paused, isSwitchingOver(switchoverPhase), nextNumber));
   durable = resumed.durable;
-  const undisturbed = !isSwitchingOver(switchoverPhase) && !durable.fenced;
+  const isWritable = !isSwitchingOver(switchoverPhase) && !durable.fenced;
   const followed = memory.maintenance.role === 'replica' ? memory.maintenance.followed : undefined;
   const starting = { start: memory.start, durable };
   const started = round.add('start', holdStart(observed, starting) ?? decideStart(observed, starting, nextNumber));
@@ -78,7 +78,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   durable = started.durable;
   const maintained = round.add(
     'maintenance',
-    decideMaintenance(observed, { maintenance: memory.maintenance, durable }, undisturbed),
+    decideMaintenance(observed, { maintenance: memory.maintenance, durable }, isWritable),
   );
   durable = maintained.durable;
   const isolated = round.add('isolation', decideIsolation(observed, { cutOff: memory.cutOff, durable }));
@@ -90,7 +90,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   durable = fenced.durable;
   const mayWrite = !isSwitchingOver(switchoverPhase) && !durable.fenced;
   const leased = round.add('lease', decideLease(observed, memory.lease, fenced.fence, mayWrite, nextNumber));
-  if (leased.hasRunOut) durable = { ...durable, fenced: true };
+  if (leased.mustFence) durable = { ...durable, fenced: true };
   const staleRole = round.add('stale-role', decideStaleRole(observed, memory.staleRole, durable.fenced));
   const nodeLoss = round.add('node-loss', decideNodeLoss(observed, memory.nodeLoss, nextNumber));
   const held = round.add(
@@ -99,7 +99,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   );
   const hang = round.add('hang', decideHang(observed, memory.hang, durable.seenAsMaster));
   const busy = round.add('busy', decideBusy(observed, memory.busy, durable.seenAsMaster, nextNumber));
-  const turnedFrom = maintained.maintenance.role === 'master' ? followed : undefined;
+  const previousMaster = maintained.maintenance.role === 'master' ? followed : undefined;
   const demotion = round.add(
     'demotion',
     decideDemotion(observed, memory.demotion, !isSwitchingOver(switchoverPhase), followed),
@@ -111,10 +111,10 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     decideCandidacy(observed, { candidacy: memory.candidacy, durable }, nextNumber),
   );
   durable = candidacyState.durable;
-  const isOurs = [memory.takeover, memory.candidacy].some(({ switching, promoted }) => switching ?? promoted);
+  const isOwnPromotion = [memory.takeover, memory.candidacy].some(({ failover, promoted }) => failover ?? promoted);
   const announcement = round.add(
     'announcement',
-    decideAnnouncement(observed, memory.announcement, turnedFrom, isOurs, nextNumber),
+    decideAnnouncement(observed, memory.announcement, previousMaster, isOwnPromotion, nextNumber),
   );
   const disagreement = round.add(
     'disagreement',
@@ -144,7 +144,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     fence: fenced.fence,
     lease: leased.lease,
     nodeLoss,
-    otherSide,
+    clientRedirect,
     staleRole,
     hang,
     busy,
@@ -161,7 +161,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
     resume: resumed.resume,
     held,
     sentinel: sentinel.sentinel,
-    spinning,
+    busyLoop,
     waiting,
     incarnationId,
     chain: memory.chain,

@@ -42,11 +42,11 @@ export function decideAnnouncement(
   observed: ObservedState,
   memory: AnnouncementMemory,
   wasFollowing: MemberAddress | undefined,
-  switching: boolean,
+  isOwnPromotion: boolean,
   nextNumber: () => number,
 ): Step<AnnouncementMemory> {
   const { plan, now } = observed;
-  if (runningInfo(observed)?.role !== 'master' || switching)
+  if (runningInfo(observed)?.role !== 'master' || isOwnPromotion)
     return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
   if (memory.since === undefined) {
     if (wasFollowing === undefined) return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
@@ -75,11 +75,12 @@ export function decideAnnouncement(
     return { memory, orders: [], needs: {}, why: 'no majority has voted yet', again: 100 };
   }
   const ordinal = plan.sentinelIds.indexOf(elected.leader);
-  const elector = ordinal < 0 ? undefined : observed.sentinels.get(plan.sentinels[ordinal] ?? '');
-  if (!elector) return isPromotedByAgent(observed, memory as Required<AnnouncementMemory>, elected.epoch, nextNumber);
-  if (elector.replicasAt < since)
+  const leaderSentinel = ordinal < 0 ? undefined : observed.sentinels.get(plan.sentinels[ordinal] ?? '');
+  if (!leaderSentinel)
+    return announceAgentPromotion(observed, memory as Required<AnnouncementMemory>, elected.epoch, nextNumber);
+  if (leaderSentinel.replicasAt < since)
     return { memory, orders: [], needs: { allReplicas: 0 }, why: 'querying the elected Sentinel', again: 50 };
-  if (!(elector.replicas?.get(plan.me) ?? '').includes('promoted')) {
+  if (!(leaderSentinel.replicas?.get(plan.me) ?? '').includes('promoted')) {
     return {
       memory,
       orders: [],
@@ -97,7 +98,7 @@ export function decideAnnouncement(
   };
 }
 
-function isPromotedByAgent(
+function announceAgentPromotion(
   observed: ObservedState,
   memory: Required<AnnouncementMemory>,
   epoch: number,
@@ -116,8 +117,8 @@ function isPromotedByAgent(
   // Sentinels remember their votes forever, so a manual promotion must not be mistaken for the result of an agent's old
   // election.
   if (freshInfo(seen, since)?.role === 'master') return wait('the old master is still up');
-  const isAway = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
-  if (!freshInfo(seen, since) && !isAway) return wait(`querying ${old}`);
+  const isUnreachable = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
+  if (!freshInfo(seen, since) && !isUnreachable) return wait(`querying ${old}`);
   return {
     memory: {},
     orders: announceMaster(observed, plan.me, epoch, nextNumber()),

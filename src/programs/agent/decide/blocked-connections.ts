@@ -37,17 +37,17 @@ export function decideBlockedConnections(
   // The preStop hook withdraws its request when the switchover ends, and only then does the server start to shut down.
   // So remember which server process is stopping.
   const stopping = phase === 'over' ? since : memory.stopping;
-  const waits = fenced || phase === 'catch-up' || phase === 'by-sentinel' || stopping === since;
-  if (!waits || state !== 'running' || localServer(observed)?.info?.role !== 'master') {
-    const isSame = memory.freedAt === undefined && memory.stopping === stopping;
+  const isPaused = fenced || phase === 'catch-up' || phase === 'by-sentinel' || stopping === since;
+  if (!isPaused || state !== 'running' || localServer(observed)?.info?.role !== 'master') {
+    const isSame = memory.closedAt === undefined && memory.stopping === stopping;
     return { memory: isSame ? memory : { stopping }, orders: [], needs: {}, why: 'writes are not paused' };
   }
   // Wait one interval first, because a switchover has usually ended by then.
-  const freedAt = memory.freedAt ?? now;
-  const left = freedAt + CLOSE_INTERVAL_MS - now;
-  if (left > 0) return { memory: { freedAt, stopping }, orders: [], needs: {}, why: 'writes are paused', again: left };
+  const closedAt = memory.closedAt ?? now;
+  const left = closedAt + CLOSE_INTERVAL_MS - now;
+  if (left > 0) return { memory: { closedAt, stopping }, orders: [], needs: {}, why: 'writes are paused', again: left };
   return {
-    memory: { freedAt: now, stopping },
+    memory: { closedAt: now, stopping },
     orders: [{ do: 'free-sentinels' }],
     needs: {},
     why: 'writes are paused',

@@ -72,11 +72,11 @@ export function decideBusy(
   const needs = { own: 100 };
   if (memory.order === undefined) {
     const order = nextNumber();
-    const limit: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
-    const log = [event('busy', { downAfterMs: limit.ms, reason: 'long-script' })];
+    const raise: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
+    const log = [event('busy', { downAfterMs: raise.ms, reason: 'long-script' })];
     return {
       memory: { order },
-      orders: [limit],
+      orders: [raise],
       needs,
       why: "a long script is running; raising the Sentinels' down-after",
       log,
@@ -94,13 +94,14 @@ export function decideBusy(
     again: 50,
   });
   if (plan.strict && busy >= (isConfirmed ? SCRIPT_FAILOVER_AFTER_MS : plan.maxLag)) {
-    if (memory.endedAt !== undefined && now - memory.endedAt < KILL_RETRY_MS) return step([], 'the server was killed');
+    if (memory.killedAt !== undefined && now - memory.killedAt < KILL_RETRY_MS)
+      return step([], 'the server was killed');
     const reason = isConfirmed ? 'script-timeout' : 'long-script-and-down-after-not-raised';
     return {
       ...step([{ do: 'end-server' }], 'a script has run for too long', [
         event('server-killed', { busyMs: Math.round(busy), reason }),
       ]),
-      memory: { ...next, endedAt: now },
+      memory: { ...next, killedAt: now },
     };
   }
   const of = busy >= SCRIPT_FAILOVER_AFTER_MS ? 'all' : busy >= SCRIPT_KILL_AFTER_MS ? 'own' : undefined;

@@ -53,8 +53,8 @@ export function decideCandidacy(
   nextNumber: () => number,
 ): Step<CandidacyState> {
   const { candidacy, durable } = memory;
-  if (candidacy.switching) {
-    const step = stepTakeover(observed, candidacy, candidacy.switching, 'most-up-to-date', nextNumber);
+  if (candidacy.failover) {
+    const step = stepTakeover(observed, candidacy, candidacy.failover, 'most-up-to-date', nextNumber);
     return withMemory(step, { candidacy: step.memory, durable });
   }
   const info = runningInfo(observed);
@@ -63,7 +63,7 @@ export function decideCandidacy(
     return withMemory(step, { candidacy: step.memory, durable });
   }
   if (info?.role !== 'replica' || info.linkUp) return noAction(memory, 'not a candidate');
-  if (durable.candidate) return standForElection(observed, memory, info, nextNumber);
+  if (durable.candidate) return stepCandidate(observed, memory, info, nextNumber);
   if (durable.linked) return noAction(memory, 'has been connected to its master before');
   return waitForMaster(observed, memory, info);
 }
@@ -77,10 +77,10 @@ function waitForMaster(observed: ObservedState, memory: CandidacyState, info: Se
   const { plan, now } = observed;
   const seen = classifyPeers(observed, Math.max(observed.server.since, now - MAX_OBSERVATION_AGE_MS));
   const master = observed.servers.get(info.master);
-  const there = freshInfo(master, now - MAX_OBSERVATION_AGE_MS);
-  const isThere = isOpaque(master) || (there !== undefined && there.role === 'master');
-  const mayBe = seen.promotable !== undefined || (seen.reserved.length > 0 && !observed.promoteOrdered);
-  if (info.syncing || isThere || seen.master || mayBe) {
+  const masterInfo = freshInfo(master, now - MAX_OBSERVATION_AGE_MS);
+  const isMasterUp = isOpaque(master) || (masterInfo !== undefined && masterInfo.role === 'master');
+  const mayHavePromotable = seen.promotable !== undefined || (seen.opaque.length > 0 && !observed.promoteOrdered);
+  if (info.syncing || isMasterUp || seen.master || mayHavePromotable) {
     // A master that is still loading counts as present, however long that takes, because it has the data.
     const candidacy: CandidacyMemory = {};
     return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why: 'its master is up' };
@@ -106,7 +106,7 @@ function waitForMaster(observed: ObservedState, memory: CandidacyState, info: Se
   };
 }
 
-function standForElection(
+function stepCandidate(
   observed: ObservedState,
   memory: CandidacyState,
   info: ServerInfo,
@@ -114,29 +114,29 @@ function standForElection(
 ): Step<CandidacyState> {
   const { plan, now } = observed;
   const { candidacy, durable } = memory;
-  const standingSince = candidacy.standingSince ?? now;
-  const naming = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
-  const reported = reportedSince(candidacy, naming.master, now);
-  const asCandidate: CandidacyMemory = { ...candidacy, waitingSince: undefined, standingSince, named: reported };
-  const waits = (why: string): Step<CandidacyState> => ({
+  const candidateSince = candidacy.candidateSince ?? now;
+  const sentinelsView = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
+  const reported = reportedSince(candidacy, sentinelsView.master, now);
+  const asCandidate: CandidacyMemory = { ...candidacy, waitingSince: undefined, candidateSince, reported };
+  const wait = (why: string): Step<CandidacyState> => ({
     memory: { candidacy: asCandidate, durable },
     orders: [],
     needs: { positions: 1000, sentinels: 1000, servers: 500 },
     why,
     again: 500,
   });
-  if (candidacy.notBefore !== undefined && now < candidacy.notBefore) return waits('the last election failed');
-  if (info.loading) return waits('loading data from disk');
+  if (candidacy.notBefore !== undefined && now < candidacy.notBefore) return wait('the last election failed');
+  if (info.loading) return wait('loading data from disk');
   const seen = classifyPeers(observed, Math.max(observed.server.since, now - MAX_OBSERVATION_AGE_MS));
-  if (seen.master) return waits(`${seen.master} is master`);
+  if (seen.master) return wait(`${seen.master} is master`);
   // Another candidate may have been promoted since its role was last polled.
   if (
     reported &&
     reported.master !== plan.me &&
     !hasPollResultSince(observed.servers.get(reported.master), reported.since)
   )
-    return waits(`querying ${reported.master}, which the Sentinels report as master`);
-  if (seen.unknown.length > 0) return waits(`querying ${seen.unknown.join(' ')}`);
+    return wait(`querying ${reported.master}, which the Sentinels report as master`);
+  if (seen.unknown.length > 0) return wait(`querying ${seen.unknown.join(' ')}`);
   if (observed.promoteOrdered)
     return promote(
       observed,
@@ -148,20 +148,21 @@ function standForElection(
       'manual-promotion',
     );
   const found = rankCandidates(observed);
-  const quorate = majority(plan.servers.length);
-  if (found.count < quorate)
-    return waits(`${found.count} of ${plan.servers.length} servers are up as candidates, and ${quorate} are required`);
-  if (naming.answered < majority(plan.sentinels.length)) return waits(`only ${naming.answered} Sentinels reply`);
-  const uncertain = found.exact < quorate || (found.position?.epoch ?? 0) < naming.epoch;
+  const required = majority(plan.servers.length);
+  if (found.count < required)
+    return wait(`${found.count} of ${plan.servers.length} servers are up as candidates, and ${required} are required`);
+  if (sentinelsView.answered < majority(plan.sentinels.length))
+    return wait(`only ${sentinelsView.answered} Sentinels reply`);
+  const uncertain = found.exact < required || (found.position?.epoch ?? 0) < sentinelsView.epoch;
   if (plan.whenAbandoned === 'promote-if-certain' && uncertain) {
-    return waits(
+    return wait(
       `it is unknown which server has every confirmed write (${found.exact} of ${plan.servers.length} servers have an exact ` +
-        `position, and ${quorate} are required; the newest is from epoch ${found.position?.epoch ?? 0}, and the Sentinels are in epoch ${naming.epoch}). ` +
+        `position, and ${required} are required; the newest is from epoch ${found.position?.epoch ?? 0}, and the Sentinels are in epoch ${sentinelsView.epoch}). ` +
         'Bring the last master back, or accept data loss and run promote (see the runbook)',
     );
   }
-  if (now - standingSince < CANDIDACY_WAIT_MS) return waits('waiting for more candidates to start');
-  if (found.best !== plan.me) return waits(`${found.best} is the most up-to-date candidate`);
+  if (now - candidateSince < CANDIDACY_WAIT_MS) return wait('waiting for more candidates to start');
+  if (found.best !== plan.me) return wait(`${found.best} is the most up-to-date candidate`);
   return promote(observed, memory, asCandidate, reported?.master ?? info.master, info, nextNumber, 'most-up-to-date');
 }
 
@@ -174,8 +175,8 @@ function promote(
   nextNumber: () => number,
   why: string,
 ): Step<CandidacyState> {
-  const switching = newFailover(observed, old, observed.plan.me, info.offset);
-  const step = stepTakeover(observed, asCandidate, switching, why, nextNumber);
+  const failover = newFailover(observed, old, observed.plan.me, info.offset);
+  const step = stepTakeover(observed, asCandidate, failover, why, nextNumber);
   const position = memory.durable.candidate?.position;
   const chosenEvent = event('candidate-chosen', {
     reason: why,
@@ -190,10 +191,10 @@ function promote(
 }
 
 function reportedSince(
-  { named: reported }: CandidacyMemory,
+  { reported }: CandidacyMemory,
   master: MemberAddress | undefined,
   now: number,
-): CandidacyMemory['named'] {
+): CandidacyMemory['reported'] {
   if (master === undefined) return undefined;
   return reported?.master === master ? reported : { master, since: now };
 }

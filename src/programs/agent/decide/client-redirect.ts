@@ -55,18 +55,23 @@ export function decideClientRedirect(
   // While the topology is starting, no other side exists yet.
   if (!memory.hadReplicas) return idle(memory, 'no replica has connected yet');
   const needs = { own: 1000, sentinels: SENTINEL_POLL_MS };
-  const there = plan.sentinels.filter((address) => !isSilent(observed.sentinels.get(address), now)).length;
-  if (there >= majority(plan.sentinels.length))
+  const reachable = plan.sentinels.filter((address) => !isSilent(observed.sentinels.get(address), now)).length;
+  if (reachable >= majority(plan.sentinels.length))
     return idle(withoutRedirect(memory), 'a majority of the Sentinels is reachable', needs);
   const { sentAt, droppedAt = Number.NEGATIVE_INFINITY } = memory;
   const isNew = sentAt === undefined || now - sentAt >= MIN_RESTART_INTERVAL_MS;
   if (!isNew && now - sentAt >= SENTINEL_DOWNTIME_MS)
     return idle(withoutRedirect(memory), 'isolated: clients were redirected to the other side of the partition', needs);
   const orders: Order[] = isNew && plan.hasSentinel ? [{ do: 'end-sentinel' }] : [];
-  const drops = now - droppedAt >= DISCONNECT_INTERVAL_MS;
-  if (drops) orders.push({ do: 'drop-clients' });
+  const shouldDisconnect = now - droppedAt >= DISCONNECT_INTERVAL_MS;
+  if (shouldDisconnect) orders.push({ do: 'drop-clients' });
   return {
-    memory: { hadReplicas: true, sentAt: isNew ? now : sentAt, droppedAt: drops ? now : droppedAt, isAway: true },
+    memory: {
+      hadReplicas: true,
+      sentAt: isNew ? now : sentAt,
+      droppedAt: shouldDisconnect ? now : droppedAt,
+      isSentinelStopped: true,
+    },
     orders,
     needs,
     why: 'isolated: redirecting clients to the other side of the partition',
@@ -86,5 +91,7 @@ const EMPTY_MEMORY: ClientRedirectMemory = {};
 
 /** Returns `memory` with any redirect of clients ended, so that the local Sentinel may run and clients may stay. */
 function withoutRedirect(memory: ClientRedirectMemory, hadReplicas = memory.hadReplicas): ClientRedirectMemory {
-  return memory.isAway || hadReplicas !== memory.hadReplicas ? { hadReplicas, sentAt: memory.sentAt } : memory;
+  return memory.isSentinelStopped || hadReplicas !== memory.hadReplicas
+    ? { hadReplicas, sentAt: memory.sentAt }
+    : memory;
 }

@@ -36,25 +36,31 @@ export function decideCrash(
   observed: ObservedState,
   memory: CrashMemory,
   nextNumber: () => number,
-  isHandedOver: boolean,
+  isSwitchoverPromoting: boolean,
 ): Step<CrashMemory> {
   const { now, plan } = observed;
   if (!isServerDown(observed)) {
-    const over: CrashMemory = memory.goneAt === undefined ? memory : { slow: [], lastMs: memory.lastMs };
-    return { memory: over, orders: [], needs: {}, why: 'the server is running' };
+    const cleared: CrashMemory = memory.goneAt === undefined ? memory : { slow: [], lastMs: memory.lastMs };
+    return { memory: cleared, orders: [], needs: {}, why: 'the server is running' };
   }
   const goneAt = memory.goneAt ?? now;
-  const going: CrashMemory = memory.goneAt === undefined ? { ...memory, goneAt } : memory;
-  if (isHandedOver) return { memory: going, orders: [], needs: {}, why: 'a switchover is in progress' };
-  if (going.switching) return advanceFailover(observed, going, nextNumber);
-  if (going.promoted) {
-    const { promoted, orders } = repeatAnnouncement(observed, going.promoted, nextNumber);
+  const current: CrashMemory = memory.goneAt === undefined ? { ...memory, goneAt } : memory;
+  if (isSwitchoverPromoting) return { memory: current, orders: [], needs: {}, why: 'a switchover is in progress' };
+  if (current.failover) return advanceFailover(observed, current, nextNumber);
+  if (current.promoted) {
+    const { promoted, orders } = repeatAnnouncement(observed, current.promoted, nextNumber);
     const needs = promoted ? { sentinels: 200 } : {};
-    return { memory: { ...going, promoted }, orders, needs, why: `${going.promoted.chosen} was promoted`, again: 200 };
+    return {
+      memory: { ...current, promoted },
+      orders,
+      needs,
+      why: `${current.promoted.chosen} was promoted`,
+      again: 200,
+    };
   }
   const reported = freshView(observed.sentinels.get(plan.nearest), Math.max(goneAt, now - 500));
   const needs = { nearest: 100 };
-  if (!reported) return { memory: going, orders: [], needs, why: 'querying the nearest Sentinel', again: 100 };
+  if (!reported) return { memory: current, orders: [], needs, why: 'querying the nearest Sentinel', again: 100 };
   if (reported.master !== plan.me)
     return {
       memory: { slow: [], goneAt, lastMs: memory.lastMs },
@@ -63,32 +69,37 @@ export function decideCrash(
       why: `the nearest Sentinel reports ${reported.master} as master`,
     };
   if (now - goneAt > plan.downAfter + 2000)
-    return { memory: going, orders: [], needs: {}, why: 'leaving the failover to the Sentinels and the other agents' };
-  if (going.notBefore !== undefined && now < going.notBefore) {
-    return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
+    return {
+      memory: current,
+      orders: [],
+      needs: {},
+      why: 'leaving the failover to the Sentinels and the other agents',
+    };
+  if (current.notBefore !== undefined && now < current.notBefore) {
+    return { memory: current, orders: [], needs, why: 'the last election failed', again: 100 };
   }
   const among = otherServers(observed);
-  const lately = Math.max(goneAt, now - MAX_OBSERVATION_AGE_MS);
-  const infoOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), lately);
+  const recentSince = Math.max(goneAt, now - MAX_OBSERVATION_AGE_MS);
+  const infoOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), recentSince);
   const master = among.find((address) => infoOf(address)?.role === 'master');
-  const { ordered } = going;
+  const { ordered } = current;
   if (master !== undefined && master === ordered?.chosen) {
-    const switching = newFailover(observed, plan.me, master, infoOf(master)?.offset ?? 0, { after: ordered.epoch });
-    return advanceFailover(observed, { ...going, switching }, nextNumber);
+    const failover = newFailover(observed, plan.me, master, infoOf(master)?.offset ?? 0, { after: ordered.epoch });
+    return advanceFailover(observed, { ...current, failover }, nextNumber);
   }
   if (master !== undefined) {
     return {
-      memory: going,
+      memory: current,
       orders: [],
       needs: { ...needs, servers: 200 },
       why: `${master} is already master`,
       again: 200,
     };
   }
-  const chosen = selectBestReplica(observed, { among, since: goneAt, linked: false, slow: going.slow });
+  const chosen = selectBestReplica(observed, { among, since: goneAt, linked: false, slow: current.slow });
   if (chosen.kind === 'wait') {
     return {
-      memory: { ...going, slow: chosen.slow },
+      memory: { ...current, slow: chosen.slow },
       orders: [],
       needs: { ...needs, servers: 20, replicas: 500 },
       why: chosen.why,
@@ -97,32 +108,32 @@ export function decideCrash(
   }
   if (chosen.kind === 'none')
     return {
-      memory: going,
+      memory: current,
       orders: [],
       needs: { ...needs, servers: 200 },
       why: 'no replica is eligible for promotion',
       again: 200,
     };
-  const switching = newFailover(observed, plan.me, chosen.address, chosen.offset, { after: ordered?.epoch });
-  return advanceFailover(observed, { ...going, switching }, nextNumber);
+  const failover = newFailover(observed, plan.me, chosen.address, chosen.offset, { after: ordered?.epoch });
+  return advanceFailover(observed, { ...current, failover }, nextNumber);
 }
 
 function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumber: () => number): Step<CrashMemory> {
   const { now } = observed;
-  const switching = memory.switching as NonNullable<CrashMemory['switching']>;
-  const step = stepFailover(observed, switching, nextNumber);
-  if (step.outcome === 'going') {
+  const failover = memory.failover as NonNullable<CrashMemory['failover']>;
+  const step = stepFailover(observed, failover, nextNumber);
+  if (step.outcome === 'pending') {
     return {
-      memory: { ...memory, switching: step.switching },
+      memory: { ...memory, failover: step.failover },
       orders: step.orders,
       needs: { own: 100, ...step.needs },
       why: step.why,
       again: 50,
     };
   }
-  const rest: CrashMemory = { ...memory, switching: undefined };
+  const rest: CrashMemory = { ...memory, failover: undefined };
   if (step.outcome === 'lost') {
-    const { phase, chosen, election } = switching;
+    const { phase, chosen, election } = failover;
     const ordered = phase === 'promote' ? { chosen, epoch: election.epoch } : memory.ordered;
     return {
       memory: { ...rest, notBefore: now + ELECTION_RETRY_MS, lost: step.why, ordered },
@@ -132,21 +143,21 @@ function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumbe
       log:
         memory.lost === step.why
           ? []
-          : [event('failover-failed', { to: switching.chosen, reason: step.why.replaceAll(' ', '-') })],
+          : [event('failover-failed', { to: failover.chosen, reason: step.why.replaceAll(' ', '-') })],
       again: 100,
     };
   }
   const lastMs = Math.round(now - (memory.goneAt ?? now));
   return {
-    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.chosen, step.epoch), lastMs },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, failover.chosen, step.epoch), lastMs },
     orders: step.orders,
     needs: { sentinels: 200 },
-    why: `${switching.chosen} was promoted`,
+    why: `${failover.chosen} was promoted`,
     log: [
       event('failover-completed', {
-        to: switching.chosen,
+        to: failover.chosen,
         epoch: step.epoch,
-        offset: switching.offset,
+        offset: failover.offset,
         reason: 'server-exited',
         afterMs: lastMs,
       }),

@@ -42,40 +42,43 @@ const REPLICAOF_RETRY_MS = 1000;
 export function decideDemotion(
   observed: ObservedState,
   memory: DemotionMemory,
-  undisturbed: boolean,
+  noSwitchover: boolean,
   followed?: MemberAddress,
 ): Step<DemotionMemory> {
-  const hasTurned = followed !== undefined && runningInfo(observed)?.role === 'master';
-  const turned = hasTurned ? recordPromotion(observed, followed) : memory.turned;
-  const step = follow(observed, memory, undisturbed, turned, followed);
-  return turned === undefined ? step : withMemory(step, { ...step.memory, turned });
+  const wasPromoted = followed !== undefined && runningInfo(observed)?.role === 'master';
+  const lastPromotion = wasPromoted ? recordPromotion(observed, followed) : memory.lastPromotion;
+  const step = follow(observed, memory, noSwitchover, lastPromotion, followed);
+  return lastPromotion === undefined ? step : withMemory(step, { ...step.memory, lastPromotion });
 }
 
 /** Records the previous master and the Sentinels' epoch when the local server is promoted. */
-function recordPromotion(observed: ObservedState, from: MemberAddress): DemotionMemory['turned'] {
+function recordPromotion(observed: ObservedState, from: MemberAddress): DemotionMemory['lastPromotion'] {
   return { from, epoch: reportedMaster(observed, observed.now - PROMOTION_VIEW_MAX_AGE_MS).epoch, at: observed.now };
 }
 
 function follow(
   observed: ObservedState,
   memory: DemotionMemory,
-  undisturbed: boolean,
-  turned: DemotionMemory['turned'],
+  noSwitchover: boolean,
+  lastPromotion: DemotionMemory['lastPromotion'],
   followed: MemberAddress | undefined,
 ): Step<DemotionMemory> {
   const { plan, now } = observed;
   const info = runningInfo(observed);
   if (!info) return { memory: {}, orders: [], needs: {}, why: 'no server' };
-  if (!undisturbed) return { memory: {}, orders: [], needs: {}, why: 'a switchover is in progress' };
+  if (!noSwitchover) return { memory: {}, orders: [], needs: {}, why: 'a switchover is in progress' };
   const wasMaster = info.role === 'master';
-  const isRight = (reported: MemberAddress | undefined) =>
+  const needsNoChange = (reported: MemberAddress | undefined) =>
     reported === undefined || reported === plan.me || reported === info.master;
   // A replica polls all Sentinels only if its nearest Sentinel reports a different master.
-  if (!wasMaster && isRight(freshView(observed.sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS)?.master))
+  if (
+    !wasMaster &&
+    needsNoChange(freshView(observed.sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS)?.master)
+  )
     return { memory: {}, orders: [], needs: {}, why: 'the nearest Sentinel reports no other master' };
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
-  const isQuorate = reported.votes >= majority(plan.sentinels.length);
-  if (!isQuorate || isRight(reported.master)) {
+  const hasMajority = reported.votes >= majority(plan.sentinels.length);
+  if (!hasMajority || needsNoChange(reported.master)) {
     const needs = wasMaster ? {} : { sentinels: 200 };
     return { memory: {}, orders: [], needs, why: 'no majority of the Sentinels reports another master' };
   }
@@ -87,8 +90,8 @@ function follow(
       needs: {},
       why: `the Sentinels report ${master} as master, but it is not a member`,
     };
-  const isOld = wasMaster && turned?.from === master && reported.epoch <= turned.epoch;
-  if (isOld && now - turned.at < plan.failoverTimeout)
+  const isStaleView = wasMaster && lastPromotion?.from === master && reported.epoch <= lastPromotion.epoch;
+  if (isStaleView && now - lastPromotion.at < plan.failoverTimeout)
     return {
       memory: {},
       orders: [],
@@ -127,15 +130,15 @@ function confirmAndFollow(
     return { memory: next, orders: [], needs: { own: 100 }, why: `sent REPLICAOF ${master}`, again: 100 };
   }
   const needs = { own: 100, sentinels: 100, servers: 100 };
-  const isBack = isDetached(info, plan.me) && master === (followed ?? master);
-  if (isBack && now - since < REATTACH_AFTER_MS)
+  const isReattaching = isDetached(info, plan.me) && master === (followed ?? master);
+  if (isReattaching && now - since < REATTACH_AFTER_MS)
     return { memory: next, orders: [], needs, why: `detached from ${master} for an election`, again: 100 };
   const again = reportedMaster(observed, since + CONFIRMATION_GAP_MS);
-  const twice = again.votes >= majority(plan.sentinels.length) && again.master === master;
+  const isConfirmed = again.votes >= majority(plan.sentinels.length) && again.master === master;
   const isMaster = freshInfo(observed.servers.get(master), since)?.role === 'master';
-  const isStill = freshInfo(localServer(observed), since) === info;
-  const hasEnded = plan.strict && wasMaster && now - since >= NEW_MASTER_TIMEOUT_MS;
-  if (!twice || !isStill || !(isMaster || hasEnded || isBack))
+  const isInfoFresh = freshInfo(localServer(observed), since) === info;
+  const hasTimedOut = plan.strict && wasMaster && now - since >= NEW_MASTER_TIMEOUT_MS;
+  if (!isConfirmed || !isInfoFresh || !(isMaster || hasTimedOut || isReattaching))
     return {
       memory: next,
       orders: [],

@@ -39,7 +39,7 @@ const DISAGREEMENT_TIMEOUT_MS = 10_000;
 export function decideDisagreement(
   observed: ObservedState,
   memory: DisagreementMemory,
-  undisturbed: boolean,
+  noSwitchover: boolean,
   nextNumber: () => number,
 ): Step<DisagreementMemory> {
   const { now, plan } = observed;
@@ -50,7 +50,7 @@ export function decideDisagreement(
     why,
   });
   if (runningInfo(observed)?.role !== 'master') return none('not master');
-  if (!undisturbed) return none('a failover or switchover is in progress');
+  if (!noSwitchover) return none('a failover or switchover is in progress');
   if (memory.announced) {
     const { promoted, orders } = repeatAnnouncement(observed, memory.announced, nextNumber);
     const needs = { sentinels: promoted ? 200 : AGREEMENT_POLL_MS };
@@ -61,38 +61,40 @@ export function decideDisagreement(
   const votes = reported.get(plan.me) ?? 0;
   if (votes === 0 || rivals.length === 0) return none('the Sentinels agree', { sentinels: AGREEMENT_POLL_MS });
   const since = memory.since ?? now;
-  const going: DisagreementMemory = { ...memory, since };
-  const both = `the Sentinels report ${rivals.join(' and ')} as well as ${plan.me} as master in the same epoch`;
-  const waits = (why: string, next = going): Step<DisagreementMemory> => ({
+  const current: DisagreementMemory = { ...memory, since };
+  const conflict = `the Sentinels report ${rivals.join(' and ')} as well as ${plan.me} as master in the same epoch`;
+  const wait = (why: string, next = current): Step<DisagreementMemory> => ({
     memory: next,
     orders: [],
     needs: { sentinels: DISAGREEMENT_POLL_MS, servers: DISAGREEMENT_POLL_MS },
     why,
   });
   if (memory.election === undefined) {
-    if (now - since < DISAGREEMENT_TIMEOUT_MS) return waits(both);
-    const rival = mayBeMaster(observed, votes >= majority(plan.sentinels.length) ? [] : rivals);
+    if (now - since < DISAGREEMENT_TIMEOUT_MS) return wait(conflict);
+    const rival = findPossibleMaster(observed, votes >= majority(plan.sentinels.length) ? [] : rivals);
     if (rival !== undefined) {
       const reported = `${plan.me},${rivals.join(',')}`;
       const summary = `${reported} ${rival}`;
       return {
-        ...waits(`${rival} may also be master`, { ...going, said: summary }),
+        ...wait(`${rival} may also be master`, { ...current, logged: summary }),
         log:
-          memory.said === summary ? [] : [event('sentinels-disagree', { reported, reason: `${rival}-may-be-master` })],
+          memory.logged === summary
+            ? []
+            : [event('sentinels-disagree', { reported, reason: `${rival}-may-be-master` })],
       };
     }
   }
   const step = stepElection(
     observed,
-    memory.election ?? { ...newElection(observed, plan.me), isSettling: true },
+    memory.election ?? { ...newElection(observed, plan.me), isRepair: true },
     nextNumber,
   );
-  if (step.outcome === 'going') {
+  if (step.outcome === 'pending') {
     const { election, orders, needs, why } = step;
-    return { memory: { ...going, election }, orders, needs, why, again: 50 };
+    return { memory: { ...current, election }, orders, needs, why, again: 50 };
   }
   // After a failed election, the full wait starts again.
-  if (step.outcome === 'lost') return waits(step.why, { ...going, election: undefined, since: now });
+  if (step.outcome === 'lost') return wait(step.why, { ...current, election: undefined, since: now });
   const { epoch } = step;
   return {
     memory: { announced: newCompletedPromotion(observed, plan.me, epoch) },
@@ -125,7 +127,7 @@ function countReportedMasters(observed: ObservedState): Map<MemberAddress, numbe
  * Returns another server that may be master. That is a server that replies as master, or else the first of `suspects`
  * that is not known to replicate from the local server.
  */
-function mayBeMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
+function findPossibleMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
   const { plan, now, servers } = observed;
   const infoOf = (address: MemberAddress) => freshInfo(servers.get(address), now - 2 * DISAGREEMENT_POLL_MS);
   return (

@@ -33,7 +33,7 @@ const FIRST_EPOCH = 2;
 
 export type ElectionStep =
   | {
-      readonly outcome: 'going';
+      readonly outcome: 'pending';
       readonly election: Election;
       readonly orders: readonly Order[];
       readonly needs: PollNeeds;
@@ -58,7 +58,7 @@ export function newElection(observed: ObservedState, old: MemberAddress, after =
     attempt: 1,
     since: now,
     number: 0,
-    ahead: realNow - now,
+    stalledMs: realNow - now,
   };
 }
 
@@ -66,8 +66,8 @@ export function newElection(observed: ObservedState, old: MemberAddress, after =
  * Whether the agent has stalled for too long since the election began. During a long stall, another master may have
  * been elected in a later epoch and accepted writes.
  */
-export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { ahead }: Election): boolean {
-  return realNow - now - ahead > Math.min(MAX_STALL_MS, plan.downAfter / 2);
+export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stalledMs }: Election): boolean {
+  return realNow - now - stalledMs > Math.min(MAX_STALL_MS, plan.downAfter / 2);
 }
 
 /**
@@ -114,9 +114,9 @@ export function masterToReplace(
 function awaitViews(observed: ObservedState, election: Election, nextNumber: () => number): ElectionStep {
   const { plan, now } = observed;
   if (now < election.since) {
-    return { outcome: 'going', election, orders: [], needs: {}, why: 'another agent may have been elected' };
+    return { outcome: 'pending', election, orders: [], needs: {}, why: 'another agent may have been elected' };
   }
-  const quorate = majority(plan.sentinels.length);
+  const required = majority(plan.sentinels.length);
   const reported = reportedMaster(observed, election.since);
   const waited = now - election.since;
   const settled = plan.sentinels.every((address) => {
@@ -125,26 +125,26 @@ function awaitViews(observed: ObservedState, election: Election, nextNumber: () 
     if (isSilent(seen, now, VIEW_TIMEOUT_MS)) return true;
     return seen !== undefined && seen.askedAt >= election.since && (seen.contact === 'refused' || isOpaque(seen));
   });
-  if (reported.answered < quorate || (!settled && waited < VIEW_TIMEOUT_MS)) {
+  if (reported.answered < required || (!settled && waited < VIEW_TIMEOUT_MS)) {
     if (waited >= VOTE_TIMEOUT_MS) return { outcome: 'lost', why: `only ${reported.answered} Sentinels reply` };
     return {
-      outcome: 'going',
+      outcome: 'pending',
       election,
       orders: [],
       needs: { sentinels: 0 },
       why: 'querying the Sentinels for the master',
     };
   }
-  if (reported.master !== election.old && !election.isSettling)
+  if (reported.master !== election.old && !election.isRepair)
     return { outcome: 'lost', why: `the Sentinels report ${reported.master ?? 'two masters'}` };
   if (isSentinelElected(observed, election.since))
     return { outcome: 'lost', why: 'a Sentinel was elected for a failover', again: FAILOVER_RETRY_MS };
   const epoch = Math.max(election.epoch, reported.epoch + 1);
   const number = nextNumber();
   return {
-    outcome: 'going',
+    outcome: 'pending',
     election: { ...election, phase: 'votes', epoch, since: now, number },
-    orders: [{ do: 'ask-votes', old: election.isSettling ? undefined : election.old, epoch, number }],
+    orders: [{ do: 'ask-votes', old: election.isRepair ? undefined : election.old, epoch, number }],
     needs: VOTE_NEEDS,
     why: `requesting votes in epoch ${epoch}`,
   };
@@ -163,28 +163,29 @@ function countVotes(observed: ObservedState, election: Election): ElectionStep {
   if (isSentinelElected(observed, election.since))
     return { outcome: 'lost', why: 'a Sentinel was already elected', again: FAILOVER_RETRY_MS };
   const { votes, answered, awaited, newest, isRivalAgent, isComplete } = tallyVotes(observed, election);
-  const quorate = majority(plan.sentinels.length);
+  const required = majority(plan.sentinels.length);
   const preferred = sentinelVotedFor(observed, election);
-  const theirView = preferred === undefined ? undefined : freshView(observed.sentinels.get(preferred), election.since);
-  if (theirView?.failoverInProgress)
+  const preferredView =
+    preferred === undefined ? undefined : freshView(observed.sentinels.get(preferred), election.since);
+  if (preferredView?.failoverInProgress)
     return { outcome: 'lost', why: `a majority voted for ${preferred}`, again: FAILOVER_RETRY_MS };
-  const awaitsIt = preferred !== undefined && !theirView && isReachable(observed, preferred);
+  const awaitsPreferred = preferred !== undefined && !preferredView && isReachable(observed, preferred);
   const hasStalled = hasStalledTooLong(observed, election);
-  if (votes >= quorate && !hasStalled) return { outcome: 'elected', epoch: election.epoch };
-  const over =
+  if (votes >= required && !hasStalled) return { outcome: 'elected', epoch: election.epoch };
+  const isFinished =
     answered === plan.sentinels.length ||
-    (answered >= quorate && votes + awaited < quorate && !awaitsIt) ||
+    (answered >= required && votes + awaited < required && !awaitsPreferred) ||
     now - election.since >= VOTE_TIMEOUT_MS ||
     (observed.results.has(election.number) && isComplete);
-  if (!over && !hasStalled)
+  if (!isFinished && !hasStalled)
     return {
-      outcome: 'going',
+      outcome: 'pending',
       election,
       orders: [],
       needs: VOTE_NEEDS,
       why: `${votes} votes in epoch ${election.epoch}`,
     };
-  if (answered < quorate) return { outcome: 'lost', why: `${answered} of ${plan.sentinels.length} Sentinels voted` };
+  if (answered < required) return { outcome: 'lost', why: `${answered} of ${plan.sentinels.length} Sentinels voted` };
   if (election.attempt >= MAX_ELECTION_ATTEMPTS)
     return { outcome: 'lost', why: `outvoted ${MAX_ELECTION_ATTEMPTS} times` };
   // The views are polled again before each vote, because the higher epoch may belong to a failover that is in progress.
@@ -197,7 +198,7 @@ function countVotes(observed: ObservedState, election: Election): ElectionStep {
     since: now + wait,
   };
   const why = hasStalled ? 'this agent was stalled' : `outvoted in epoch ${election.epoch}`;
-  return { outcome: 'going', election: next, orders: [], needs: isRivalAgent ? {} : { sentinels: 0 }, why };
+  return { outcome: 'pending', election: next, orders: [], needs: isRivalAgent ? {} : { sentinels: 0 }, why };
 }
 
 interface VoteTally {
@@ -252,8 +253,8 @@ function sentinelVotedFor({ plan, sentinels }: ObservedState, election: Election
   return plan.sentinels.find((_, ordinal) => {
     let votes = 0;
     for (const { vote } of sentinels.values()) {
-      const isOfNow = vote?.order === election.number && vote.epoch >= election.epoch;
-      if (isOfNow && vote.leader === plan.sentinelIds[ordinal]) votes++;
+      const isCurrent = vote?.order === election.number && vote.epoch >= election.epoch;
+      if (isCurrent && vote.leader === plan.sentinelIds[ordinal]) votes++;
     }
     return votes >= majority(plan.sentinels.length);
   });

@@ -26,8 +26,8 @@ const ANNOUNCE_TIMEOUT_MS = 10_000;
 
 export type FailoverStep =
   | {
-      readonly outcome: 'going';
-      readonly switching: Failover;
+      readonly outcome: 'pending';
+      readonly failover: Failover;
       readonly orders: readonly Order[];
       readonly needs: PollNeeds;
       readonly why: string;
@@ -53,7 +53,7 @@ export function newFailover(
   { followers = [], after }: { readonly followers?: readonly MemberAddress[]; readonly after?: number } = {},
 ): Failover {
   const election = newElection(observed, old, after);
-  return { phase: 'elect', chosen, offset, election, number: 0, since: observed.now, followers, leaving: [] };
+  return { phase: 'elect', chosen, offset, election, number: 0, since: observed.now, followers, detachOrders: [] };
 }
 
 /**
@@ -67,74 +67,74 @@ export function newFailover(
  * The replicas are therefore detached before their offsets are compared. Raft has the same rule: a node that has voted
  * accepts nothing more from the previous leader. Steps 2 and 3 are skipped without `followers`.
  */
-export function stepFailover(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  if (switching.phase === 'elect') {
-    const step = stepElection(observed, switching.election, nextNumber);
+export function stepFailover(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
+  if (failover.phase === 'elect') {
+    const step = stepElection(observed, failover.election, nextNumber);
     if (step.outcome === 'lost') return step;
-    if (step.outcome === 'going') {
-      const needs = switching.followers.length > 0 ? { servers: 100, ...step.needs } : step.needs;
-      return { ...step, needs, switching: { ...switching, election: step.election } };
+    if (step.outcome === 'pending') {
+      const needs = failover.followers.length > 0 ? { servers: 100, ...step.needs } : step.needs;
+      return { ...step, needs, failover: { ...failover, election: step.election } };
     }
-    const election = { ...switching.election, epoch: step.epoch };
-    return detachReplicas(observed, { ...switching, election }, nextNumber);
+    const election = { ...failover.election, epoch: step.epoch };
+    return detachReplicas(observed, { ...failover, election }, nextNumber);
   }
-  if (hasStalledTooLong(observed, switching.election)) {
+  if (hasStalledTooLong(observed, failover.election)) {
     // Never announce an election that may be outdated. If it was still valid, a new election promotes the same replica.
-    const { old, epoch } = switching.election;
-    const again: Failover = { ...switching, phase: 'elect', election: newElection(observed, old, epoch) };
+    const { old, epoch } = failover.election;
+    const again: Failover = { ...failover, phase: 'elect', election: newElection(observed, old, epoch) };
     return inProgress(again, 'this agent was stalled', { sentinels: 0 });
   }
-  if (switching.phase === 'leave') return awaitDetached(observed, switching);
-  if (switching.phase === 'choose') return choose(observed, switching, nextNumber);
-  return awaitPromotion(observed, switching, nextNumber);
+  if (failover.phase === 'leave') return awaitDetached(observed, failover);
+  if (failover.phase === 'choose') return choose(observed, failover, nextNumber);
+  return awaitPromotion(observed, failover, nextNumber);
 }
 
 function inProgress(
-  switching: Failover,
+  failover: Failover,
   why: string,
   needs: PollNeeds = {},
   orders: readonly Order[] = [],
 ): FailoverStep {
-  return { outcome: 'going', switching, orders, needs, why };
+  return { outcome: 'pending', failover, orders, needs, why };
 }
 
 /**
  * Disconnects each replica from the old master by making it a replica of itself. The replica keeps its data, and can do
  * a partial resync later.
  */
-function detachReplicas(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  const { followers } = switching;
-  if (followers.length === 0) return promote(observed, switching, nextNumber);
+function detachReplicas(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
+  const { followers } = failover;
+  if (followers.length === 0) return promote(observed, failover, nextNumber);
   // An agent that was elected earlier may have promoted a replica. That server may have accepted writes, so it must not
   // be demoted.
   const chosen = followers.find(
-    (address) => freshInfo(observed.servers.get(address), switching.since)?.role === 'master',
+    (address) => freshInfo(observed.servers.get(address), failover.since)?.role === 'master',
   );
-  if (chosen !== undefined) return promote(observed, { ...switching, chosen }, nextNumber);
+  if (chosen !== undefined) return promote(observed, { ...failover, chosen }, nextNumber);
   const orders = followers.map((server) => ({ do: 'follow', server, master: server, number: nextNumber() }) as const);
-  const leaving = orders.map(({ number }) => number);
+  const detachOrders = orders.map(({ number }) => number);
   return inProgress(
-    { ...switching, phase: 'leave', since: observed.now, leaving },
+    { ...failover, phase: 'leave', since: observed.now, detachOrders },
     'detaching the replicas from the old master',
     {},
     orders,
   );
 }
 
-function awaitDetached(observed: ObservedState, switching: Failover): FailoverStep {
+function awaitDetached(observed: ObservedState, failover: Failover): FailoverStep {
   const { now, results } = observed;
-  const ended = switching.leaving.map((number) => results.get(number));
+  const outcomes = failover.detachOrders.map((number) => results.get(number));
   // A refusal is acceptable: that replica is loading, so it confirms no writes.
-  if (ended.includes('failed') || now - switching.since >= DETACH_TIMEOUT_MS)
+  if (outcomes.includes('failed') || now - failover.since >= DETACH_TIMEOUT_MS)
     return { outcome: 'lost', why: 'a replica did not confirm detaching from the old master' };
-  if (ended.includes(undefined)) return inProgress(switching, 'detaching the replicas from the old master');
-  return inProgress({ ...switching, phase: 'choose', since: now }, 'comparing replication offsets', OFFSET_NEEDS);
+  if (outcomes.includes(undefined)) return inProgress(failover, 'detaching the replicas from the old master');
+  return inProgress({ ...failover, phase: 'choose', since: now }, 'comparing replication offsets', OFFSET_NEEDS);
 }
 
 const OFFSET_NEEDS: PollNeeds = { own: 0, servers: 0, sentinels: 0 };
 
-function choose(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  const { since, followers } = switching;
+function choose(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
+  const { since, followers } = failover;
   const isPromoted = followers.some((address) => freshInfo(observed.servers.get(address), since)?.role === 'master');
   // SENTINEL FAILOVER, from an operator or a stopping pod, needs no votes and can start at any time.
   if (isPromoted || isSentinelElected(observed, since))
@@ -142,35 +142,33 @@ function choose(observed: ObservedState, switching: Failover, nextNumber: () => 
   const found = selectBestReplica(observed, { among: followers, since, linked: true, slow: [] });
   const hasMajorityReplied = reportedMaster(observed, since).answered >= majority(observed.plan.sentinels.length);
   if (found.kind === 'found' && hasMajorityReplied)
-    return promote(observed, { ...switching, chosen: found.address, offset: found.offset }, nextNumber);
+    return promote(observed, { ...failover, chosen: found.address, offset: found.offset }, nextNumber);
   if (found.kind === 'none') return { outcome: 'lost', why: 'no replica is eligible for promotion' };
   const why = found.kind === 'wait' ? found.why : 'querying the Sentinels again';
-  return observed.now - since >= DETACH_TIMEOUT_MS
-    ? { outcome: 'lost', why }
-    : inProgress(switching, why, OFFSET_NEEDS);
+  return observed.now - since >= DETACH_TIMEOUT_MS ? { outcome: 'lost', why } : inProgress(failover, why, OFFSET_NEEDS);
 }
 
-function promote(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  const { chosen } = switching;
+function promote(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
+  const { chosen } = failover;
   const number = nextNumber();
-  const next: Failover = { ...switching, phase: 'promote', number, since: observed.now };
+  const next: Failover = { ...failover, phase: 'promote', number, since: observed.now };
   return inProgress(next, `promoting ${chosen}`, {}, [{ do: 'follow', server: chosen, number }]);
 }
 
-function awaitPromotion(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
-  const result = observed.results.get(switching.number);
+function awaitPromotion(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
+  const result = observed.results.get(failover.number);
   // The reply to the promotion may be lost, so the replica's role counts too.
-  const chosen = freshInfo(observed.servers.get(switching.chosen), switching.since);
+  const chosen = freshInfo(observed.servers.get(failover.chosen), failover.since);
   if (result === 'done' || chosen?.role === 'master') {
-    const { epoch } = switching.election;
-    return { outcome: 'promoted', epoch, orders: announceMaster(observed, switching.chosen, epoch, nextNumber()) };
+    const { epoch } = failover.election;
+    return { outcome: 'promoted', epoch, orders: announceMaster(observed, failover.chosen, epoch, nextNumber()) };
   }
-  if (result === 'refused') return { outcome: 'lost', why: `${switching.chosen} rejected the promotion` };
-  if (observed.now - switching.since >= PROMOTION_TIMEOUT_MS) {
-    return { outcome: 'lost', why: `${switching.chosen} does not reply` };
+  if (result === 'refused') return { outcome: 'lost', why: `${failover.chosen} rejected the promotion` };
+  if (observed.now - failover.since >= PROMOTION_TIMEOUT_MS) {
+    return { outcome: 'lost', why: `${failover.chosen} does not reply` };
   }
-  const needs: PollNeeds = switching.chosen === observed.plan.me ? { own: 100 } : { servers: 100 };
-  return inProgress(switching, `promoting ${switching.chosen}`, needs);
+  const needs: PollNeeds = failover.chosen === observed.plan.me ? { own: 100 } : { servers: 100 };
+  return inProgress(failover, `promoting ${failover.chosen}`, needs);
 }
 
 /**
@@ -194,7 +192,7 @@ export function newCompletedPromotion(
   chosen: MemberAddress,
   epoch: number,
 ): CompletedPromotion {
-  return { chosen, epoch, since: observed.now, toldAt: observed.now };
+  return { chosen, epoch, since: observed.now, announcedAt: observed.now };
 }
 
 /**
@@ -208,13 +206,13 @@ export function repeatAnnouncement(
   nextNumber: () => number,
 ): { readonly promoted?: CompletedPromotion; readonly orders: readonly Order[] } {
   const { now, plan } = observed;
-  const { chosen, epoch, since, toldAt } = promoted;
+  const { chosen, epoch, since, announcedAt } = promoted;
   const reported = reportedMaster(observed, since);
   const agreed = reported.epoch >= epoch && reported.votes >= majority(plan.sentinels.length);
   if (agreed || now - since >= ANNOUNCE_TIMEOUT_MS) return { orders: [] };
-  if (now - toldAt < ANNOUNCE_INTERVAL_MS) return { promoted, orders: [] };
+  if (now - announcedAt < ANNOUNCE_INTERVAL_MS) return { promoted, orders: [] };
   return {
-    promoted: { ...promoted, toldAt: now },
+    promoted: { ...promoted, announcedAt: now },
     orders: [{ do: 'announce', master: chosen, epoch, number: nextNumber() }],
   };
 }

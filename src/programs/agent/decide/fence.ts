@@ -66,7 +66,7 @@ export interface FenceState {
  * down a moment later and replace it. Their replies to the agent are therefore not enough: their own PINGs must have
  * succeeded.
  */
-export function decideFence(observed: ObservedState, memory: FenceState, undisturbed: boolean): Step<FenceState> {
+export function decideFence(observed: ObservedState, memory: FenceState, noSwitchover: boolean): Step<FenceState> {
   const { plan, now } = observed;
   const { fence, durable } = memory;
   // An aborted switchover fences the master in every topology.
@@ -79,7 +79,7 @@ export function decideFence(observed: ObservedState, memory: FenceState, undistu
     return liftFence(memory, 'no longer master');
   }
   // A switchover has its own, longer pause of writes.
-  if (!undisturbed) {
+  if (!noSwitchover) {
     return {
       memory: durable.fenced ? lifted(memory) : cleared(memory),
       orders: [],
@@ -90,34 +90,34 @@ export function decideFence(observed: ObservedState, memory: FenceState, undistu
   if (durable.fenced) return whileFenced(observed, memory, info);
   const confirmed = confirmingReplicas(observed, info);
   if (confirmed.replicas >= plan.minReplicas) return whileConfirmed(observed, memory);
-  const { reassuredAt } = fence;
+  const { sentinelsRepliedAt } = fence;
   const needs = CONFIRM_NEEDS;
-  const answers = 'too few replicas confirm writes, but a majority of the Sentinels replies';
-  if (reassuredAt !== undefined && now - reassuredAt < CONFIRM_INTERVAL_MS) {
-    return { memory, orders: [], needs, why: answers, again: CONFIRM_INTERVAL_MS - (now - reassuredAt) };
+  const majorityReplies = 'too few replicas confirm writes, but a majority of the Sentinels replies';
+  if (sentinelsRepliedAt !== undefined && now - sentinelsRepliedAt < CONFIRM_INTERVAL_MS) {
+    return { memory, orders: [], needs, why: majorityReplies, again: CONFIRM_INTERVAL_MS - (now - sentinelsRepliedAt) };
   }
-  const doubtSince = fence.doubtSince ?? now;
-  const answering = countResponding(observed, doubtSince);
+  const unconfirmedSince = fence.unconfirmedSince ?? now;
+  const answering = countResponding(observed, unconfirmedSince);
   if (answering >= majority(plan.sentinels.length)) {
     // The Sentinels are polled again after the interval, because a partition can start at any time.
     return {
-      memory: { fence: { reassuredAt: now }, durable },
+      memory: { fence: { sentinelsRepliedAt: now }, durable },
       orders: [],
       needs,
-      why: answers,
+      why: majorityReplies,
       again: CONFIRM_INTERVAL_MS,
     };
   }
-  if (now - doubtSince < SENTINEL_REPLY_TIMEOUT_MS || confirmed.askedAt < doubtSince) {
+  if (now - unconfirmedSince < SENTINEL_REPLY_TIMEOUT_MS || confirmed.askedAt < unconfirmedSince) {
     return {
-      memory: { fence: { doubtSince }, durable },
+      memory: { fence: { unconfirmedSince }, durable },
       orders: [],
-      needs: { confirmed: 0, sentinels: now - doubtSince, own: CONFIRM_INTERVAL_MS },
+      needs: { confirmed: 0, sentinels: now - unconfirmedSince, own: CONFIRM_INTERVAL_MS },
       why: 'too few replicas confirm writes; querying the Sentinels',
       again: 50,
     };
   }
-  return raiseFence(observed, memory, answering, 'replicas-and-sentinel-majority-unreachable');
+  return fenceMaster(observed, memory, answering, 'replicas-and-sentinel-majority-unreachable');
 }
 
 /**
@@ -129,17 +129,23 @@ export function decideFence(observed: ObservedState, memory: FenceState, undistu
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
-  const going = { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
-  const isAgainst = (view?: MasterView) => view?.master === plan.me && isDown(view);
-  const isMet = now - server.since >= SENTINEL_RECONNECT_GRACE_MS;
-  if (!plan.strict || !isMet || !isAgainst(freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS)))
-    return going;
-  const against = [...sentinels.values()].filter((seen) => isAgainst(freshView(seen, now - SENTINEL_REPLY_TIMEOUT_MS)));
-  if (against.length < plan.sentinels.length) return { ...going, needs: { ...CONFIRM_NEEDS, sentinels: 50 } };
-  return raiseFence(observed, memory, against.length, 'all-sentinels-report-master-down');
+  const unfenced = { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
+  const seesMasterDown = (view?: MasterView) => view?.master === plan.me && isDown(view);
+  const isPastGrace = now - server.since >= SENTINEL_RECONNECT_GRACE_MS;
+  if (
+    !plan.strict ||
+    !isPastGrace ||
+    !seesMasterDown(freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS))
+  )
+    return unfenced;
+  const seeingDown = [...sentinels.values()].filter((seen) =>
+    seesMasterDown(freshView(seen, now - SENTINEL_REPLY_TIMEOUT_MS)),
+  );
+  if (seeingDown.length < plan.sentinels.length) return { ...unfenced, needs: { ...CONFIRM_NEEDS, sentinels: 50 } };
+  return fenceMaster(observed, memory, seeingDown.length, 'all-sentinels-report-master-down');
 }
 
-function raiseFence(
+function fenceMaster(
   { plan, now }: ObservedState,
   { durable }: FenceState,
   answering: number,
@@ -191,15 +197,19 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   const since = Math.max(fencedAt + 1, now - MAX_REPLICA_LAG_MS);
   const reported = reportedMaster(observed, since);
   const isSafe = reported.answered === 0 || (reported.master === plan.me && !reported.failoverInProgress);
-  const heardSince = isSafe && connected >= plan.minReplicas ? (memory.fence.heardSince ?? now) : undefined;
-  const isReassured = countSentinelsSeeingUp(observed, since) >= majority(plan.sentinels.length);
-  const isAlone =
-    heardSince !== undefined && now - heardSince >= SENTINEL_RECONNECT_GRACE_MS && !isSuspectedDown(observed, since);
-  const isConfirmed = memory.durable.switchoverEpoch === undefined;
-  if (isConfirmed && ((isSafe && isReassured) || isAlone)) return liftFence(memory, 'no longer isolated');
+  const replicasConnectedSince =
+    isSafe && connected >= plan.minReplicas ? (memory.fence.replicasConnectedSince ?? now) : undefined;
+  const majoritySeesUp = countSentinelsSeeingUp(observed, since) >= majority(plan.sentinels.length);
+  const isPastReconnectGrace =
+    replicasConnectedSince !== undefined &&
+    now - replicasConnectedSince >= SENTINEL_RECONNECT_GRACE_MS &&
+    !isSuspectedDown(observed, since);
+  const noOpenSwitchover = memory.durable.switchoverEpoch === undefined;
+  if (noOpenSwitchover && ((isSafe && majoritySeesUp) || isPastReconnectGrace))
+    return liftFence(memory, 'no longer isolated');
   const due = pausedAt === undefined || now - pausedAt >= PAUSE_RENEWAL_MS;
   return {
-    memory: { fence: { fencedAt, pausedAt: due ? now : pausedAt, heardSince }, durable: memory.durable },
+    memory: { fence: { fencedAt, pausedAt: due ? now : pausedAt, replicasConnectedSince }, durable: memory.durable },
     orders: due ? [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }] : [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',

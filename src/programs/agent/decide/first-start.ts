@@ -12,7 +12,7 @@ export function isFirstStart({ observed, reported, memory }: StartContext): bool
   if (plan.ordinal !== 0) return false;
   return (
     reported.epoch === 0 ||
-    (reported.epoch === 1 && ((plan.persistent && data.firstStart) || memory.noting !== undefined))
+    (reported.epoch === 1 && ((plan.persistent && data.firstStart) || memory.firstStartProgress !== undefined))
   );
 }
 
@@ -24,49 +24,49 @@ export function isFirstStart({ observed, reported, memory }: StartContext): bool
 export function recordFirstStart(context: StartContext, memory: StartMemory): Step<StartMemory> {
   const { observed, reported, nextNumber } = context;
   const { plan, now, results } = observed;
-  const { noting } = memory;
-  const quorate = majority(plan.sentinels.length);
+  const { firstStartProgress } = memory;
+  const required = majority(plan.sentinels.length);
   const announce = (): Step<StartMemory> => {
     const number = nextNumber();
     const orders: Order[] = [{ do: 'announce', master: plan.me, epoch: 1, number }];
     if (reported.epoch === 0) orders.unshift({ do: 'set-fact', fact: 'first-start', holds: true });
     return {
       ...wait(
-        { ...memory, noting: { phase: 'announce', number, since: now } },
+        { ...memory, firstStartProgress: { phase: 'announce', number, since: now } },
         'recording the first start in the Sentinels',
       ),
       orders,
     };
   };
-  if (!noting) {
-    if (reported.epoch === 1 && reported.votes >= quorate)
+  if (!firstStartProgress) {
+    if (reported.epoch === 1 && reported.votes >= required)
       return startMaster(context, memory, { reason: 'first-start' });
     return announce();
   }
-  const late = now - noting.since > 3000;
-  if (noting.phase === 'announce' && (late || results.has(noting.number))) {
+  const late = now - firstStartProgress.since > 3000;
+  if (firstStartProgress.phase === 'announce' && (late || results.has(firstStartProgress.number))) {
     const number = nextNumber();
     return {
       ...wait(
-        { ...memory, noting: { phase: 'flush', number, since: now } },
+        { ...memory, firstStartProgress: { phase: 'flush', number, since: now } },
         'waiting for the Sentinels to write the first start to disk',
       ),
       orders: [{ do: 'flush-sentinels', number }],
     };
   }
-  if (noting.phase === 'flush' && (late || results.has(noting.number))) {
+  if (firstStartProgress.phase === 'flush' && (late || results.has(firstStartProgress.number))) {
     return wait(
-      { ...memory, noting: { phase: 'look', number: 0, since: now } },
+      { ...memory, firstStartProgress: { phase: 'check', number: 0, since: now } },
       'checking that the Sentinels have recorded the first start',
       0,
     );
   }
-  if (noting.phase === 'look') {
-    const after = reportedMaster(observed, noting.since);
-    if (after.epoch === 1 && after.master === plan.me && after.votes >= quorate) {
+  if (firstStartProgress.phase === 'check') {
+    const after = reportedMaster(observed, firstStartProgress.since);
+    if (after.epoch === 1 && after.master === plan.me && after.votes >= required) {
       return startMaster(context, memory, { reason: 'first-start' });
     }
-    if (after.answered >= quorate && now - noting.since >= 300) return announce();
+    if (after.answered >= required && now - firstStartProgress.since >= 300) return announce();
   }
-  return wait(memory, `${reported.votes} Sentinels have recorded the first start, and ${quorate} are required`, 50);
+  return wait(memory, `${reported.votes} Sentinels have recorded the first start, and ${required} are required`, 50);
 }

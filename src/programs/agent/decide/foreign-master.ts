@@ -23,7 +23,7 @@ const POLL_NEEDS: PollNeeds = { sentinels: 200, servers: 200 };
 
 export interface ForeignMasterMemory {
   /** Whether a majority of the Sentinels has reported this server as master since it became master. */
-  readonly wasNamed?: boolean;
+  readonly wasReported?: boolean;
   /**
    * The replicas of this master that are not among the configured servers. During a scale-up, these are the new
    * servers.
@@ -54,7 +54,7 @@ export interface ForeignMasterMemory {
 export function decideForeignMaster(
   observed: ObservedState,
   before: ForeignMasterMemory,
-  undisturbed: boolean,
+  noSwitchover: boolean,
   nextNumber: () => number,
 ): Step<ForeignMasterMemory> {
   const { now, plan } = observed;
@@ -63,11 +63,11 @@ export function decideForeignMaster(
   const memory = withNewReplicas(observed, before, info);
   const { master, votes } = reportedMaster(observed, now - REPLY_MAX_AGE_MS);
   const { newReplicas } = memory;
-  if (master === undefined || plan.servers.includes(master) || newReplicas?.includes(master) || !undisturbed) {
-    const wasNamed = memory.wasNamed || (master === plan.me && votes >= majority(plan.sentinels.length));
-    return idle({ wasNamed, newReplicas }, 'no repair is needed');
+  if (master === undefined || plan.servers.includes(master) || newReplicas?.includes(master) || !noSwitchover) {
+    const wasReported = memory.wasReported || (master === plan.me && votes >= majority(plan.sentinels.length));
+    return idle({ wasReported, newReplicas }, 'no repair is needed');
   }
-  if (!memory.wasNamed) return idle(memory, `${master} may have been promoted before this agent started`);
+  if (!memory.wasReported) return idle(memory, `${master} may have been promoted before this agent started`);
   if (memory.since === undefined) {
     const log = [event('foreign-master', { master })];
     return { ...idle({ ...memory, since: now }, `${master} is not a member`, { servers: 0 }), log, again: 50 };
@@ -110,10 +110,10 @@ function repair(
   const { now, plan } = observed;
   const step = stepElection(
     observed,
-    memory.election ?? { ...newElection(observed, plan.me), isSettling: true },
+    memory.election ?? { ...newElection(observed, plan.me), isRepair: true },
     nextNumber,
   );
-  if (step.outcome === 'going') {
+  if (step.outcome === 'pending') {
     const { election, orders, needs, why } = step;
     return { memory: { ...memory, election }, orders, needs, why, again: 50 };
   }

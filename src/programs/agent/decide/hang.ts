@@ -55,16 +55,16 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
   const infoSilence = now - seen.pendingSince;
   const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
   const limit = plan.strict && seenAsMaster ? plan.maxLag : HANG_TIMEOUT_MS;
-  const due = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
-  if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...due, memory };
+  const waiting = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
+  if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory };
   const runs = runningSince(observed, memory);
   const watching: HangMemory = { ...memory, runs };
-  if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...due, memory: watching };
-  if (memory.endedAt !== undefined && now - memory.endedAt < KILL_RETRY_MS) {
+  if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory: watching };
+  if (memory.killedAt !== undefined && now - memory.killedAt < KILL_RETRY_MS) {
     return { memory: watching, orders: [], needs: {}, why: 'the server was killed', again: 200 };
   }
   return {
-    memory: { endedAt: now },
+    memory: { killedAt: now },
     orders: [{ do: 'end-server' }],
     needs: {},
     why: 'the server hangs',
@@ -73,8 +73,8 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
 }
 
 function runningSince({ now, realNow }: ObservedState, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
-  const ahead = realNow - now;
+  const stalledMs = realNow - now;
   // `runs` may date from an earlier time when the server did not reply. It still applies only if the agent has not
   // stalled since.
-  return runs !== undefined && ahead - runs.ahead < STALL_THRESHOLD_MS ? runs : { since: now, ahead };
+  return runs !== undefined && stalledMs - runs.stalledMs < STALL_THRESHOLD_MS ? runs : { since: now, stalledMs };
 }

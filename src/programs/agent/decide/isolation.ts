@@ -61,21 +61,21 @@ function whileConnected(
   info: ServerInfo,
 ): Step<IsolationState> {
   const { now, plan } = observed;
-  const isAlone =
+  const isIsolated =
     countReachable(observed, 'sentinels') < majority(plan.sentinels.length) &&
     countReachable(observed, 'servers') < majority(plan.servers.length);
-  const isLeftOut =
+  const isLinkBroken =
     plan.strict &&
     !info.linkUp &&
     freshInfo(observed.servers.get(info.master), now - 2 * ISOLATION_POLL_MS)?.role === 'master';
-  if (!(isAlone || isLeftOut) || info.priority === 0)
+  if (!(isIsolated || isLinkBroken) || info.priority === 0)
     return idle({ cutOff: EMPTY_MEMORY, durable }, 'the master is unreachable');
-  const aloneSince = cutOff.aloneSince ?? now;
-  if (now - aloneSince < ISOLATION_TIMEOUT_MS)
+  const isolatedSince = cutOff.isolatedSince ?? now;
+  if (now - isolatedSince < ISOLATION_TIMEOUT_MS)
     return {
       ...idle(
-        { cutOff: { aloneSince }, durable },
-        isAlone ? 'no other member replies' : 'the master replies, but the replication link is down',
+        { cutOff: { isolatedSince }, durable },
+        isIsolated ? 'no other member replies' : 'the master replies, but the replication link is down',
       ),
       again: ISOLATION_POLL_MS,
     };
@@ -90,26 +90,27 @@ function whileIsolated(
   const { now, plan } = observed;
   const { orderedAt } = cutOff;
   // Only an INFO from after the last order shows whether that order took effect.
-  const isSeen = orderedAt === undefined || infoAt(observed) - orderedAt >= ISOLATION_POLL_MS;
-  const stayOut = (why: string, backSince?: number): Step<IsolationState> =>
-    info.priority > 0 && isSeen
-      ? setPriority(observed, 0, { backSince }, durable, 'isolated')
-      : { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
-  if (countReachable(observed, 'sentinels') < majority(plan.sentinels.length)) return stayOut('isolated');
+  const isInfoCurrent = orderedAt === undefined || infoAt(observed) - orderedAt >= ISOLATION_POLL_MS;
+  const stayIsolated = (why: string, reconnectedSince?: number): Step<IsolationState> =>
+    info.priority > 0 && isInfoCurrent
+      ? setPriority(observed, 0, { reconnectedSince }, durable, 'isolated')
+      : { ...idle({ cutOff: { orderedAt, reconnectedSince }, durable }, why), again: ISOLATION_POLL_MS };
+  if (countReachable(observed, 'sentinels') < majority(plan.sentinels.length)) return stayIsolated('isolated');
   const all = otherServers(observed).map((address) =>
     freshInfo(observed.servers.get(address), now - ISOLATION_TIMEOUT_MS),
   );
-  const isBetter = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
-  if (isBetter) return stayOut('was isolated, and another server is more up to date');
-  const backSince = cutOff.backSince ?? now;
+  const hasBetterServer = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
+  if (hasBetterServer) return stayIsolated('was isolated, and another server is more up to date');
+  const reconnectedSince = cutOff.reconnectedSince ?? now;
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
-  if (!isBest && now - backSince < REJOIN_WAIT_MS)
-    return stayOut('was isolated, and is waiting for servers that may be more up to date', backSince);
+  if (!isBest && now - reconnectedSince < REJOIN_WAIT_MS)
+    return stayIsolated('was isolated, and is waiting for servers that may be more up to date', reconnectedSince);
   const why = isBest ? 'most-up-to-date' : 'no-better-replica-reachable';
-  if (!isSeen) return { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
+  if (!isInfoCurrent)
+    return { ...idle({ cutOff: { orderedAt, reconnectedSince }, durable }, why), again: ISOLATION_POLL_MS };
   return info.priority > 0
     ? idle(endIsolation(durable), why)
-    : setPriority(observed, PROMOTABLE_PRIORITY, { backSince }, durable, why);
+    : setPriority(observed, PROMOTABLE_PRIORITY, { reconnectedSince }, durable, why);
 }
 
 /**

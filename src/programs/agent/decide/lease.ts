@@ -21,7 +21,7 @@ const STALL_THRESHOLD_MS = 10;
 export interface LeaseState {
   readonly lease: LeaseMemory;
   /** Whether the lease has just expired on a writable master, which must now be fenced. */
-  readonly hasRunOut: boolean;
+  readonly mustFence: boolean;
 }
 
 /**
@@ -46,21 +46,21 @@ export function decideLease(
   mayWrite: boolean,
   nextNumber: () => number,
 ): Step<LeaseState> {
-  const kept = (why: string): Step<LeaseState> => idle({ lease, hasRunOut: false }, why);
-  if (!observed.plan.detectNodeLoss) return kept('leases are off in this topology');
+  const unchanged = (why: string): Step<LeaseState> => idle({ lease, mustFence: false }, why);
+  if (!observed.plan.detectNodeLoss) return unchanged('leases are off in this topology');
   const isMaster = runningInfo(observed)?.role === 'master';
   if (hasExpired(observed, lease)) {
-    const hasRunOut = isMaster && mayWrite;
-    const log = hasRunOut ? [event('fenced', { reason: 'lease-expired' })] : [];
-    return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease expired'), log, again: 1 };
+    const mustFence = isMaster && mayWrite;
+    const log = mustFence ? [event('fenced', { reason: 'lease-expired' })] : [];
+    return { ...idle({ lease: { refuses: true }, mustFence }, 'the lease expired'), log, again: 1 };
   }
   if (!isMaster || !mayWrite) {
     const why = 'not a writable master';
     const { number, refuses } = lease;
-    if (number === undefined && (isMaster || !refuses)) return kept(why);
+    if (number === undefined && (isMaster || !refuses)) return unchanged(why);
     const left = isMaster ? { refuses } : {};
     return {
-      memory: { lease: left, hasRunOut: false },
+      memory: { lease: left, mustFence: false },
       orders: [{ do: 'end-lease', mayWrite: !isMaster }],
       needs: {},
       why,
@@ -69,7 +69,7 @@ export function decideLease(
   // Allow writes without waiting for a renewal, because on a slow network no confirmation may arrive in time.
   if (lease.refuses) {
     return {
-      ...idle({ lease: {}, hasRunOut: false }, 'the fence is lifted'),
+      ...idle({ lease: {}, mustFence: false }, 'the fence is lifted'),
       orders: [{ do: 'end-lease', mayWrite: true }],
       again: 1,
     };
@@ -100,17 +100,17 @@ function renew(
   // `now` excludes stalls, so a confirmation from before a stall is older than it appears.
   const stalledMs = realNow - now;
   if (lease.stalledMs === undefined || stalledMs - lease.stalledMs > STALL_THRESHOLD_MS) {
-    const memory = { lease: { ...lease, assuredAt: now - 1, stalledMs }, hasRunOut: false };
+    const memory = { lease: { ...lease, verifiedAt: now - 1, stalledMs }, mustFence: false };
     return idle(memory, 'waiting for a new confirmation from the replicas', { confirmed: 0 });
   }
   const confirmedAt = confirmed && confirmed.replicas >= plan.minReplicas ? confirmed.askedAt : -Infinity;
-  const assuredAt = Math.max(confirmedAt, fence.reassuredAt ?? -Infinity);
-  const ms = Math.floor(LEASE_MS - (now - assuredAt));
-  if (assuredAt <= (lease.assuredAt ?? -Infinity) || ms < CONFIRM_INTERVAL_MS)
-    return idle({ lease, hasRunOut: false }, 'checking that the replicas confirm writes', needs);
+  const verifiedAt = Math.max(confirmedAt, fence.sentinelsRepliedAt ?? -Infinity);
+  const ms = Math.floor(LEASE_MS - (now - verifiedAt));
+  if (verifiedAt <= (lease.verifiedAt ?? -Infinity) || ms < CONFIRM_INTERVAL_MS)
+    return idle({ lease, mustFence: false }, 'checking that the replicas confirm writes', needs);
   const number = nextNumber();
   return {
-    memory: { lease: { assuredAt, number, stalledMs, endsAt: realNow + ms }, hasRunOut: false },
+    memory: { lease: { verifiedAt, number, stalledMs, endsAt: realNow + ms }, mustFence: false },
     orders: [{ do: 'hold-lease', ms, refuseMs: MIN_WRITE_BLOCK_MS, number }],
     needs,
     why: 'the lease is renewed',

@@ -57,7 +57,7 @@ export interface MaintenanceState {
 export function decideMaintenance(
   observed: ObservedState,
   memory: MaintenanceState,
-  undisturbed: boolean,
+  isWritable: boolean,
 ): Step<MaintenanceState> {
   const info = runningInfo(observed);
   if (!info) {
@@ -73,7 +73,7 @@ export function decideMaintenance(
     };
   }
   return info.role === 'master'
-    ? maintainMaster(observed, memory, info, undisturbed)
+    ? maintainMaster(observed, memory, info, isWritable)
     : maintainReplica(observed, memory, info);
 }
 
@@ -81,7 +81,7 @@ function maintainMaster(
   observed: ObservedState,
   { maintenance, durable }: MaintenanceState,
   info: ServerInfo,
-  undisturbed: boolean,
+  isWritable: boolean,
 ): Step<MaintenanceState> {
   const orders: Order[] = [];
   const log: AgentEvent[] = [];
@@ -98,19 +98,22 @@ function maintainMaster(
   if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
   let mark = maintenance.mark;
   let why = 'master';
-  if (observed.plan.persistent && undisturbed && !info.loading) {
+  if (observed.plan.persistent && isWritable && !info.loading) {
     const reported = reportedMaster(observed, observed.now - VIEW_MAX_AGE_MS);
-    const mine = reported.master === observed.plan.me && reported.votes >= majority(observed.plan.sentinels.length);
+    const isReportedMaster =
+      reported.master === observed.plan.me && reported.votes >= majority(observed.plan.sentinels.length);
     // The time before the first election counts as epoch 1, as it does for Sentinels that have seen data.
     const epoch = Math.max(1, reported.epoch);
     // Only an INFO from after the last mark shows whether the data has changed since.
-    const newer = mark && infoAt(observed) - mark.at >= STEADY_POLL_MS * MIN_POLL_GAP_FRACTION;
+    const hasNewerInfo = mark && infoAt(observed) - mark.at >= STEADY_POLL_MS * MIN_POLL_GAP_FRACTION;
     // After a full sync or a rewrite, a file contains no mark until the next one is written.
     const replicas = info.replicas.filter(({ online }) => online).map(({ address }) => address);
-    const others = mark?.replicas.length !== replicas.length || replicas.some((one) => !mark?.replicas.includes(one));
+    const haveReplicasChanged =
+      mark?.replicas.length !== replicas.length || replicas.some((one) => !mark?.replicas.includes(one));
     const idle = mark && observed.now - mark.at >= IDLE_MARK_MS;
-    const due = !mark || mark.epoch !== epoch || (newer && (info.changes !== mark.changes || others)) || idle;
-    if (mine && due) {
+    const due =
+      !mark || mark.epoch !== epoch || (hasNewerInfo && (info.changes !== mark.changes || haveReplicasChanged)) || idle;
+    if (isReportedMaster && due) {
       orders.push({ do: 'mark', epoch, offset: info.offset, id: observed.incarnation?.record?.id });
       mark = { epoch, changes: info.changes + MARK_CHANGES, replicas, at: observed.now };
       why = 'master, position mark written';
@@ -148,9 +151,9 @@ function maintainReplica(
   const needs: PollNeeds = { own: isReportedAsMaster(observed) ? 0 : pollMs, nearest: STEADY_POLL_MS };
   let { raisedAt } = maintenance;
   // In these cases a full sync may have finished between two polls.
-  const isNew =
+  const mayHaveFullSynced =
     durable.seenAsMaster || !durable.linked || (maintenance.role === 'replica' && maintenance.file === undefined);
-  const file = trackDataFile(observed.plan, maintenance, info, inSync, isNew);
+  const file = trackDataFile(observed.plan, maintenance, info, inSync, mayHaveFullSynced);
   orders.push(...file.orders);
   if (inSync) {
     if (durable.candidate) orders.push({ do: 'show-position' });
@@ -192,20 +195,20 @@ function maintainReplica(
  * the old data, although it has confirmed newer writes.
  *
  * @param isReady whether the server is a master or in sync
- * @param isNew whether a full sync may have happened since the last poll
+ * @param mayHaveFullSynced whether a full sync may have happened since the last poll
  */
 function trackDataFile(
   { persistent }: PodConfig,
   { file }: MaintenanceMemory,
   info: ServerInfo,
   isReady: boolean,
-  isNew: boolean,
+  mayHaveFullSynced: boolean,
 ): { orders: Order[]; holds: MaintenanceMemory['file'] } {
-  const isCopying = info.loading && info.syncing;
+  const isLoadingFullSync = info.loading && info.syncing;
   const isOutdated = file === 'copying' || file === 'outdated';
-  if (persistent && (isCopying || (isReady && info.rewriting && isNew && !isOutdated))) {
+  if (persistent && (isLoadingFullSync || (isReady && info.rewriting && mayHaveFullSynced && !isOutdated))) {
     const orders: Order[] = file === 'copying' ? [] : [{ do: 'set-fact', fact: 'outdated', holds: true }];
-    return { orders, holds: isCopying ? 'copying' : 'outdated' };
+    return { orders, holds: isLoadingFullSync ? 'copying' : 'outdated' };
   }
   if (isOutdated && (!isReady || info.rewriting)) return { orders: [], holds: 'outdated' };
   if (!isReady) return { orders: [], holds: undefined };

@@ -19,7 +19,7 @@ export interface Memory {
   readonly fence: FenceMemory;
   readonly lease: LeaseMemory;
   readonly nodeLoss: NodeLossMemory;
-  readonly otherSide: ClientRedirectMemory;
+  readonly clientRedirect: ClientRedirectMemory;
   readonly staleRole: StaleRoleMemory;
   readonly hang: HangMemory;
   readonly busy: BusyMemory;
@@ -36,7 +36,7 @@ export interface Memory {
   readonly resume: ResumeMemory;
   readonly held: BlockedConnectionsMemory;
   readonly sentinel: SentinelMemory;
-  readonly spinning: BusyLoopMemory;
+  readonly busyLoop: BusyLoopMemory;
   readonly waiting: WaitingMemory;
   readonly incarnationId: IncarnationIdMemory;
   readonly chain: ChainMemory;
@@ -75,7 +75,7 @@ export interface BusyMemory {
   readonly isConfirmed?: boolean;
   /** Which Sentinels have had their normal down-after restored. */
   readonly leftTo?: 'own' | 'all';
-  readonly endedAt?: number;
+  readonly killedAt?: number;
 }
 
 export interface StartMemory {
@@ -89,7 +89,11 @@ export interface StartMemory {
   /** Since when the master that the Sentinels report has been down while no replica is promotable. */
   readonly abandonedSince?: number;
   /** The progress of storing epoch 1 in the Sentinels, which a new topology must do before its master starts. */
-  readonly noting?: { readonly phase: 'announce' | 'flush' | 'look'; readonly number: number; readonly since: number };
+  readonly firstStartProgress?: {
+    readonly phase: 'announce' | 'flush' | 'check';
+    readonly number: number;
+    readonly since: number;
+  };
   /** When the agent ordered the server to start. */
   readonly startedAt?: number;
 }
@@ -125,12 +129,12 @@ export interface IsolationMemory {
    * Since when the replica has been isolated. Either it reaches neither its master nor a majority of the servers or
    * Sentinels, or its replication link is down although the master replies to the agent.
    */
-  readonly aloneSince?: number;
+  readonly isolatedSince?: number;
   /**
    * Since when the replica has reached a majority of the Sentinels again, without finding a master or a server with a
    * higher offset.
    */
-  readonly backSince?: number;
+  readonly reconnectedSince?: number;
   /** When the agent last set the replica priority. */
   readonly orderedAt?: number;
 }
@@ -140,19 +144,19 @@ export interface FenceMemory {
    * Since when too few replicas have confirmed writes. Only Sentinel replies to later requests show that the master is
    * not isolated.
    */
-  readonly doubtSince?: number;
+  readonly unconfirmedSince?: number;
   /** When a majority of the Sentinels last replied while too few replicas confirmed. */
-  readonly reassuredAt?: number;
+  readonly sentinelsRepliedAt?: number;
   /** When the agent fenced the master by pausing its writes. `pausedAt` is when the pause was last renewed. */
   readonly fencedAt?: number;
   readonly pausedAt?: number;
   /** Since when enough replicas have been connected to the fenced master again. */
-  readonly heardSince?: number;
+  readonly replicasConnectedSince?: number;
 }
 
 export interface LeaseMemory {
   /** When the agent sent the request whose reply allowed the last renewal. The next renewal needs a later request. */
-  readonly assuredAt?: number;
+  readonly verifiedAt?: number;
   /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
   readonly stalledMs?: number;
   /** When the lease expires, on the `realNow` clock. */
@@ -171,13 +175,13 @@ export interface NodeLossMemory {
    * Describes the response to a connection attempt to the master's node. While it is set, no more attempts are made.
    * The next lease renewal clears it.
    */
-  readonly answer?: string;
+  readonly probeResult?: string;
   /** When the agent last restored the local Sentinel's down-after. */
   readonly restoredAt?: number;
   /** The connection probes sent to the master's node. */
   readonly probes?: readonly { readonly number: number; readonly at: number }[];
   /** When the agent declared the node lost. */
-  readonly saidAt?: number;
+  readonly declaredLostAt?: number;
 }
 
 export interface ClientRedirectMemory {
@@ -188,13 +192,13 @@ export interface ClientRedirectMemory {
   /** When the agent last disconnected the clients. */
   readonly droppedAt?: number;
   /** Whether the local Sentinel is being kept down. */
-  readonly isAway?: boolean;
+  readonly isSentinelStopped?: boolean;
 }
 
 export interface HangMemory {
-  readonly endedAt?: number;
+  readonly killedAt?: number;
   /** Since when the agent has run without a stall, and its total stall time (`realNow - now`) at that moment. */
-  readonly runs?: { readonly since: number; readonly ahead: number };
+  readonly runs?: { readonly since: number; readonly stalledMs: number };
 }
 
 export interface DemotionMemory {
@@ -204,7 +208,7 @@ export interface DemotionMemory {
   /** When the agent last sent REPLICAOF. */
   readonly orderedAt?: number;
   /** The local server's last promotion: its previous master, the Sentinels' epoch at that time, and the time. */
-  readonly turned?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
+  readonly lastPromotion?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
 }
 
 export interface Election {
@@ -216,12 +220,12 @@ export interface Election {
   /** The number of the order that requested the votes. */
   readonly number: number;
   /** The agent's total stall time (`realNow - now`) when the election began, in milliseconds. */
-  readonly ahead: number;
+  readonly stalledMs: number;
   /**
    * Whether the election repairs Sentinels that report the wrong master. Each Sentinel is then asked to vote on
    * replacing the master that it currently reports, instead of `old`.
    */
-  readonly isSettling?: boolean;
+  readonly isRepair?: boolean;
 }
 
 /** A failover that this agent leads. */
@@ -235,7 +239,7 @@ export interface Failover {
   /** The replicas to detach before the promotion, because the old master may still be alive. */
   readonly followers: readonly MemberAddress[];
   /** The numbers of the orders that detach the replicas. */
-  readonly leaving: readonly number[];
+  readonly detachOrders: readonly number[];
 }
 
 /** A completed promotion, which the agent keeps announcing until a majority of the Sentinels reports it. */
@@ -243,13 +247,13 @@ export interface CompletedPromotion {
   readonly chosen: MemberAddress;
   readonly epoch: number;
   readonly since: number;
-  readonly toldAt: number;
+  readonly announcedAt: number;
 }
 
 export interface CrashMemory {
   /** When the agent first saw the local server refuse connections. */
   readonly goneAt?: number;
-  readonly switching?: Failover;
+  readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
   /** A promotion that was ordered but not confirmed. It may still take effect. */
   readonly ordered?: { readonly chosen: MemberAddress; readonly epoch: number };
@@ -280,15 +284,15 @@ export interface DisagreementMemory {
   /** The result of the election, while it is being announced. */
   readonly announced?: CompletedPromotion;
   /** The disagreement that was last logged, so that it is logged only once. */
-  readonly said?: string;
+  readonly logged?: string;
 }
 
 export interface TakeoverMemory {
   /** Since when a majority of the Sentinels has considered the master down, with none elected for a failover. */
   readonly downSince?: number;
   /** Since when this agent has waited for the agent of a more up-to-date replica. */
-  readonly leftSince?: number;
-  readonly switching?: Failover;
+  readonly deferredSince?: number;
+  readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
@@ -304,10 +308,10 @@ export interface CandidacyMemory {
   /** Since when this replica has waited for a master that it never synced with. */
   readonly waitingSince?: number;
   /** Since when the server has been a candidate for master. */
-  readonly standingSince?: number;
+  readonly candidateSince?: number;
   /** The master that the Sentinels report, and since when. */
-  readonly named?: { readonly master: MemberAddress; readonly since: number };
-  readonly switching?: Failover;
+  readonly reported?: { readonly master: MemberAddress; readonly since: number };
+  readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
@@ -315,7 +319,7 @@ export interface CandidacyMemory {
 
 export interface BlockedConnectionsMemory {
   /** When the Sentinels' blocked connections were last closed, or else when the pause began. */
-  readonly freedAt?: number;
+  readonly closedAt?: number;
   /**
    * Identifies, by its start time, the server process that is shutting down after a switchover. That process may still
    * be waiting for its replicas.
@@ -335,19 +339,19 @@ export interface SentinelMemory {
   readonly seesDown?: boolean;
   readonly startedAt?: number;
   /** When the agent noticed that the local Sentinel's down-after is still raised because of a long script. */
-  readonly waitsSince?: number;
+  readonly raisedForScriptSince?: number;
   /** When the agent raised the down-after of the newly started Sentinel. */
-  readonly patientSince?: number;
+  readonly graceSince?: number;
   /** Since when the master has replied to the agent but not to the local Sentinel. */
-  readonly answersSince?: number;
+  readonly masterRepliesSince?: number;
   /**
    * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
    * milliseconds. It doubles with each reset.
    */
   readonly reconnectAfter?: number;
   /** When the agent last killed the Sentinel. */
-  readonly endedAt?: number;
-  readonly hadDataSigned: boolean;
+  readonly killedAt?: number;
+  readonly hadDataRecorded: boolean;
 }
 
 export interface BusyLoopMemory {
@@ -364,7 +368,7 @@ export interface WaitingMemory {
   /** When the reason last changed. */
   readonly changedAt?: number;
   /** The recently logged reasons, newest first. */
-  readonly said?: readonly { readonly reason: string; readonly at: number }[];
+  readonly logged?: readonly { readonly reason: string; readonly at: number }[];
 }
 
 export const CPU_SAMPLE_INTERVAL_MS = 1000;
@@ -379,7 +383,7 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     fence: {},
     lease: {},
     nodeLoss: {},
-    otherSide: {},
+    clientRedirect: {},
     staleRole: {},
     hang: {},
     busy: {},
@@ -395,8 +399,8 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     switchover: {},
     resume: {},
     held: {},
-    sentinel: { hadDataSigned: false },
-    spinning: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: -Infinity },
+    sentinel: { hadDataRecorded: false },
+    busyLoop: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: -Infinity },
     waiting: { since: -Infinity },
     incarnationId: {},
     chain: {},

@@ -58,7 +58,12 @@ export function decideNodeLoss(
   const info = runningInfo(observed);
   const master = info?.role === 'replica' && info.master !== plan.me ? info.master : undefined;
   const since = master === memory.master ? memory.since : now;
-  if (master === undefined || lease === undefined || master !== memory.master || now - lease.heardAt < PROBE_AFTER_MS) {
+  if (
+    master === undefined ||
+    lease === undefined ||
+    master !== memory.master ||
+    now - lease.renewedAt < PROBE_AFTER_MS
+  ) {
     const orders: Order[] = [];
     let { restoredAt } = memory;
     if (isNodeLost(memory) || isStillLowered(observed, memory)) {
@@ -68,11 +73,11 @@ export function decideNodeLoss(
     return { memory: { master, since, restoredAt }, orders, needs: WATCH_NEEDS, why: 'the master is reachable' };
   }
   if (isNodeLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT_NEEDS);
-  if (memory.answer) return idle(memory, memory.answer);
+  if (memory.probeResult) return idle(memory, memory.probeResult);
   const heldSince = Math.max(lease.steadySince, since ?? now);
-  if (lease.heardAt - heldSince < LEASE_TRUST_AFTER_MS)
+  if (lease.renewedAt - heldSince < LEASE_TRUST_AFTER_MS)
     return idle(memory, 'the master has not held its lease for long enough');
-  return probeNode(observed, memory, master, now - lease.heardAt, nextNumber);
+  return probeNode(observed, memory, master, now - lease.renewedAt, nextNumber);
 }
 
 /**
@@ -87,25 +92,25 @@ function probeNode(
   observed: ObservedState,
   memory: NodeLossMemory,
   master: MemberAddress,
-  silent: number,
+  silentMs: number,
   nextNumber: () => number,
 ): Step<NodeLossMemory> {
   const { plan, now, results } = observed;
   const { probes = [] } = memory;
-  const result = probes.map(({ number }) => results.get(number)).find((ended) => ended !== undefined);
+  const result = probes.map(({ number }) => results.get(number)).find((outcome) => outcome !== undefined);
   if (result !== undefined) {
-    const answer =
+    const probeResult =
       result === 'done' ? "the master's node responds" : "the network returned an error for the master's node";
-    return idle({ ...memory, answer }, answer);
+    return idle({ ...memory, probeResult }, probeResult);
   }
   const unanswered = probes.filter(({ at }) => now - at >= PROBE_TIMEOUT_MS).length;
-  if (silent >= LEASE_EXPIRED_MS && unanswered >= MIN_PROBES) {
+  if (silentMs >= LEASE_EXPIRED_MS && unanswered >= MIN_PROBES) {
     return {
-      memory: { ...memory, saidAt: now },
+      memory: { ...memory, declaredLostAt: now },
       orders: [{ do: 'set-down-after', ms: NODE_LOST_DOWN_AFTER_MS, of: 'own' }],
       needs: URGENT_NEEDS,
       why: "the master's node is lost",
-      log: [event('node-lost', { master, silentMs: Math.round(silent), attempts: probes.length })],
+      log: [event('node-lost', { master, silentMs: Math.round(silentMs), attempts: probes.length })],
       again: PROBE_INTERVAL_MS,
     };
   }
@@ -131,6 +136,6 @@ const URGENT_NEEDS = { sentinels: 50, own: 50 };
  * Whether this agent has declared the master's node lost. If so, a failover may start even though the replica has
  * recently received data from the master.
  */
-export function isNodeLost({ saidAt }: NodeLossMemory): boolean {
-  return saidAt !== undefined;
+export function isNodeLost({ declaredLostAt }: NodeLossMemory): boolean {
+  return declaredLostAt !== undefined;
 }

@@ -224,7 +224,7 @@ export interface ObservedState {
   /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   readonly confirmPendingSince?: number;
   /** On a replica: when the master's last lease renewal arrived, and since when renewals have arrived without a gap. */
-  readonly lease?: { readonly heardAt: number; readonly steadySince: number };
+  readonly lease?: { readonly renewedAt: number; readonly steadySince: number };
   /** Since when the local server has replied BUSY, because it runs a script, a function or a module command. */
   readonly busySince?: number;
   /**
@@ -233,7 +233,7 @@ export interface ObservedState {
    */
   readonly clientsDisconnected?: ClientsDisconnected;
   /** When the preStop hook requested a switchover. */
-  readonly handOverAsked?: number;
+  readonly stopRequestedAt?: number;
   /** The latest request from `cdkrs switchover`. */
   readonly switchover?: ReceivedSwitchover;
   /** Whether a proxy polls this agent to find the master. */

@@ -15,11 +15,11 @@ export interface PasswordSurvey {
   readonly password: string;
   readonly askedAt: number;
   /** The peers that rejected the password. */
-  readonly refusers: readonly string[];
+  readonly rejectedBy: readonly string[];
   /** The peers that did not reply. */
   readonly unanswered: readonly string[];
   /** Whether the master accepts this password and rejects the one in use. */
-  readonly masterInsists: boolean;
+  readonly masterAcceptsOnlyNew: boolean;
   /** Whether the local Sentinel considers a peer down. */
   readonly seesDown: boolean;
 }
@@ -41,7 +41,7 @@ export interface PasswordObservation {
   readonly used: string;
   readonly accepted?: string;
   /** The rotation step that the pod's server and Sentinel have each applied since the passwords last changed. */
-  readonly told: ReadonlyMap<PasswordProcess, PasswordStepName>;
+  readonly appliedSteps: ReadonlyMap<PasswordProcess, PasswordStepName>;
   /** The result of the latest attempt to log in to all servers and Sentinels. */
   readonly survey?: PasswordSurvey;
 }
@@ -50,7 +50,7 @@ export interface PasswordMemory {
   /** The rotation step that is being applied. Undefined after the agent restarts. */
   readonly step?: PasswordStepName;
   /** Whether the completion of the rotation step has been logged. */
-  readonly said: boolean;
+  readonly isLogged: boolean;
   /** The last logged reason why the Secret cannot be used. */
   readonly ignored?: string;
   /**
@@ -62,18 +62,18 @@ export interface PasswordMemory {
   /** Whether all peers accept the password in use, so that the agent can stop testing it. */
   readonly settled: boolean;
   /** The peers that rejected the password when it was last tested. */
-  readonly refusedBy: readonly string[];
+  readonly rejectedBy: readonly string[];
   /** Since when the local Sentinel has considered a peer down although all peers accept the password. */
   readonly seesDownSince?: number;
-  readonly looks: number;
+  readonly polls: number;
   /** The start time of the last password test (`PasswordSurvey`) that was evaluated. */
   readonly surveyedAt: number;
 }
 
 export type PasswordOrder =
   /** Saves both passwords, for every process that starts in this pod from now on. */
-  | { readonly do: 'put-in-force'; readonly used: string; readonly accepted: string }
-  | { readonly do: 'tell'; readonly part: PasswordProcess; readonly step: PasswordStepName }
+  | { readonly do: 'activate'; readonly used: string; readonly accepted: string }
+  | { readonly do: 'apply-step'; readonly part: PasswordProcess; readonly step: PasswordStepName }
   /** Tries the password on all servers and Sentinels. */
   | { readonly do: 'survey'; readonly password: string }
   /** Makes the local Sentinel open new connections and authenticate again. */
@@ -98,7 +98,7 @@ const FIRST_SURVEY_POLL = 5;
 const RECONNECT_AFTER_MS = 5000;
 
 export function newPasswordMemory(): PasswordMemory {
-  return { said: false, turn: 0, settled: false, refusedBy: [], looks: 0, surveyedAt: -Infinity };
+  return { isLogged: false, turn: 0, settled: false, rejectedBy: [], polls: 0, surveyedAt: -Infinity };
 }
 
 /**
@@ -140,11 +140,11 @@ export function decidePassword(
 ): PasswordStep {
   const { secret, used, accepted } = observed;
   if (secret.value === undefined) return ignore(memory, secret.fault ?? 'the Secret cannot be read');
-  const listening: PasswordMemory = memory.ignored === undefined ? memory : { ...memory, ignored: undefined };
+  const current: PasswordMemory = memory.ignored === undefined ? memory : { ...memory, ignored: undefined };
   if (secret.value !== used && secret.value !== accepted)
-    return activate(listening, used, secret.value, 'a new password');
-  if (secret.value === accepted) return accept(observed, listening, accepted, isPollDue);
-  return use(observed, listening, isPollDue);
+    return activate(current, used, secret.value, 'a new password');
+  if (secret.value === accepted) return accept(observed, current, accepted, isPollDue);
+  return use(observed, current, isPollDue);
 }
 
 function ignore(memory: PasswordMemory, fault: string): PasswordStep {
@@ -171,16 +171,16 @@ function accept(
     };
   }
   const surveyed: PasswordMemory = { ...applied, surveyedAt: survey.askedAt };
-  if (survey.masterInsists)
-    return changeUse(observed, surveyed, password, log, 'the master accepts only the new password');
+  if (survey.masterAcceptsOnlyNew)
+    return switchPassword(observed, surveyed, password, log, 'the master accepts only the new password');
   const unansweredSince = survey.unanswered.length > 0 ? (applied.unansweredSince ?? survey.askedAt) : undefined;
   const memory: PasswordMemory = { ...surveyed, unansweredSince };
-  if (survey.refusers.length > 0) {
+  if (survey.rejectedBy.length > 0) {
     return {
       memory: { ...memory, turn: 0 },
       orders,
       log,
-      why: `the new password is not accepted yet by ${survey.refusers.join(' ')}`,
+      why: `the new password is not accepted yet by ${survey.rejectedBy.join(' ')}`,
     };
   }
   if (unansweredSince !== undefined && now - unansweredSince < downAfter + SILENT_PEER_GRACE_MS) {
@@ -189,7 +189,7 @@ function accept(
   const turn = memory.turn + 1;
   if (turn <= POLLS_PER_TURN * ordinal)
     return { memory: { ...memory, turn }, orders, log, why: "waiting for this pod's turn" };
-  return changeUse(observed, memory, password, log, 'all members accept the new password');
+  return switchPassword(observed, memory, password, log, 'all members accept the new password');
 }
 
 function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: boolean): PasswordStep {
@@ -224,19 +224,19 @@ function reconnectSentinel(
   const { survey, used, downAfter } = observed;
   let memory = applied.memory;
   if (isPollDue) {
-    memory = { ...memory, looks: memory.looks + 1 };
+    memory = { ...memory, polls: memory.polls + 1 };
     // Survey rarely unless something is wrong, so that an absent peer is not polled all the time.
     const due =
-      memory.refusedBy.length > 0 ||
+      memory.rejectedBy.length > 0 ||
       memory.seesDownSince !== undefined ||
-      memory.looks % SURVEY_EVERY_POLLS === FIRST_SURVEY_POLL;
+      memory.polls % SURVEY_EVERY_POLLS === FIRST_SURVEY_POLL;
     if (due) orders.push({ do: 'survey', password: used });
   }
   if (survey?.password !== used || survey.askedAt <= memory.surveyedAt)
     return { memory, orders, log, why: 'one password', isStable: true };
-  const { refusers, unanswered } = survey;
-  const changed = memory.refusedBy.length > 0 && memory.refusedBy.join(' ') !== refusers.join(' ');
-  const allAccept = refusers.length === 0 && unanswered.length === 0;
+  const { rejectedBy, unanswered } = survey;
+  const changed = memory.rejectedBy.length > 0 && memory.rejectedBy.join(' ') !== rejectedBy.join(' ');
+  const allAccept = rejectedBy.length === 0 && unanswered.length === 0;
   const seesDownSince = allAccept && survey.seesDown ? (memory.seesDownSince ?? survey.askedAt) : undefined;
   const isStuck = seesDownSince !== undefined && survey.askedAt - seesDownSince >= RECONNECT_AFTER_MS;
   if (changed || isStuck) {
@@ -244,16 +244,16 @@ function reconnectSentinel(
     log.push(event('sentinel-reconnects', { reason: 'new-password-accepted' }));
   }
   const settled =
-    allAccept && !changed && !survey.seesDown && memory.looks * SECRET_POLL_MS > downAfter + SILENT_PEER_GRACE_MS;
-  const why = refusers.length > 0 ? `refused by ${refusers.join(' ')}` : 'one password';
+    allAccept && !changed && !survey.seesDown && memory.polls * SECRET_POLL_MS > downAfter + SILENT_PEER_GRACE_MS;
+  const why = rejectedBy.length > 0 ? `refused by ${rejectedBy.join(' ')}` : 'one password';
   const polled: PasswordMemory = {
     ...memory,
     settled,
-    refusedBy: refusers,
+    rejectedBy,
     seesDownSince: isStuck ? undefined : seesDownSince,
     surveyedAt: survey.askedAt,
   };
-  return { memory: polled, orders, log, why, isStable: refusers.length === 0 };
+  return { memory: polled, orders, log, why, isStable: rejectedBy.length === 0 };
 }
 
 /**
@@ -264,17 +264,18 @@ function reconnectSentinel(
 function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];
   const log: AgentEvent[] = [];
-  for (const part of observed.parts) if (observed.told.get(part) !== step) orders.push({ do: 'tell', part, step });
-  const begun: PasswordMemory = memory.step === step ? memory : { ...memory, step, said: false };
-  if (orders.length > 0 || begun.said) return { orders, log, memory: begun };
+  for (const part of observed.parts)
+    if (observed.appliedSteps.get(part) !== step) orders.push({ do: 'apply-step', part, step });
+  const begun: PasswordMemory = memory.step === step ? memory : { ...memory, step, isLogged: false };
+  if (orders.length > 0 || begun.isLogged) return { orders, log, memory: begun };
   const parts = observed.parts.join(',');
   log.push(
     step === 'accept' ? event('password-changed', { acceptedBy: parts }) : event('password-used', { by: parts }),
   );
-  return { orders, log, memory: { ...begun, said: true } };
+  return { orders, log, memory: { ...begun, isLogged: true } };
 }
 
-function changeUse(
+function switchPassword(
   observed: PasswordObservation,
   memory: PasswordMemory,
   used: string,
@@ -289,7 +290,7 @@ function changeUse(
 function activate({ surveyedAt }: PasswordMemory, used: string, accepted: string, why: string): PasswordStep {
   return {
     memory: { ...newPasswordMemory(), surveyedAt },
-    orders: [{ do: 'put-in-force', used, accepted }],
+    orders: [{ do: 'activate', used, accepted }],
     why,
   };
 }

@@ -11,7 +11,7 @@ export interface ClassifiedPeers {
    * The servers that are alive but do not report their role, because of a password or certificate error or a long
    * script. They may be master or promotable.
    */
-  readonly reserved: readonly MemberAddress[];
+  readonly opaque: readonly MemberAddress[];
   /** The servers that neither reply nor refuse connections. They may be master or promotable. */
   readonly silent: readonly MemberAddress[];
   /** The servers whose reply is still awaited. */
@@ -24,7 +24,7 @@ export interface ClassifiedPeers {
 export function classifyPeers(observed: ObservedState, since: number): ClassifiedPeers {
   let master: MemberAddress | undefined;
   let promotable: MemberAddress | undefined;
-  const reserved: MemberAddress[] = [];
+  const opaque: MemberAddress[] = [];
   const silent: MemberAddress[] = [];
   const unknown: MemberAddress[] = [];
   for (const address of otherServers(observed)) {
@@ -35,8 +35,8 @@ export function classifyPeers(observed: ObservedState, since: number): Classifie
       else if (info.priority > 0) promotable ??= address;
     } else if (observed.now - since >= REPLY_TIMEOUT_MS && isSilent(seen, observed.now)) silent.push(address);
     else if (!seen || seen.askedAt < since) unknown.push(address);
-    else if (isOpaque(seen)) reserved.push(address);
+    else if (isOpaque(seen)) opaque.push(address);
     else if (seen.contact !== 'refused') unknown.push(address);
   }
-  return { master, promotable, reserved, silent, unknown };
+  return { master, promotable, opaque, silent, unknown };
 }

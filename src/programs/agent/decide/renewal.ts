@@ -30,7 +30,7 @@ export interface RenewalObservation {
   /** The ID of the newest valid certificate in this pod. */
   readonly current: string;
   /** When the agent last asked the local server and the Sentinels which certificates they use. */
-  readonly lookedAt: number;
+  readonly polledAt: number;
   /** The ID of the certificate that the local server runs with. Undefined if it is not running or the ID is unknown. */
   readonly server?: string;
   readonly hasServer: boolean;
@@ -49,13 +49,13 @@ export interface RenewalMemory {
   /** The ID of the certificate that all of this pod's processes are known to use. */
   readonly settled?: string;
   /** The time of the last poll that was evaluated. */
-  readonly lookedAt: number;
+  readonly polledAt: number;
   /**
    * Since when it has been the local Sentinel's turn to restart. Its turn begins when all other Sentinels are healthy,
    * and those with lower ordinals use the new certificate.
    */
   readonly turnSince?: number;
-  readonly endedAt?: number;
+  readonly killedAt?: number;
 }
 
 export type RenewalOrder =
@@ -64,7 +64,7 @@ export type RenewalOrder =
   /** Sends SIGKILL to the local Sentinel, which restarts with the new certificate. */
   | { readonly do: 'end-sentinel' }
   /** Polls the certificates of the local server and all Sentinels. */
-  | { readonly do: 'look' };
+  | { readonly do: 'poll' };
 
 export type RenewalStep = BaseStep<RenewalMemory, RenewalOrder>;
 
@@ -84,7 +84,7 @@ const UNHEALTHY_WAIT_MS = 30_000;
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 export function newRenewalMemory(): RenewalMemory {
-  return { lookedAt: Number.NEGATIVE_INFINITY };
+  return { polledAt: Number.NEGATIVE_INFINITY };
 }
 
 /**
@@ -120,44 +120,44 @@ export function newRenewalMemory(): RenewalMemory {
  * Limitation: two renewals within a minute may restart two Sentinels at the same time.
  */
 export function decideRenewal(observed: RenewalObservation, memory: RenewalMemory): RenewalStep {
-  const { current, lookedAt, now } = observed;
+  const { current, polledAt, now } = observed;
   if (memory.settled === current && !observed.announcesAddresses) return { memory, orders: [], why: 'in use' };
-  if (lookedAt <= memory.lookedAt) {
-    return { memory, orders: [{ do: 'look' }], why: 'checking which processes use the certificate' };
+  if (polledAt <= memory.polledAt) {
+    return { memory, orders: [{ do: 'poll' }], why: 'checking which processes use the certificate' };
   }
-  const polled: RenewalMemory = { ...memory, lookedAt };
-  const orders: RenewalOrder[] = [{ do: 'look' }];
+  const polled: RenewalMemory = { ...memory, polledAt };
+  const orders: RenewalOrder[] = [{ do: 'poll' }];
   const log: AgentEvent[] = [];
-  const serverUses = !observed.hasServer || observed.server === current;
-  if (observed.hasServer && observed.server !== undefined && !serverUses) orders.unshift({ do: 'load' });
+  const isServerCurrent = !observed.hasServer || observed.server === current;
+  if (observed.hasServer && observed.server !== undefined && !isServerCurrent) orders.unshift({ do: 'load' });
   const own = observed.own === undefined ? undefined : observed.sentinels[observed.own];
-  const sentinelUses = own === undefined || (own.id === current && !observed.announcesAddresses);
-  if (sentinelUses) {
-    if (!serverUses) return { memory: polled, orders, log, why: 'the server is loading the certificate' };
+  const isSentinelCurrent = own === undefined || (own.id === current && !observed.announcesAddresses);
+  if (isSentinelCurrent) {
+    if (!isServerCurrent) return { memory: polled, orders, log, why: 'the server is loading the certificate' };
     return {
-      memory: { settled: current, lookedAt },
+      memory: { settled: current, polledAt },
       orders: [],
       log: [event('certificate-in-use', { id: current })],
       why: 'in use',
     };
   }
   if (own.id === undefined) return { memory: polled, orders, log, why: "the local Sentinel's certificate is unknown" };
-  const { endedAt } = memory;
-  if (endedAt !== undefined && now - endedAt < MIN_RESTART_INTERVAL_MS)
+  const { killedAt } = memory;
+  if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS)
     return { memory: polled, orders, log, why: 'the local Sentinel is restarting' };
-  const notYet = restartBlocker(observed, observed.own as number);
-  if (notYet !== undefined) return { memory: { ...polled, turnSince: undefined }, orders, log, why: notYet };
-  const turnSince = memory.turnSince ?? lookedAt;
+  const blocker = restartBlocker(observed, observed.own as number);
+  if (blocker !== undefined) return { memory: { ...polled, turnSince: undefined }, orders, log, why: blocker };
+  const turnSince = memory.turnSince ?? polledAt;
   // An agent cannot see whether other Sentinels report IP addresses, so the ordinal staggers those restarts.
   const turnMs =
     own.id === current ? HEALTHY_BEFORE_RESTART_MS * (1 + (observed.own as number)) : HEALTHY_BEFORE_RESTART_MS;
-  const areHealthy = observed.sentinels.every((one, place) => place === observed.own || isHealthy(one));
+  const areHealthy = observed.sentinels.every((one, ordinal) => ordinal === observed.own || isHealthy(one));
   const steadyMs = areHealthy ? turnMs : UNHEALTHY_WAIT_MS;
-  if (lookedAt - turnSince < steadyMs)
+  if (polledAt - turnSince < steadyMs)
     return { memory: { ...polled, turnSince }, orders, log, why: 'the local Sentinel restarts next' };
   const reason = own.id === current ? 'announces-ip-addresses' : 'new-certificate';
   return {
-    memory: { ...polled, turnSince: undefined, endedAt: now },
+    memory: { ...polled, turnSince: undefined, killedAt: now },
     orders: [{ do: 'end-sentinel' }, ...orders],
     log: [event('sentinel-killed', { reason, id: current })],
     why: 'the local Sentinel is restarting',
@@ -167,9 +167,9 @@ export function decideRenewal(observed: RenewalObservation, memory: RenewalMemor
 function restartBlocker({ sentinels, current }: RenewalObservation, own: number): string | undefined {
   const isAccepted = sentinels[own]?.untrusted !== true;
   // With the old certificate the local Sentinel may reach no peer, which only its restart repairs.
-  const isExcused = (place: number) => place === own && sentinels[place]?.id !== current;
-  const shaken = sentinels.find((one, place) => !isHealthy(one) && !isExcused(place));
-  if (shaken && isAccepted) return `waiting until ${shaken.address} replies and reports no member as down`;
+  const isExempt = (ordinal: number) => ordinal === own && sentinels[ordinal]?.id !== current;
+  const unhealthy = sentinels.find((one, ordinal) => !isHealthy(one) && !isExempt(ordinal));
+  if (unhealthy && isAccepted) return `waiting until ${unhealthy.address} replies and reports no member as down`;
   const before = sentinels.slice(0, own).find(({ id, away }) => id !== current && (isAccepted || !away));
   return before && `waiting for its turn, after ${before.address}`;
 }

@@ -49,15 +49,15 @@ export function selectBestReplica(
   { among, since, linked, slow, downAfterMs = 0 }: SelectionCriteria,
 ): ReplicaSelection {
   const slowNow = new Set(slow);
-  const lately = Math.max(since, observed.now - INFO_MAX_AGE_MS);
+  const recentSince = Math.max(since, observed.now - INFO_MAX_AGE_MS);
   let waiting: string | undefined;
   let best: { address: MemberAddress; offset: number } | undefined;
   for (const address of among) {
     const seen = observed.servers.get(address);
-    const info = freshInfo(seen, lately);
+    const info = freshInfo(seen, recentSince);
     if (!info) {
       if (observed.now - since >= SLOW_REPLY_MS && isSilent(seen, observed.now, SLOW_REPLY_MS)) slowNow.add(address);
-      if (isDown(observed, address, lately, observed.now - since >= downAfterMs)) continue;
+      if (isDown(observed, address, recentSince, observed.now - since >= downAfterMs)) continue;
       waiting ??= `no reply from ${address} yet`;
       continue;
     }

@@ -47,8 +47,8 @@ export class Round {
     for (const key in needs) {
       const kind = key as keyof PollNeeds;
       const age = needs[kind];
-      const observed = this.needs[kind];
-      if (age !== undefined && (observed === undefined || age < observed)) this.needs[kind] = age;
+      const shortest = this.needs[kind];
+      if (age !== undefined && (shortest === undefined || age < shortest)) this.needs[kind] = age;
     }
     this.names.push(name);
     this.reasons.push(step.why);
@@ -68,15 +68,15 @@ export class Round {
     if (reason === undefined) return memory.reason === undefined ? memory : { since: now };
     const since = memory.reason === undefined ? now : memory.since;
     const changedAt = memory.reason === reason ? (memory.changedAt ?? now) : now;
-    const logged = memory.said ?? [];
-    const saidAt = logged.find((one) => one.reason === reason)?.at ?? Number.NEGATIVE_INFINITY;
-    const isNew = now - changedAt >= LOG_WAITING_AFTER_MS && now - saidAt >= LOG_REPEAT_INTERVAL_MS;
+    const logged = memory.logged ?? [];
+    const loggedAt = logged.find((one) => one.reason === reason)?.at ?? Number.NEGATIVE_INFINITY;
+    const isNew = now - changedAt >= LOG_WAITING_AFTER_MS && now - loggedAt >= LOG_REPEAT_INTERVAL_MS;
     // Log at intervals even if the reason keeps changing.
-    const isMute = now - (logged[0]?.at ?? since) >= LOG_REPEAT_INTERVAL_MS;
-    if (!isNew && !isMute) return { reason, since, changedAt, said: logged };
+    const isLogOverdue = now - (logged[0]?.at ?? since) >= LOG_REPEAT_INTERVAL_MS;
+    if (!isNew && !isLogOverdue) return { reason, since, changedAt, logged };
     this.log.push(event('waiting', {}, reason));
     const before = logged.filter((one) => one.reason !== reason).slice(0, MAX_LOGGED_REASONS - 1);
-    return { reason, since, changedAt, said: [{ reason, at: now }, ...before] };
+    return { reason, since, changedAt, logged: [{ reason, at: now }, ...before] };
   }
 
   finish(memory: Memory): Decision {

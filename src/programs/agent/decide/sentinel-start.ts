@@ -28,7 +28,7 @@ export function startSentinel(observed: ObservedState, memory: SentinelSupervisi
       event('sentinel-state-restored', { master: state.master, epoch: state.configEpoch }),
     ]);
   }
-  return adopt(observed, remember(memory, { adoptingSince, startedAt: undefined }), adoptingSince);
+  return adopt(observed, withChanges(memory, { adoptingSince, startedAt: undefined }), adoptingSince);
 }
 
 /**
@@ -39,27 +39,27 @@ function adopt(observed: ObservedState, memory: SentinelSupervision, adoptingSin
   const { now, plan } = observed;
   const { heldUntil } = memory.sentinel;
   const isDelayed = heldUntil !== undefined && now < heldUntil;
-  const lately = Math.max(adoptingSince, now - 2000);
-  const others = surveyOthers(observed, isDelayed ? lately : (heldUntil ?? adoptingSince));
+  const recentSince = Math.max(adoptingSince, now - 2000);
+  const others = surveyOthers(observed, isDelayed ? recentSince : (heldUntil ?? adoptingSince));
   if (others.asking !== undefined) {
     return isDelayed ? delay(memory) : wait(memory, `querying ${others.asking}`, { sentinels: 200 });
   }
-  const reported = reportedMaster(observed, isDelayed ? lately : (heldUntil ?? lately), plan.nearest);
+  const reported = reportedMaster(observed, isDelayed ? recentSince : (heldUntil ?? recentSince), plan.nearest);
   const rejection = reported.answered === 0 ? rejectionBy(others) : undefined;
   if (rejection !== undefined) return wait(memory, rejection, { sentinels: 500 });
   const adopted = newest(memory.sentinel.adopted, reported);
   const seesDown = memory.sentinel.seesDown === true || others.seesDown;
   const mayBeElecting = seesDown || others.someUnreached;
-  if (mayBeElecting && isDelayed) return delay(remember(memory, { adopted, seesDown }));
+  if (mayBeElecting && isDelayed) return delay(withChanges(memory, { adopted, seesDown }));
   if (mayBeElecting && heldUntil === undefined) {
     const window = Math.min(plan.failoverTimeout, MAX_ELECTION_MS) + 1000;
-    const step = delay(remember(memory, { adopted, seesDown, heldUntil: now + window }));
+    const step = delay(withChanges(memory, { adopted, seesDown, heldUntil: now + window }));
     return {
       ...step,
       log: [event('sentinel-start-delayed', { seconds: window / 1000, reason: 'vote-record-may-be-lost' })],
     };
   }
-  return startAdopted(observed, remember(memory, NOT_ADOPTING), adopted, reported.answered);
+  return startAdopted(observed, withChanges(memory, NOT_ADOPTING), adopted, reported.answered);
 }
 
 type Adopted = SentinelMemory['adopted'];
@@ -92,7 +92,7 @@ function startAdopted(
   return start(observed, memory, adopted?.master ?? (plan.servers[0] as string), epochs, log);
 }
 
-function remember(memory: SentinelSupervision, changes: Partial<SentinelMemory>): SentinelSupervision {
+function withChanges(memory: SentinelSupervision, changes: Partial<SentinelMemory>): SentinelSupervision {
   return { ...memory, sentinel: { ...memory.sentinel, ...changes } };
 }
 
@@ -116,7 +116,7 @@ interface PeerSurvey {
   readonly seesDown: boolean;
 }
 
-/** Summarises the replies of the other Sentinels to requests sent after `since`. */
+/** Summarizes the replies of the other Sentinels to requests sent after `since`. */
 function surveyOthers(observed: ObservedState, since: number): PeerSurvey {
   const found = { denied: 0, untrusted: 0, someUnreached: false, seesDown: false };
   for (const address of observed.plan.sentinels) {
@@ -159,7 +159,7 @@ function start(
   const { leaderEpoch } = epochs;
   return {
     memory: {
-      sentinel: { ...memory.sentinel, startedAt: observed.now, patientSince: undefined },
+      sentinel: { ...memory.sentinel, startedAt: observed.now, graceSince: undefined },
       durable: { ...memory.durable, patient: true },
     },
     orders: [{ do: 'start-sentinel', master, configEpoch, leaderEpoch, currentEpoch }],

@@ -63,12 +63,12 @@ export function decideSentinel(observed: ObservedState, memory: SentinelSupervis
 /** Kills a hung Sentinel, unless that was ordered recently. */
 function killSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
   const { now } = observed;
-  const { endedAt } = memory.sentinel;
-  if (endedAt !== undefined && now - endedAt < SENTINEL_ORDER_RETRY_MS) {
+  const { killedAt } = memory.sentinel;
+  if (killedAt !== undefined && now - killedAt < SENTINEL_ORDER_RETRY_MS) {
     return { memory, orders: [], needs: { nearest: 1000 }, why: 'the local Sentinel was killed', again: 1000 };
   }
   return {
-    memory: { ...memory, sentinel: { ...memory.sentinel, endedAt: now } },
+    memory: { ...memory, sentinel: { ...memory.sentinel, killedAt: now } },
     orders: [{ do: 'end-sentinel' }],
     needs: { nearest: 1000 },
     why: 'the local Sentinel hangs',
@@ -97,7 +97,7 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
   const view = freshView(seen, Math.max(sentinel.since, now - 2500));
   if (sentinel.state !== 'running' || !view)
     return { memory, orders: [], needs: { nearest: 200 }, why: 'the local Sentinel does not reply yet' };
-  const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataSigned);
+  const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataRecorded);
   const needs: PollNeeds = hadData
     ? { nearest: memory.durable.patient ? 300 : 1000 }
     : { nearest: 300, replicas: 1000 };
@@ -111,7 +111,7 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
   };
   if (!hadData && view.hasLinkedReplica) {
     draft.orders.push({ do: 'set-fact', fact: 'had-data', holds: true });
-    draft.sentinel = { ...draft.sentinel, hadDataSigned: true };
+    draft.sentinel = { ...draft.sentinel, hadDataRecorded: true };
   }
   if (draft.durable.patient) awaitFirstContact(observed, view, hadData, draft);
   restoreDownAfter(observed, view, lastMasterReplyAt(seen), draft);
@@ -125,16 +125,17 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
  */
 function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean, draft: StepBuilder): void {
   const { now, plan } = observed;
-  const { patientSince, answersSince } = draft.sentinel;
+  const { graceSince, masterRepliesSince } = draft.sentinel;
   const isResponding = !view.met && isMasterResponding(observed, view.master);
   draft.why = 'the local Sentinel has not reached the master yet';
-  if (!isResponding && answersSince !== undefined) draft.sentinel = { ...draft.sentinel, answersSince: undefined };
-  if (patientSince === undefined) {
+  if (!isResponding && masterRepliesSince !== undefined)
+    draft.sentinel = { ...draft.sentinel, masterRepliesSince: undefined };
+  if (graceSince === undefined) {
     draft.orders.push({ do: 'set-down-after', ms: STARTUP_DOWN_AFTER_MS, of: 'own' });
-    draft.sentinel = { ...draft.sentinel, patientSince: now };
+    draft.sentinel = { ...draft.sentinel, graceSince: now };
     return;
   }
-  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER_EPOCH) && now - patientSince >= STARTUP_GRACE_MS;
+  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER_EPOCH) && now - graceSince >= STARTUP_GRACE_MS;
   if (isResponding || !(view.met || hasExpired)) {
     draft.needs.servers = 1000;
     if (isResponding) reconnectIfStuck(now, draft);
@@ -144,33 +145,33 @@ function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean
   if (view.downAfter !== busyDownAfter(plan))
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
   draft.durable = { ...draft.durable, patient: false };
-  draft.sentinel = { ...draft.sentinel, patientSince: undefined, reconnectAfter: undefined };
+  draft.sentinel = { ...draft.sentinel, graceSince: undefined, reconnectAfter: undefined };
   draft.why = view.met ? 'the local Sentinel has reached the master' : "the local Sentinel's grace period has expired";
 }
 
 /** Resets the Sentinel's links if it cannot reach a master that replies to this agent. */
 function reconnectIfStuck(now: number, draft: StepBuilder): void {
-  const { answersSince, reconnectAfter = STUCK_LINK_MS } = draft.sentinel;
-  if (answersSince === undefined) draft.sentinel = { ...draft.sentinel, answersSince: now };
-  else if (now - answersSince >= reconnectAfter) {
+  const { masterRepliesSince, reconnectAfter = STUCK_LINK_MS } = draft.sentinel;
+  if (masterRepliesSince === undefined) draft.sentinel = { ...draft.sentinel, masterRepliesSince: now };
+  else if (now - masterRepliesSince >= reconnectAfter) {
     draft.orders.push({ do: 'reconnect-sentinel' });
     draft.log.push(event('sentinel-reconnects', { reason: 'no-link-to-reachable-master' }));
     // The interval doubles, because the Sentinel may only be slow.
-    draft.sentinel = { ...draft.sentinel, answersSince: now, reconnectAfter: 2 * reconnectAfter };
+    draft.sentinel = { ...draft.sentinel, masterRepliesSince: now, reconnectAfter: 2 * reconnectAfter };
   }
 }
 
 /** Lowers a down-after that was raised for a long script, once the master replies to the Sentinel again. */
 function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: number, draft: StepBuilder): void {
-  const { waitsSince } = draft.sentinel;
+  const { raisedForScriptSince } = draft.sentinel;
   if (draft.durable.patient || view.downAfter !== busyDownAfter(plan)) {
-    if (waitsSince !== undefined) draft.sentinel = { ...draft.sentinel, waitsSince: undefined };
-  } else if (waitsSince === undefined) {
-    draft.sentinel = { ...draft.sentinel, waitsSince: now };
-  } else if (repliedAt > waitsSince) {
+    if (raisedForScriptSince !== undefined) draft.sentinel = { ...draft.sentinel, raisedForScriptSince: undefined };
+  } else if (raisedForScriptSince === undefined) {
+    draft.sentinel = { ...draft.sentinel, raisedForScriptSince: now };
+  } else if (repliedAt > raisedForScriptSince) {
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
     // The order is given only once, because the next script may have started before the next reply.
-    draft.sentinel = { ...draft.sentinel, waitsSince: now };
+    draft.sentinel = { ...draft.sentinel, raisedForScriptSince: now };
     draft.log.push(event('down-after-restored', { reason: 'master-replied' }));
   }
 }

@@ -10,7 +10,7 @@ const FENCED_POLL_MS = 200;
 
 export interface StaleRoleMemory {
   /** Whether the Sentinel has already been restarted since the master was fenced. */
-  readonly hasEnded?: boolean;
+  readonly hasRestarted?: boolean;
 }
 
 /**
@@ -35,13 +35,13 @@ export function decideStaleRole(
 ): Step<StaleRoleMemory> {
   const { plan, now, sentinels } = observed;
   if (!isFenced || !plan.hasSentinel) return idle(EMPTY_MEMORY, 'not fenced');
-  if (memory.hasEnded) return idle(memory, 'the local Sentinel was killed');
+  if (memory.hasRestarted) return idle(memory, 'the local Sentinel was killed');
   const { replicas = [], replicasAt = -Infinity } = sentinels.get(plan.nearest) ?? {};
   const [server] = [...replicas].find(([, flags]) => flags.includes('s_down') && flags.includes(REPORTED_MASTER)) ?? [];
   if (server === undefined || now - replicasAt > 2 * FENCED_POLL_MS)
     return idle(memory, 'the local Sentinel has no stale record of another master', { replicas: FENCED_POLL_MS });
   return {
-    memory: { hasEnded: true },
+    memory: { hasRestarted: true },
     orders: [{ do: 'end-sentinel' }],
     needs: {},
     why: `the local Sentinel would demote ${server}`,

@@ -6,9 +6,9 @@ export interface StaleVotesObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
   /** The ordinal of the local Sentinel. */
-  readonly place: number;
+  readonly ordinal: number;
   /** Whether the local Sentinel replies, considers the master up, and runs no failover. */
-  readonly isCalm: boolean;
+  readonly seesMasterUp: boolean;
   /** The flags that the local Sentinel reports for each other Sentinel. */
   readonly others: readonly (readonly string[])[];
 }
@@ -16,7 +16,7 @@ export interface StaleVotesObservation {
 export interface StaleVotesMemory {
   /** Since when the local Sentinel has counted another Sentinel's `master_down` vote although the master is up. */
   readonly since?: number;
-  readonly endedAt?: number;
+  readonly killedAt?: number;
 }
 
 /** Sends SIGKILL to the local Sentinel, which restarts without the stale votes. */
@@ -56,19 +56,20 @@ const MIN_RESTART_INTERVAL_MS = 60_000;
  * | The stale vote has lasted 30 s, plus 30 s per ordinal | Restart the local Sentinel |
  */
 export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
-  const { now, place, isCalm, others } = observed;
-  const { endedAt } = memory;
-  const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, endedAt }, orders: [], why });
-  if (endedAt !== undefined && now - endedAt < MIN_RESTART_INTERVAL_MS) return idle('the local Sentinel is restarting');
-  if (!isCalm) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
+  const { now, ordinal, seesMasterUp, others } = observed;
+  const { killedAt } = memory;
+  const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, killedAt }, orders: [], why });
+  if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS)
+    return idle('the local Sentinel is restarting');
+  if (!seesMasterUp) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
   if (!others.some((flags) => flags.includes('master_down'))) return idle('the local Sentinel counts no stale vote');
   const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
   if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
-  if (now - since < STALE_VOTE_TIMEOUT_MS + place * RESTART_STAGGER_MS)
+  if (now - since < STALE_VOTE_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS)
     return idle('the local Sentinel counts a stale vote, and is waiting for its turn to restart', since);
   return {
-    memory: { endedAt: now },
+    memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],
     log: [event('sentinel-killed', { reason: 'stale-votes' })],
     why: 'the local Sentinel is restarting',

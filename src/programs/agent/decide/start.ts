@@ -87,17 +87,17 @@ function guard(observed: ObservedState, memory: StartMemory, nextNumber: () => n
   }
   const since = Math.max(server.since, now - MAX_OBSERVATION_AGE_MS);
   const reported = reportedMaster(observed, since);
-  const quorate = majority(plan.sentinels.length);
+  const required = majority(plan.sentinels.length);
   const step = { observed, memory, reported, peers: classifyPeers(observed, since), since, nextNumber };
-  if (reported.answered < quorate) {
+  if (reported.answered < required) {
     const denied = plan.sentinels.filter((address) => observed.sentinels.get(address)?.contact === 'denied');
     const untrusted = plan.sentinels.filter((address) => observed.sentinels.get(address)?.contact === 'untrusted');
     const more =
-      (denied.length > 0 ? `; ${REFUSING} ${denied.join(' ')}` : '') +
-      (untrusted.length > 0 ? `; ${UNTRUSTED} ${untrusted.join(' ')}` : '');
+      (denied.length > 0 ? `; ${DENIED_MESSAGE} ${denied.join(' ')}` : '') +
+      (untrusted.length > 0 ? `; ${UNTRUSTED_MESSAGE} ${untrusted.join(' ')}` : '');
     return wait(
       { ...memory, abandonedSince: undefined },
-      `${reported.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required${more}`,
+      `${reported.answered} of ${plan.sentinels.length} Sentinels reply, and ${required} are required${more}`,
     );
   }
   if (!reported.master) return wait(memory, `the Sentinels report two masters in epoch ${reported.epoch}`);
@@ -105,19 +105,19 @@ function guard(observed: ObservedState, memory: StartMemory, nextNumber: () => n
 }
 
 const EMPTY_MEMORY: StartMemory = {};
-const REFUSING =
+const DENIED_MESSAGE =
   "the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:";
-const UNTRUSTED = 'certificates are rejected between this pod and';
-const RESERVED: Partial<Record<Contact, string>> = {
-  denied: REFUSING,
-  untrusted: UNTRUSTED,
+const UNTRUSTED_MESSAGE = 'certificates are rejected between this pod and';
+const OPAQUE_MESSAGES: Partial<Record<Contact, string>> = {
+  denied: DENIED_MESSAGE,
+  untrusted: UNTRUSTED_MESSAGE,
   busy: 'these servers are up, but too busy to report their role:',
 };
 
 /** Explains why these servers do not report their role. */
 function describeOpaquePeers(observed: ObservedState, addresses: readonly MemberAddress[]): string {
   const contact = observed.servers.get(addresses[0] as MemberAddress)?.contact ?? 'busy';
-  return `${RESERVED[contact]} ${addresses.join(' ')}`;
+  return `${OPAQUE_MESSAGES[contact]} ${addresses.join(' ')}`;
 }
 
 function asReportedMaster(context: StartContext): Step<StartMemory> {
@@ -126,12 +126,12 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
   const isComplete = hasData(observed) && !data.outdated;
   const silentSince = seen.silent.length > 0 ? (context.memory.silentSince ?? now) : undefined;
   const noServerHasData = !seen.master && !seen.promotable && !isComplete;
-  const { emptySince: before, noting, startedAt } = context.memory;
+  const { emptySince: before, firstStartProgress, startedAt } = context.memory;
   const memory: StartMemory = {
     silentSince,
     emptySince: noServerHasData ? before : undefined,
     abandonedSince: undefined,
-    noting,
+    firstStartProgress,
     startedAt,
   };
   const epoch = `(epoch ${reported.epoch})`;
@@ -141,7 +141,7 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
   if (seen.promotable) {
     return wait(memory, `staying down so that a replica with the data is promoted: ${seen.promotable} ${epoch}`);
   }
-  if (seen.reserved.length > 0) return wait(memory, describeOpaquePeers(observed, seen.reserved));
+  if (seen.opaque.length > 0) return wait(memory, describeOpaquePeers(observed, seen.opaque));
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   if (silentSince !== undefined && now - silentSince < SILENT_PEER_WAIT_MS) {
     const limit = `waiting up to ${SILENT_PEER_WAIT_MS / 1000} s`;
@@ -193,12 +193,12 @@ function asOutdatedMaster(context: StartContext, memory: StartMemory, waited: nu
 function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
   const { observed, reported, peers: seen, since } = context;
   const { data, plan, now } = observed;
-  const { abandonedSince: before, noting, startedAt } = context.memory;
+  const { abandonedSince: before, firstStartProgress, startedAt } = context.memory;
   const memory: StartMemory = {
     silentSince: undefined,
     emptySince: undefined,
     abandonedSince: before,
-    noting,
+    firstStartProgress,
     startedAt,
   };
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
@@ -223,8 +223,8 @@ function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
       `${master} does not reply as master: a failover is in progress (epoch ${reported.epoch})`,
     );
   }
-  if (seen.reserved.length > 0 && !observed.promoteOrdered) {
-    return wait({ ...memory, abandonedSince: undefined }, describeOpaquePeers(observed, seen.reserved));
+  if (seen.opaque.length > 0 && !observed.promoteOrdered) {
+    return wait({ ...memory, abandonedSince: undefined }, describeOpaquePeers(observed, seen.opaque));
   }
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   const abandonedSince = memory.abandonedSince ?? now;

@@ -38,8 +38,8 @@ export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefine
     info.replicas.length === before.replicas.length &&
     info.replicas.every((replica, index) => {
       const other = before.replicas[index] as ConnectedReplica;
-      const reports = replica.lagMs <= MAX_ON_TIME_LAG_MS === other.lagMs <= MAX_ON_TIME_LAG_MS;
-      return replica.address === other.address && replica.online === other.online && reports;
+      const isSameLagClass = replica.lagMs <= MAX_ON_TIME_LAG_MS === other.lagMs <= MAX_ON_TIME_LAG_MS;
+      return replica.address === other.address && replica.online === other.online && isSameLagClass;
     })
   );
 }

@@ -29,8 +29,8 @@ export function decideStuckFailover(
   const { plan, now } = observed;
   const info = runningInfo(observed);
   if (!info) return { memory, orders: [], needs: {}, why: 'no server' };
-  const masterIsThere = info.role === 'master' || info.linkUp;
-  if (masterIsThere) {
+  const hasMaster = info.role === 'master' || info.linkUp;
+  if (hasMaster) {
     // A newly started Sentinel has a raised down-after on purpose until it reaches the master (see sentinel.ts).
     const isEarly = memory.raised === 'unknown' && now - observed.server.since < STARTUP_GRACE_MS;
     if (memory.raised === 'no' || isEarly) return { memory, orders: [], needs: {}, why: 'a master is up' };

@@ -32,10 +32,10 @@ export function announceNewMaster(
   const { now, plan } = observed;
   const { chosen, epoch, pausedAt } = memory;
   const lastMs = Math.round(observed.realNow - pausedAt);
-  const retiresAt = observed.isProxied ? now + PROXY_DISCOVERY_MS : undefined;
+  const demoteAt = observed.isProxied ? now + PROXY_DISCOVERY_MS : undefined;
   const all = announceMaster(observed, chosen, epoch, nextNumber());
   const announcement =
-    retiresAt === undefined ? demoteFirst(all, plan.me) : all.filter((order) => !isLocalDemotion(order, plan.me));
+    demoteAt === undefined ? demoteFirst(all, plan.me) : all.filter((order) => !isLocalDemotion(order, plan.me));
   return {
     memory: {
       ...memory,
@@ -43,7 +43,7 @@ export function announceNewMaster(
       epoch,
       since: now,
       lastMs,
-      retiresAt,
+      demoteAt,
       promoted: newCompletedPromotion(observed, chosen, epoch),
     },
     orders: [...announcement, { do: 'drop-clients' }],
@@ -58,13 +58,13 @@ export function awaitAgreement(
   memory: SwitchoverAgreeing,
   nextNumber: () => number,
 ): Step<SwitchoverPhase> {
-  const { since, retiresAt, chosen } = memory;
-  if (retiresAt !== undefined) {
+  const { since, demoteAt, chosen } = memory;
+  if (demoteAt !== undefined) {
     const why = 'waiting for the proxies to detect the new master';
-    if (observed.now < retiresAt) return { memory, orders: [], needs: {}, why, again: retiresAt - observed.now };
+    if (observed.now < demoteAt) return { memory, orders: [], needs: {}, why, again: demoteAt - observed.now };
     const demotion: Order = { do: 'follow', server: observed.plan.me, master: chosen };
     return {
-      memory: { ...memory, retiresAt: undefined },
+      memory: { ...memory, demoteAt: undefined },
       orders: [demotion, { do: 'drop-clients' }],
       needs: { sentinels: 0, servers: 0 },
       why: 'replicating from the new master',

@@ -84,7 +84,7 @@ export interface SwitchoverAgreeing extends PauseProgress {
   /**
    * When to demote the old master, if that is delayed for the proxies. Until then it stays a master with paused writes.
    */
-  readonly retiresAt?: number;
+  readonly demoteAt?: number;
 }
 
 /** The switchover has fallen back to a Sentinel failover. */

@@ -65,7 +65,7 @@ export function decidePlannedStop(
   memory: SwitchoverPhase,
   nextNumber: () => number,
 ): Step<SwitchoverPhase> {
-  if (observed.handOverAsked === undefined) {
+  if (observed.stopRequestedAt === undefined) {
     const { phase, lastMs } = memory;
     return {
       memory: phase === undefined ? memory : { lastMs },
@@ -85,29 +85,29 @@ export function stepSwitchover(
 ): Step<SwitchoverPhase> {
   const { now } = observed;
   if (memory.phase === 'over') return { memory, orders: [], needs: {}, why: 'the pod may stop' };
-  const going = memory.phase === undefined ? { phase: 'begin' as const, since: now, lastMs: memory.lastMs } : memory;
-  if (!isPromoting(going) && going.phase !== 'by-sentinel' && isServerDown(observed)) {
+  const current = memory.phase === undefined ? { phase: 'begin' as const, since: now, lastMs: memory.lastMs } : memory;
+  if (!isPromoting(current) && current.phase !== 'by-sentinel' && isServerDown(observed)) {
     return finishSwitchover(
-      going,
+      current,
       'the server has exited',
-      going.phase === 'begin' ? [] : [event('switchover-interrupted', { reason: 'server-exited' })],
+      current.phase === 'begin' ? [] : [event('switchover-interrupted', { reason: 'server-exited' })],
     );
   }
-  switch (going.phase) {
+  switch (current.phase) {
     case 'begin':
-      return begin(observed, going);
+      return begin(observed, current);
     case 'elect':
-      return elect(observed, going, nextNumber);
+      return elect(observed, current, nextNumber);
     case 'pause':
-      return awaitPause(observed, going);
+      return awaitPause(observed, current);
     case 'catch-up':
-      return catchUp(observed, going, nextNumber);
+      return catchUp(observed, current, nextNumber);
     case 'promote':
-      return awaitPromotion(observed, going, nextNumber);
+      return awaitPromotion(observed, current, nextNumber);
     case 'agree':
-      return awaitAgreement(observed, going, nextNumber);
+      return awaitAgreement(observed, current, nextNumber);
     case 'by-sentinel':
-      return awaitSentinelFailover(observed, going, nextNumber);
+      return awaitSentinelFailover(observed, current, nextNumber);
   }
 }
 
@@ -137,9 +137,10 @@ function begin(observed: ObservedState, memory: SwitchoverBegun): Step<Switchove
   const candidates: MemberAddress[] = [];
   for (const address of otherServers(observed)) {
     const seen = observed.servers.get(address);
-    const theirInfo = freshInfo(seen, since);
-    if (theirInfo) {
-      if (isPromotableReplica(theirInfo, plan.me) && theirInfo.linkUp && !theirInfo.syncing) candidates.push(address);
+    const replicaInfo = freshInfo(seen, since);
+    if (replicaInfo) {
+      if (isPromotableReplica(replicaInfo, plan.me) && replicaInfo.linkUp && !replicaInfo.syncing)
+        candidates.push(address);
     } else if (!isSkippable(seen, now, since) && now - since < LOCAL_REPLY_TIMEOUT_MS) {
       return { memory, orders: [], needs, why: `querying ${address}`, again: 50 };
     }
@@ -192,7 +193,7 @@ function isSkippable(seen: ObservedServer | undefined, now: number, since: numbe
 
 function elect(observed: ObservedState, memory: SwitchoverElecting, nextNumber: () => number): Step<SwitchoverPhase> {
   const step = stepElection(observed, memory.election, nextNumber);
-  if (step.outcome === 'going') {
+  if (step.outcome === 'pending') {
     return {
       memory: { ...memory, election: step.election },
       orders: step.orders,
@@ -252,32 +253,34 @@ function catchUp(
   const { now } = observed;
   const { since, candidates, epoch } = memory;
   // Writes are paused, so any offset that was read since then is final.
-  const mine = freshInfo(localServer(observed), since);
+  const localInfo = freshInfo(localServer(observed), since);
   const waited = now - since;
-  const going: Step<SwitchoverPhase> = {
+  const waiting: Step<SwitchoverPhase> = {
     memory,
     orders: [],
     needs: { own: 0, servers: 0 },
     why: 'waiting for a replica to catch up',
     again: 10,
   };
-  if (!mine) {
+  if (!localInfo) {
     return waited < CATCH_UP_TIMEOUT_MS
-      ? going
+      ? waiting
       : finishSwitchover(memory, 'the server does not reply', [
           event('switchover-failed', { reason: 'server-unresponsive' }),
         ]);
   }
   // Poll each replica directly, because the master's record of its offset is up to a second old.
   const ready = candidates.filter((address) => {
-    const theirInfo = freshInfo(observed.servers.get(address), since);
+    const replicaInfo = freshInfo(observed.servers.get(address), since);
     return (
-      theirInfo !== undefined && isPromotableReplica(theirInfo, observed.plan.me) && theirInfo.offset >= mine.offset
+      replicaInfo !== undefined &&
+      isPromotableReplica(replicaInfo, observed.plan.me) &&
+      replicaInfo.offset >= localInfo.offset
     );
   });
   const chosen = ready.includes(candidates[0] as string) || waited >= PREFERRED_REPLICA_WAIT_MS ? ready[0] : undefined;
   if (!chosen) {
-    if (waited < CATCH_UP_TIMEOUT_MS) return going;
+    if (waited < CATCH_UP_TIMEOUT_MS) return waiting;
     const log = [
       event(
         'switchover-failed',

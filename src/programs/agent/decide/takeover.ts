@@ -58,7 +58,7 @@ export function decideTakeover(
   nextNumber: () => number,
 ): Step<TakeoverMemory> {
   const { now, plan } = observed;
-  if (memory.switching) return stepTakeover(observed, memory, memory.switching, 'master-down', nextNumber);
+  if (memory.failover) return stepTakeover(observed, memory, memory.failover, 'master-down', nextNumber);
   const info = runningInfo(observed);
   if (memory.promoted && info) return afterPromotion(observed, memory, memory.promoted, nextNumber);
   if (info?.role !== 'replica' || info.priority === 0) {
@@ -91,16 +91,16 @@ function replaceMaster(
 ): Step<TakeoverMemory> {
   const { now, plan } = observed;
   const downSince = memory.downSince ?? now;
-  const going: TakeoverMemory = { ...memory, downSince };
+  const current: TakeoverMemory = { ...memory, downSince };
   if (memory.notBefore !== undefined && now < memory.notBefore) {
-    return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
+    return { memory: current, orders: [], needs, why: 'the last election failed', again: 100 };
   }
   const among = plan.servers.filter((address) => address !== old);
   const wanted: PollNeeds = { ...needs, servers: 50, own: 50, replicas: 300 };
-  const lately = Math.max(downSince, now - MAX_OBSERVATION_AGE_MS);
-  if (among.some((address) => freshInfo(observed.servers.get(address), lately)?.role === 'master')) {
+  const recentSince = Math.max(downSince, now - MAX_OBSERVATION_AGE_MS);
+  if (among.some((address) => freshInfo(observed.servers.get(address), recentSince)?.role === 'master')) {
     const why = 'another server is already master';
-    return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
+    return { memory: current, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
   const chosen = selectBestReplica(observed, {
     among,
@@ -109,32 +109,32 @@ function replaceMaster(
     slow: [],
     downAfterMs: SILENT_REPLICA_WAIT_MS,
   });
-  if (chosen.kind === 'wait') return { memory: going, orders: [], needs: wanted, why: chosen.why, again: 50 };
+  if (chosen.kind === 'wait') return { memory: current, orders: [], needs: wanted, why: chosen.why, again: 50 };
   if (chosen.kind === 'none')
-    return { memory: going, orders: [], needs: wanted, why: 'no replica is eligible for promotion', again: 200 };
+    return { memory: current, orders: [], needs: wanted, why: 'no replica is eligible for promotion', again: 200 };
   if (chosen.address !== plan.me) {
-    const leftSince = memory.leftSince ?? now;
+    const deferredSince = memory.deferredSince ?? now;
     const why = `${chosen.address} is more up to date`;
-    if (now - leftSince < BEST_REPLICA_AGENT_WAIT_MS)
-      return { memory: { ...going, leftSince }, orders: [], needs: wanted, why, again: 200 };
+    if (now - deferredSince < BEST_REPLICA_AGENT_WAIT_MS)
+      return { memory: { ...current, deferredSince }, orders: [], needs: wanted, why, again: 200 };
   }
-  const followers = among.filter((address) => freshInfo(observed.servers.get(address), lately));
+  const followers = among.filter((address) => freshInfo(observed.servers.get(address), recentSince));
   // A master can be alive but considered down, as with an expired certificate. It may be the only reachable server with
   // every confirmed write.
-  const isResponding = freshInfo(observed.servers.get(old), lately)?.role === 'master';
+  const isResponding = freshInfo(observed.servers.get(old), recentSince)?.role === 'master';
   const promotable = followers.filter((address) => observed.servers.get(address)?.info?.priority !== 0);
   if (plan.strict && isResponding && promotable.length < majority(plan.servers.length)) {
     const why = 'the master still replies to this agent, and too few eligible replicas do';
-    return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
+    return { memory: current, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
-  const switching = newFailover(observed, old, chosen.address, chosen.offset, { followers });
-  return stepTakeover(observed, going, switching, 'master-down', nextNumber);
+  const failover = newFailover(observed, old, chosen.address, chosen.offset, { followers });
+  return stepTakeover(observed, current, failover, 'master-down', nextNumber);
 }
 
 const EMPTY_MEMORY: TakeoverMemory = {};
 
 interface TakeoverProgress {
-  readonly switching?: Failover;
+  readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
@@ -156,22 +156,22 @@ export function afterPromotion<M extends TakeoverProgress>(
 export function stepTakeover<M extends TakeoverProgress>(
   observed: ObservedState,
   memory: M,
-  switching: Failover,
+  failover: Failover,
   reason: string,
   nextNumber: () => number,
 ): Step<M> {
   const { now } = observed;
-  const step = stepFailover(observed, switching, nextNumber);
-  if (step.outcome === 'going') {
+  const step = stepFailover(observed, failover, nextNumber);
+  if (step.outcome === 'pending') {
     return {
-      memory: { ...memory, switching: step.switching },
+      memory: { ...memory, failover: step.failover },
       orders: step.orders,
       needs: { own: 100, ...step.needs },
       why: step.why,
       again: 50,
     };
   }
-  const rest = { ...memory, switching: undefined, notBefore: now + TAKEOVER_RETRY_MS };
+  const rest = { ...memory, failover: undefined, notBefore: now + TAKEOVER_RETRY_MS };
   if (step.outcome === 'lost') {
     const notBefore = now + (step.again ?? TAKEOVER_RETRY_MS);
     const why = step.why.replaceAll(' ', '-');
@@ -180,21 +180,21 @@ export function stepTakeover<M extends TakeoverProgress>(
       orders: [],
       needs: { sentinels: 200 },
       why: step.why,
-      log: memory.lost === step.why ? [] : [event('failover-failed', { to: switching.chosen, reason: why })],
+      log: memory.lost === step.why ? [] : [event('failover-failed', { to: failover.chosen, reason: why })],
       again: 200,
     };
   }
-  const old: MemberAddress = switching.election.old;
+  const old: MemberAddress = failover.election.old;
   return {
-    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.chosen, step.epoch), lost: undefined },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, failover.chosen, step.epoch), lost: undefined },
     orders: step.orders,
     needs: { own: 0, sentinels: 100 },
-    why: `promoted ${switching.chosen}`,
+    why: `promoted ${failover.chosen}`,
     log: [
       event('failover-completed', {
-        to: switching.chosen,
+        to: failover.chosen,
         epoch: step.epoch,
-        offset: switching.offset,
+        offset: failover.offset,
         reason,
         oldMaster: old,
       }),

@@ -129,9 +129,9 @@ export class Driver<Query> {
   /** Records a renewal of the master's lease. The decisions run again only if the renewal was late or unexpected. */
   leaseRenewed(): void {
     const now = this.props.host.clock.now();
-    const isInTime = this.leases.isAwaited(now);
+    const isOnTime = this.leases.isAwaited(now);
     this.leases.onRenewal(now);
-    if (!isInTime) this.changed();
+    if (!isOnTime) this.changed();
     else if (!this.isDue) this.sleep(now);
   }
 
@@ -177,7 +177,7 @@ export class Driver<Query> {
   private sleep(now: number): void {
     const { host } = this.props;
     const next = Math.min(this.pollAt, this.leases.lateAt);
-    const due = Math.max(now + 1, this.scheduler.sleepsUntil(now, next, this.peers.awaitsLocalReply));
+    const due = Math.max(now + 1, this.scheduler.nextWakeAt(now, next, this.peers.awaitsLocalReply));
     if (due === this.wakesAt) return;
     this.wakesAt = due;
     host.clock.expect(due);

@@ -13,7 +13,7 @@ export class LeaseTracker {
 
   /** When the next renewal counts as late, or Infinity if none is expected. */
   get lateAt(): number {
-    return this.lease && this.within !== undefined ? this.lease.heardAt + this.within : Number.POSITIVE_INFINITY;
+    return this.lease && this.within !== undefined ? this.lease.renewedAt + this.within : Number.POSITIVE_INFINITY;
   }
 
   isAwaited(now: number): boolean {
@@ -25,11 +25,11 @@ export class LeaseTracker {
    * is undefined, no renewal is expected.
    */
   expectWithin(ms: number | undefined, now: number): void {
-    this.within = this.lease && ms !== undefined && now < this.lease.heardAt + ms ? ms : undefined;
+    this.within = this.lease && ms !== undefined && now < this.lease.renewedAt + ms ? ms : undefined;
   }
 
   onRenewal(now: number): void {
-    const { heardAt = Number.NEGATIVE_INFINITY, steadySince = now } = this.lease ?? {};
-    this.lease = { heardAt: now, steadySince: now - heardAt > MAX_RENEWAL_GAP_MS ? now : steadySince };
+    const { renewedAt = Number.NEGATIVE_INFINITY, steadySince = now } = this.lease ?? {};
+    this.lease = { renewedAt: now, steadySince: now - renewedAt > MAX_RENEWAL_GAP_MS ? now : steadySince };
   }
 }

@@ -43,15 +43,15 @@ export interface PasswordHost {
   /** Saves the passwords and starts to use them. Returns false if they could not be saved. */
   activate(used: string, accepted: string): boolean;
   /** Applies a rotation step to the pod's server or Sentinel. */
-  apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void;
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void;
   /** Makes the local Sentinel open new connections. */
   reconnectSentinel(): void;
   /** Tries the password on all servers and Sentinels, each on a separate connection. */
-  askAll(password: string, done: (answers: readonly PasswordReply[]) => void): void;
+  askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void;
   /** Tries the password on the master. */
   askMaster(password: string, done: (kind: OutcomeKind) => void): void;
   /** Checks whether the local Sentinel considers a peer down. */
-  askSeesDown(done: (seesDown: boolean) => void): void;
+  askSeesPeerDown(done: (seesDown: boolean) => void): void;
   log(event: AgentEvent): void;
 }
 
@@ -65,7 +65,7 @@ export class PasswordDriver {
   private surveying = false;
   private readonly schedule = new Periodic(DECISION_INTERVAL_MS);
   /** Counts the password changes, so that replies from before a change are discarded. */
-  private change = 0;
+  private generation = 0;
 
   /**
    * @param decide replaces the decision function, for tests
@@ -78,40 +78,40 @@ export class PasswordDriver {
 
   /** Runs the decision if it is due, and returns the time of the next run. */
   tick(now: number): number {
-    if (this.schedule.isUp(now)) this.run(true);
+    if (this.schedule.startIfDue(now)) this.run(true);
     return this.schedule.due;
   }
 
   private run(isPollDue: boolean): void {
-    const { host, applied: told, survey } = this;
+    const { host, applied: appliedSteps, survey } = this;
     const { plan, parts, secret } = host;
     const { ordinal, downAfter } = plan;
-    let again = isPollDue;
+    let isPoll = isPollDue;
     for (let step = 0; step < MAX_STEPS; step++) {
       const { used, accepted } = host.active;
-      const observed = { now: host.now(), ordinal, parts, downAfter, secret, used, accepted, told, survey };
-      const { memory, orders, log = [], why, isStable } = this.decide(observed, this.memory, again);
+      const observed = { now: host.now(), ordinal, parts, downAfter, secret, used, accepted, appliedSteps, survey };
+      const { memory, orders, log = [], why, isStable } = this.decide(observed, this.memory, isPoll);
       const before = this.memory;
       this.memory = memory;
       this.status = { state: isStable ? 'stable' : 'rotating', text: why };
       for (const event of log) host.log(event);
-      const put = orders.find((order) => order.do === 'put-in-force');
-      if (!put) {
+      const activation = orders.find((order) => order.do === 'activate');
+      if (!activation) {
         for (const order of orders) this.execute(order);
         return;
       }
-      if (!host.activate(put.used, put.accepted)) {
+      if (!host.activate(activation.used, activation.accepted)) {
         this.memory = before;
         return;
       }
-      this.change++;
-      told.clear();
-      again = false;
+      this.generation++;
+      appliedSteps.clear();
+      isPoll = false;
     }
   }
 
   private execute(order: PasswordOrder): void {
-    if (order.do === 'tell') this.apply(order.part, order.step);
+    if (order.do === 'apply-step') this.apply(order.part, order.step);
     else if (order.do === 'reconnect-sentinel') this.host.reconnectSentinel();
     else if (order.do === 'survey') this.startSurvey(order.password);
   }
@@ -119,10 +119,10 @@ export class PasswordDriver {
   private apply(part: PasswordProcess, step: PasswordStepName): void {
     if (this.applying.has(part)) return;
     this.applying.add(part);
-    const { change } = this;
-    this.host.apply(part, step, (isCarriedOut) => {
+    const { generation } = this;
+    this.host.apply(part, step, (isApplied) => {
       this.applying.delete(part);
-      if (!isCarriedOut || change !== this.change) return;
+      if (!isApplied || generation !== this.generation) return;
       this.applied.set(part, step);
       this.run(false);
     });
@@ -131,23 +131,23 @@ export class PasswordDriver {
   private startSurvey(password: string): void {
     if (this.surveying) return;
     this.surveying = true;
-    const { host, change } = this;
+    const { host, generation } = this;
     const askedAt = host.now();
-    host.askAll(password, (answers) => {
-      const named = (...kinds: OutcomeKind[]) =>
-        answers.filter(({ kind }) => kinds.includes(kind)).map(({ who }) => who);
-      const end = (found: Pick<PasswordSurvey, 'masterInsists' | 'seesDown'>) => {
+    host.askAll(password, (replies) => {
+      const peersWith = (...kinds: OutcomeKind[]) =>
+        replies.filter(({ kind }) => kinds.includes(kind)).map(({ who }) => who);
+      const end = (found: Pick<PasswordSurvey, 'masterAcceptsOnlyNew' | 'seesDown'>) => {
         this.surveying = false;
-        if (change !== this.change) return;
-        const unanswered = named('silent', 'refused', 'untrusted');
-        this.survey = { password, askedAt, refusers: named('denied'), unanswered, ...found };
+        if (generation !== this.generation) return;
+        const unanswered = peersWith('silent', 'refused', 'untrusted');
+        this.survey = { password, askedAt, rejectedBy: peersWith('denied'), unanswered, ...found };
         this.run(false);
       };
       const { used } = host.active;
-      if (password === used) host.askSeesDown((seesDown) => end({ masterInsists: false, seesDown }));
-      else if (answers.some(({ isMaster, kind }) => isMaster && kind === 'reply')) {
-        host.askMaster(used, (kind) => end({ masterInsists: kind === 'denied', seesDown: false }));
-      } else end({ masterInsists: false, seesDown: false });
+      if (password === used) host.askSeesPeerDown((seesDown) => end({ masterAcceptsOnlyNew: false, seesDown }));
+      else if (replies.some(({ isMaster, kind }) => isMaster && kind === 'reply')) {
+        host.askMaster(used, (kind) => end({ masterAcceptsOnlyNew: kind === 'denied', seesDown: false }));
+      } else end({ masterAcceptsOnlyNew: false, seesDown: false });
     });
   }
 }

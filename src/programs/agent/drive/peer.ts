@@ -7,7 +7,7 @@ const REQUEST_TIMEOUT_MS = 5000;
 /** The default interval between connection attempts. */
 export const RECONNECT_MS = 200;
 /** The default minimum interval between two identical queries to a server or Sentinel. */
-const MIN_RECONNECT_DELAY_MS = 3;
+const MIN_POLL_INTERVAL_MS = 3;
 
 /** The part of a peer's observed state that `PeerPoller` updates. */
 export interface MutablePollState {
@@ -55,12 +55,12 @@ export interface PeerPollerProps<Query> {
    * The minimum interval between two identical queries, in milliseconds.
    * @default 3
    */
-  readonly minPause?: number;
+  readonly minPollIntervalMs?: number;
   /**
    * Returns the interval between connection attempts, in milliseconds.
    * @default 200
    */
-  readonly reconnectPause?: (now: number) => number;
+  readonly reconnectDelay?: (now: number) => number;
   /** Called when an established connection is closed by anything but this agent. */
   onLost?(): void;
 }
@@ -105,32 +105,32 @@ export class PeerPoller<Query> {
    * call this method again, or Infinity if this peer has no such query.
    */
   want(kind: string, age: number, now: number): number {
-    const asking = this.polls.get(kind);
-    if (!asking) return Number.POSITIVE_INFINITY;
+    const entry = this.polls.get(kind);
+    if (!entry) return Number.POSITIVE_INFINITY;
     const interval = Math.max(
       age,
-      this.isConnected ? (this.props.minPause ?? MIN_RECONNECT_DELAY_MS) : this.reconnectPause(now),
+      this.isConnected ? (this.props.minPollIntervalMs ?? MIN_POLL_INTERVAL_MS) : this.reconnectDelay(now),
     );
-    if (!asking.inFlight) {
-      const due = asking.attemptAt + interval;
+    if (!entry.inFlight) {
+      const due = entry.attemptAt + interval;
       if (!isDue(due, age, now)) return due;
-      this.poll(asking, now, true);
+      this.poll(entry, now, true);
     }
     // Record the due time, because a reply that reports no change does not trigger another call.
-    asking.dueAt = asking.attemptAt + interval;
-    return asking.dueAt > now ? asking.dueAt : Number.POSITIVE_INFINITY;
+    entry.dueAt = entry.attemptAt + interval;
+    return entry.dueAt > now ? entry.dueAt : Number.POSITIVE_INFINITY;
   }
 
   /** Makes the query named `kind` due at once. */
   expire(kind: string): void {
-    const asking = this.polls.get(kind);
-    if (asking) asking.attemptAt = -Infinity;
+    const entry = this.polls.get(kind);
+    if (entry) entry.attemptAt = -Infinity;
   }
 
   /** Updates `pendingSince` and closes a connection that has timed out. Returns when to call it again. */
   tick(now: number): number {
     const [oldest] = this.open;
-    const { seen, connectedOnly: standingOnly } = this.props;
+    const { seen, connectedOnly } = this.props;
     if (oldest === undefined && this.silentSince === undefined && this.connectingSince === undefined) {
       seen.pendingSince = undefined;
       return Number.POSITIVE_INFINITY;
@@ -141,7 +141,7 @@ export class PeerPoller<Query> {
       this.connection.abort();
     }
     seen.pendingSince = this.pendingSince(now);
-    if (standingOnly && connectedSince === undefined && this.connectingSince !== undefined) {
+    if (connectedOnly && connectedSince === undefined && this.connectingSince !== undefined) {
       const countsAsSilentAt = this.connectingSince + REQUEST_TIMEOUT_MS;
       // A time in the past would make the agent wake up continuously.
       if (countsAsSilentAt > now) return countsAsSilentAt;
@@ -151,8 +151,8 @@ export class PeerPoller<Query> {
       : Math.max(oldest, connectedSince ?? oldest) + REQUEST_TIMEOUT_MS;
   }
 
-  private reconnectPause(now: number): number {
-    return this.props.reconnectPause?.(now) ?? RECONNECT_MS;
+  private reconnectDelay(now: number): number {
+    return this.props.reconnectDelay?.(now) ?? RECONNECT_MS;
   }
 
   private pendingSince(now: number): number | undefined {
@@ -165,19 +165,19 @@ export class PeerPoller<Query> {
     return this.connectingSince + REQUEST_TIMEOUT_MS;
   }
 
-  private poll(asking: PollEntry<Query>, now: number, mayAskAgain: boolean): void {
-    asking.attemptAt = now;
-    asking.inFlight = true;
+  private poll(entry: PollEntry<Query>, now: number, mayRetry: boolean): void {
+    entry.attemptAt = now;
+    entry.inFlight = true;
     if (!this.isConnected) this.connectingSince ??= now;
     this.open.push(now);
     this.props.seen.pendingSince = this.pendingSince(now);
-    this.connection.ask(asking.query, now, (end) => {
-      asking.inFlight = false;
+    this.connection.ask(entry.query, now, (end) => {
+      entry.inFlight = false;
       this.close(now);
       // After a closed connection, retry once to find out whether the peer is still listening.
-      if (end === 'again') this.poll(asking, this.props.now(), mayAskAgain);
-      else if (end === 'closed' && mayAskAgain) this.poll(asking, this.props.now(), false);
-      else this.conclude(asking, now, end === 'closed' && this.props.isRemote ? 'silent' : end);
+      if (end === 'again') this.poll(entry, this.props.now(), mayRetry);
+      else if (end === 'closed' && mayRetry) this.poll(entry, this.props.now(), false);
+      else this.conclude(entry, now, end === 'closed' && this.props.isRemote ? 'silent' : end);
     });
   }
 
@@ -187,10 +187,10 @@ export class PeerPoller<Query> {
     else this.open.splice(this.open.indexOf(askedAt), 1);
   }
 
-  private conclude(asking: PollEntry<Query>, askedAt: number, end: Exclude<RequestEnd, 'again'>): void {
-    const { seen, connectedOnly: standingOnly } = this.props;
+  private conclude(entry: PollEntry<Query>, askedAt: number, end: Exclude<RequestEnd, 'again'>): void {
+    const { seen, connectedOnly } = this.props;
     const now = this.props.now();
-    if (end === 'silent' && standingOnly) {
+    if (end === 'silent' && connectedOnly) {
       // Up to a limit, the time spent connecting is no evidence about the server's health.
       if (this.connectingSince !== undefined && now - this.connectingSince < REQUEST_TIMEOUT_MS) {
         this.props.changed();
@@ -204,12 +204,12 @@ export class PeerPoller<Query> {
     }
     seen.busySince = end === 'script' ? (seen.busySince ?? askedAt) : undefined;
     const contact = contactOf(end);
-    const isNews = end !== 'same' || seen.contact !== contact;
+    const hasChanged = end !== 'same' || seen.contact !== contact;
     seen.contact = contact;
     seen.askedAt = askedAt;
     if (end !== 'silent') seen.answeredAt = now;
     seen.pendingSince = this.pendingSince(now);
-    if (isNews || now >= asking.dueAt) this.props.changed();
+    if (hasChanged || now >= entry.dueAt) this.props.changed();
     else this.props.unchanged();
   }
 }

@@ -7,7 +7,7 @@ import {
   type MutableSentinelState,
   type MutableServerState,
 } from './peer-state.js';
-import { LOCAL_MIN_DELAY_MS, LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
+import { LOCAL_MIN_POLL_INTERVAL_MS, LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
 import type { ConfirmationResult, Transport } from './transport.js';
 
 /** How often the agent polls the number of clients that the local server has disconnected for exceeding a limit. */
@@ -43,7 +43,7 @@ export class PeerPollers<Query> {
   /** Since when the local server has refused connections. */
   private goneSince?: number;
   /** Overrides the pause between attempts to connect to a Sentinel. */
-  private sentinelPause?: number;
+  private sentinelReconnectMs?: number;
 
   constructor(private readonly props: PeerPollersProps<Query>) {
     const { plan } = props;
@@ -135,7 +135,7 @@ export class PeerPollers<Query> {
 
   private scheduleSentinels(needs: PollNeeds, now: number): number {
     const { hasSentinel } = this.props.plan;
-    this.sentinelPause = needs.reconnect;
+    this.sentinelReconnectMs = needs.reconnect;
     let next = Number.POSITIVE_INFINITY;
     for (const peer of this.sentinelPollers) {
       const isNearest = peer === this.nearest;
@@ -165,8 +165,8 @@ export class PeerPollers<Query> {
       isRemote: !isOwn,
       ...(isOwn && {
         connectedOnly: true,
-        minPause: LOCAL_MIN_DELAY_MS,
-        reconnectPause: (at) => this.localDelay(at),
+        minPollIntervalMs: LOCAL_MIN_POLL_INTERVAL_MS,
+        reconnectDelay: (at) => this.localDelay(at),
         onLost: () => {
           // The server may have exited, so poll it at once.
           peer.expire('info');
@@ -193,7 +193,7 @@ export class PeerPollers<Query> {
       changed,
       unchanged,
       connectedOnly: true,
-      reconnectPause: (at) => this.localDelay(at),
+      reconnectDelay: (at) => this.localDelay(at),
     });
   }
 
@@ -210,7 +210,7 @@ export class PeerPollers<Query> {
       changed,
       unchanged,
       isRemote: !isOwn,
-      reconnectPause: () => this.sentinelPause ?? (isOwn ? LOCAL_SENTINEL_DELAY_MS : RECONNECT_MS),
+      reconnectDelay: () => this.sentinelReconnectMs ?? (isOwn ? LOCAL_SENTINEL_DELAY_MS : RECONNECT_MS),
     });
   }
 

@@ -39,7 +39,7 @@ export class Periodic {
   }
 
   /** Returns whether the task should run now, and if so starts the next period. */
-  isUp(now: number): boolean {
+  startIfDue(now: number): boolean {
     if (!isDue(this.due, this.period, now)) return false;
     this.doneAt = now;
     return true;

@@ -4,7 +4,7 @@ import type { EngineProcess } from '../decide/observed-state.js';
  * The minimum interval between polls of the local server. It gives the other servers, which are polled next, time to
  * reply.
  */
-export const LOCAL_MIN_DELAY_MS = 10;
+export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 /**
  * The interval between attempts to connect to the local Sentinel. Attempts are cheap, and a starting pod waits for it.
  */

@@ -36,7 +36,7 @@ export class RenewalDriver {
   private memory = newRenewalMemory();
   private readonly schedule = new Periodic(CERTIFICATE_POLL_MS);
   private isPolling = false;
-  private lookedAt = Number.NEGATIVE_INFINITY;
+  private polledAt = Number.NEGATIVE_INFINITY;
   private server?: string;
   private sentinels: readonly SentinelCertificate[] = [];
 
@@ -51,17 +51,17 @@ export class RenewalDriver {
 
   /** Runs the decision if it is due, and returns the time of the next run. */
   tick(now: number): number {
-    if (this.schedule.isUp(now)) this.run(this.host.refresh(now));
+    if (this.schedule.startIfDue(now)) this.run(this.host.refresh(now));
     return this.schedule.due;
   }
 
   private run(current: string): void {
-    const { host, lookedAt, server, sentinels } = this;
+    const { host, polledAt, server, sentinels } = this;
     const { plan } = host;
     const own = plan.hasSentinel && host.sentinelRuns ? plan.sentinels.indexOf(plan.nearest) : undefined;
     const announcesAddresses = own !== undefined && host.announcesAddresses;
     const { hasServer } = plan;
-    const observed = { now: host.now(), current, lookedAt, server, hasServer, sentinels, own, announcesAddresses };
+    const observed = { now: host.now(), current, polledAt, server, hasServer, sentinels, own, announcesAddresses };
     const { memory, orders, log = [], why } = this.decide(observed, this.memory);
     this.memory = memory;
     this.why = why;
@@ -83,7 +83,7 @@ export class RenewalDriver {
       this.isPolling = false;
       this.server = server;
       this.sentinels = sentinels;
-      this.lookedAt = askedAt;
+      this.polledAt = askedAt;
     });
   }
 }

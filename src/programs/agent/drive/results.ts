@@ -31,7 +31,7 @@ export class OrderResults {
    * Returns a callback that collects `count` results, and then stores one combined result for the order `number`. The
    * combined result is `done` if all are `done`, `failed` if any is `failed`, and otherwise `refused`.
    */
-  ofSeveral(number: number | undefined, count: number): (result: OrderResult) => void {
+  collector(number: number | undefined, count: number): (result: OrderResult) => void {
     let open = count;
     let all: OrderResult = 'done';
     return (result) => {

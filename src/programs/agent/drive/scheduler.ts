@@ -28,14 +28,14 @@ export class Scheduler {
     return this.steady;
   }
 
-  /** Whether a wake-up only needs to send polls. `awaits` means that a reply from the local server is pending. */
-  onlyPolls(now: number, awaits: boolean): boolean {
-    return this.steady && !awaits && !isDue(this.decideAt, FILE_CHECK_INTERVAL_MS, now);
+  /** Whether a wake-up only needs to send polls. */
+  onlyPolls(now: number, awaitsLocalReply: boolean): boolean {
+    return this.steady && !awaitsLocalReply && !isDue(this.decideAt, FILE_CHECK_INTERVAL_MS, now);
   }
 
-  /** Returns the time of the next wake-up. `ask` is when the next poll is due. */
-  sleepsUntil(now: number, ask: number, awaits: boolean): number {
-    const next = Math.min(this.decideAt, ask);
-    return awaits ? Math.min(next, now + MAX_SLEEP_WHILE_PENDING_MS) : next;
+  /** Returns the time of the next wake-up. `pollAt` is when the next poll is due. */
+  nextWakeAt(now: number, pollAt: number, awaitsLocalReply: boolean): number {
+    const next = Math.min(this.decideAt, pollAt);
+    return awaitsLocalReply ? Math.min(next, now + MAX_SLEEP_WHILE_PENDING_MS) : next;
   }
 }

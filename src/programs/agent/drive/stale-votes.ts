@@ -16,8 +16,8 @@ export interface StaleVotesHost {
   readonly sentinelRuns: boolean;
   /** The agent's clock, in milliseconds. */
   now(): number;
-  /** Polls the local Sentinel about the master and the other Sentinels. `isCalm` is false if it does not reply. */
-  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void;
+  /** Polls the local Sentinel about the master and the other Sentinels. Without a reply, `seesMasterUp` is false. */
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'seesMasterUp' | 'others'>) => void): void;
   killSentinel(): void;
   log(event: AgentEvent): void;
 }
@@ -40,7 +40,7 @@ export class StaleVotesDriver {
 
   /** Runs the check if it is due, and returns the time of the next one. */
   tick(now: number): number {
-    if (this.schedule.isUp(now) && this.host.sentinelRuns) this.poll();
+    if (this.schedule.startIfDue(now) && this.host.sentinelRuns) this.poll();
     return this.schedule.due;
   }
 
@@ -48,7 +48,7 @@ export class StaleVotesDriver {
     const { host } = this;
     const { sentinels, nearest } = host.plan;
     host.askVotes((seen) => {
-      const observed = { now: host.now(), place: sentinels.indexOf(nearest), ...seen };
+      const observed = { now: host.now(), ordinal: sentinels.indexOf(nearest), ...seen };
       const { memory, orders, log = [], why } = this.decide(observed, this.memory);
       this.memory = memory;
       this.why = why;

@@ -9,7 +9,7 @@ import type { ActivePasswords } from '../render/auth-directives.js';
 import { parseOrder, readJson } from './incarnation-messages.js';
 import type { LongPolls } from './long-polls.js';
 
-/** A long poll is answered after this time even if nothing has changed, so that a dead agent is noticed. */
+/** A long poll gets its reply after this time even if nothing has changed, so that a dead agent is noticed. */
 const LONG_POLL_MS = 2000;
 
 /** The parts of the running agent that the `/incarnation` HTTP handler needs. */
@@ -22,10 +22,10 @@ export interface IncarnationEndpoint {
 export async function serveIncarnation(
   { request, query }: HttpExchange,
   endpoint: IncarnationEndpoint | undefined,
-  held: LongPolls,
+  longPolls: LongPolls,
 ): Promise<HttpReply> {
   if (!endpoint?.driver.status) return { status: 503, body: 'The agent has not inspected its volume yet.' };
-  if (request.method === 'POST') return takeOrder(request, endpoint);
+  if (request.method === 'POST') return handleOrder(request, endpoint);
   const { driver } = endpoint;
   const after = query.get('after');
   const hasChanged = () => driver.status?.nonce !== after;
@@ -35,13 +35,13 @@ export async function serveIncarnation(
         if (hasChanged()) resolve();
         return hasChanged();
       };
-      request.socket.once('close', held.hold(reply, resolve, LONG_POLL_MS));
+      request.socket.once('close', longPolls.hold(reply, resolve, LONG_POLL_MS));
     });
   }
   return jsonReply(driver.status);
 }
 
-async function takeOrder(request: IncomingMessage, { driver, passwords }: IncarnationEndpoint): Promise<HttpReply> {
+async function handleOrder(request: IncomingMessage, { driver, passwords }: IncarnationEndpoint): Promise<HttpReply> {
   if (Number(request.headers['content-length']) > MAX_ORDER_BYTES) {
     return { status: 413, body: `An order must not exceed ${MAX_ORDER_BYTES} bytes.` };
   }

@@ -4,7 +4,7 @@ import type { NotReady } from './readiness.js';
 export type ProxyState =
   | 'up'
   /** Up, but a recent check has failed. */
-  | 'doubted'
+  | 'failing'
   /** Draining (`http-check disable-on-404`): the server gets no new connections. */
   | 'stopping'
   | 'down';
@@ -29,7 +29,7 @@ export function parseProxyState(header: string | readonly string[] | undefined):
   const [, state, health, full] = /^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(header ?? '')) ?? [];
   switch (state) {
     case 'UP':
-      return health === full ? 'up' : 'doubted';
+      return health === full ? 'up' : 'failing';
     case 'NOLB':
       return 'stopping';
     case 'DOWN':
@@ -47,7 +47,7 @@ export function parseProxyState(header: string | readonly string[] | undefined):
  * | HAProxy's view | ready | definitely not ready | readiness unknown |
  * |---|---|---|---|
  * | up | hold | 404 (no new connections) | 503 |
- * | doubted | 200 | 404 | 503 |
+ * | failing | 200 | 404 | 503 |
  * | stopping | 200 | 503 | 503 |
  * | down | 200 | hold | hold |
  *
@@ -60,7 +60,7 @@ export function statusFor(proxyState: ProxyState, why: NotReady | undefined): nu
   return why.certain && proxyState !== 'stopping' ? 404 : 503;
 }
 
-interface Waiting {
+interface HeldRequest {
   /** Replies if possible, and returns whether it did. */
   readonly attempt: () => boolean;
   readonly timer: NodeJS.Timeout;
@@ -68,7 +68,7 @@ interface Waiting {
 
 /** HTTP requests that are held until their result changes (long polling). */
 export class LongPolls {
-  private readonly waiting = new Set<Waiting>();
+  private readonly waiting = new Set<HeldRequest>();
 
   /** The number of held requests. */
   get size(): number {
@@ -77,15 +77,15 @@ export class LongPolls {
 
   /**
    * Delays the reply to a request. Returns a function that drops the request without a reply.
-   * @param answer called on every `recheck()`; returns true once it has replied
-   * @param otherwise called if there was no reply within `forMs`
+   * @param tryReply called on every `recheck()`; returns true once it has replied
+   * @param onTimeout called if there was no reply within `forMs`
    */
-  hold(answer: () => boolean, otherwise: () => void, forMs = HOLD_MS): () => void {
+  hold(tryReply: () => boolean, onTimeout: () => void, forMs = HOLD_MS): () => void {
     const timer = setTimeout(() => {
       this.waiting.delete(one);
-      otherwise();
+      onTimeout();
     }, forMs);
-    const one: Waiting = { attempt: answer, timer };
+    const one: HeldRequest = { attempt: tryReply, timer };
     this.waiting.add(one);
     return () => this.end(one);
   }
@@ -96,7 +96,7 @@ export class LongPolls {
   }
 
   /** Stops holding a request, so that it gets only one reply even if its connection stays open. */
-  private end(one: Waiting): void {
+  private end(one: HeldRequest): void {
     clearTimeout(one.timer);
     this.waiting.delete(one);
   }

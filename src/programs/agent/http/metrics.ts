@@ -36,7 +36,7 @@ const DEFAULT_LAG_MS = 10_000;
 /** Renders the agent's Prometheus metrics. */
 export function metrics(input: MetricsInput): string {
   const { observed, memory, counters, clock, certificate, now } = input;
-  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
+  const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
     ...(observed.plan.hasServer ? serverMetrics(input) : []),
@@ -44,14 +44,14 @@ export function metrics(input: MetricsInput): string {
     gauge(
       'sentinels_reachable',
       'Number of Sentinels that have reported a master in the last five seconds.',
-      named.answered,
+      reported.answered,
     ),
     gauge(
       'sentinels_agreeing',
       'Number of Sentinels that report the same master in the newest configuration epoch.',
-      named.master === undefined ? 0 : named.votes,
+      reported.master === undefined ? 0 : reported.votes,
     ),
-    gauge('config_epoch', 'The newest configuration epoch that any Sentinel reports.', Math.max(0, named.epoch)),
+    gauge('config_epoch', 'The newest configuration epoch that any Sentinel reports.', Math.max(0, reported.epoch)),
     ...waitingMetrics(waitingSamples(input)),
     gauge(
       'last_switchover_seconds',
@@ -185,7 +185,7 @@ function serverMetrics({
 function replicaMetrics({ plan }: ObservedState, info: ServerInfo | undefined): MetricFamily[] {
   if (info?.role !== 'master') return [];
   const { offset, replicas } = info;
-  const ofEach = (value: (replica: ServerInfo['replicas'][number]) => number) =>
+  const perReplica = (value: (replica: ServerInfo['replicas'][number]) => number) =>
     replicas.map((each): MetricSample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
   const inSync = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
   return [
@@ -193,12 +193,12 @@ function replicaMetrics({ plan }: ObservedState, info: ServerInfo | undefined): 
     gauge(
       'replica_lag_seconds',
       'Time since the last acknowledgement from each replica.',
-      ofEach(({ lagMs }) => lagMs / 1000),
+      perReplica(({ lagMs }) => lagMs / 1000),
     ),
     gauge(
       'replica_behind_bytes',
       'Bytes of the replication stream that each replica has not acknowledged.',
-      ofEach((each) => Math.max(0, offset - each.offset)),
+      perReplica((each) => Math.max(0, offset - each.offset)),
     ),
   ];
 }

@@ -96,14 +96,14 @@ function master(observed: ObservedState, memory: Memory, now: number): NotReady 
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
   if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
   if (memory.switchoverPhase.phase !== undefined) return certain('a switchover is in progress');
-  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
-  const quorate = majority(plan.sentinels.length);
-  if (named.answered < quorate)
-    return uncertain(`${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required`);
-  if (named.master === undefined) return uncertain('the Sentinels report two masters');
-  if (named.master !== plan.me) return certain(`the Sentinels report ${named.master} as master`);
-  if (named.votes >= quorate) return undefined;
-  return uncertain(`only ${named.votes} of ${plan.sentinels.length} Sentinels report this server as master`);
+  const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
+  const required = majority(plan.sentinels.length);
+  if (reported.answered < required)
+    return uncertain(`${reported.answered} of ${plan.sentinels.length} Sentinels reply, and ${required} are required`);
+  if (reported.master === undefined) return uncertain('the Sentinels report two masters');
+  if (reported.master !== plan.me) return certain(`the Sentinels report ${reported.master} as master`);
+  if (reported.votes >= required) return undefined;
+  return uncertain(`only ${reported.votes} of ${plan.sentinels.length} Sentinels report this server as master`);
 }
 
 /**
@@ -114,10 +114,10 @@ function replica(observed: ObservedState, now: number): NotReady | undefined {
   const { plan } = observed;
   const info = observed.servers.get(plan.me)?.info;
   if (info?.role !== 'replica') return certain('the server is the master');
-  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS).master;
-  return named === info.master
+  const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS).master;
+  return reported === info.master
     ? undefined
-    : uncertain(`the replica replicates from ${info.master}, but the Sentinels report ${named} as master`);
+    : uncertain(`the replica replicates from ${info.master}, but the Sentinels report ${reported} as master`);
 }
 
 function certain(reason: string): NotReady {

@@ -39,9 +39,11 @@ export interface HttpProps {
 }
 
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
-export function serveEndpoints({ port, bind, endpoints, longPolls: held }: HttpProps): Promise<Server> {
+export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps): Promise<Server> {
   const incarnation = (exchange: HttpExchange) =>
-    void serveIncarnation(exchange, endpoints.incarnation(), held).then((reply) => sendReply(exchange.response, reply));
+    void serveIncarnation(exchange, endpoints.incarnation(), longPolls).then((reply) =>
+      sendReply(exchange.response, reply),
+    );
   return serveHttp({
     port,
     host: bind.startsWith('*') ? undefined : bind.split(' ')[0],
@@ -50,7 +52,7 @@ export function serveEndpoints({ port, bind, endpoints, longPolls: held }: HttpP
       [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(endpoints.livez()),
       '/startedz': () => probeReply(endpoints.startedz()),
-      '/readyz': (exchange) => readyz(exchange, endpoints, held),
+      '/readyz': (exchange) => readyz(exchange, endpoints, longPolls),
       '/metrics': () => metricsReply(endpoints.metrics()),
       '/status': () => ({
         status: 200,
@@ -68,7 +70,7 @@ export function serveEndpoints({ port, bind, endpoints, longPolls: held }: HttpP
 function readyz(
   { query, request, response }: HttpExchange,
   endpoints: AgentEndpoints,
-  held: LongPolls,
+  longPolls: LongPolls,
 ): HttpReply | undefined {
   const of = READINESS.find((part) => part === query.get('of'));
   if (!of) return { status: 400, body: `'of' must be one of ${READINESS.join(', ')}, got '${query.get('of') ?? ''}'` };
@@ -84,7 +86,11 @@ function readyz(
     return status !== undefined;
   };
   if (replyIfChanged()) return undefined;
-  const release = held.hold(replyIfChanged, () => sendReply(response, current()), isLongHold ? LONG_HOLD_MS : HOLD_MS);
+  const release = longPolls.hold(
+    replyIfChanged,
+    () => sendReply(response, current()),
+    isLongHold ? LONG_HOLD_MS : HOLD_MS,
+  );
   request.socket.once('close', release);
   return undefined;
 }

@@ -7,7 +7,7 @@ import type { ServerConnections } from './servers.js';
 
 const SKEW_CHECK_INTERVAL_MS = 60_000;
 /** The interval between clock comparisons until the first one has succeeded. */
-const FIRST_CHECK_DELAY_MS = 5000;
+const FIRST_CHECK_INTERVAL_MS = 5000;
 const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
 const MAX_ROUND_TRIP_MS = 500;
@@ -37,8 +37,8 @@ export class ClockSkewMonitor {
 
   /** Compares the clocks if a check is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (isDue(this.dueAt, FIRST_CHECK_DELAY_MS, now)) {
-      this.dueAt = now + (this.aheadMs === undefined ? FIRST_CHECK_DELAY_MS : SKEW_CHECK_INTERVAL_MS);
+    if (isDue(this.dueAt, FIRST_CHECK_INTERVAL_MS, now)) {
+      this.dueAt = now + (this.aheadMs === undefined ? FIRST_CHECK_INTERVAL_MS : SKEW_CHECK_INTERVAL_MS);
       void this.compare();
     }
     return this.dueAt;
@@ -50,10 +50,10 @@ export class ClockSkewMonitor {
       [plan.me, ...plan.servers.filter((address) => address !== plan.me)].map((address) => this.query(address)),
     );
     this.aheadMs = skewFromMedian(own, others);
-    const isOff = Math.abs(this.aheadMs ?? 0) >= SKEW_THRESHOLD_MS;
-    if (isOff !== this.isSkewed)
-      log(isOff ? event('clock-skewed', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-in-sync'));
-    this.isSkewed = isOff;
+    const hasSkew = Math.abs(this.aheadMs ?? 0) >= SKEW_THRESHOLD_MS;
+    if (hasSkew !== this.isSkewed)
+      log(hasSkew ? event('clock-skewed', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-in-sync'));
+    this.isSkewed = hasSkew;
   }
 
   /** Measures how far a server's clock is ahead of the agent's, in milliseconds. */
@@ -82,9 +82,9 @@ export class ClockSkewMonitor {
  * further away is used.
  */
 export function skewFromMedian(own: number | undefined, others: readonly (number | undefined)[]): number | undefined {
-  const observed = others.filter((one) => one !== undefined);
-  if (own === undefined || observed.length === 0) return undefined;
-  const all = [own, ...observed].sort((one, other) => one - other);
+  const measured = others.filter((one) => one !== undefined);
+  if (own === undefined || measured.length === 0) return undefined;
+  const all = [own, ...measured].sort((one, other) => one - other);
   const [low = own, high = own] = [all[(all.length - 1) >> 1], all[all.length >> 1]];
   return Math.abs(own - low) > Math.abs(own - high) ? own - low : own - high;
 }

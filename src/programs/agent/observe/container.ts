@@ -25,7 +25,7 @@ export interface ContainerExit {
  */
 export class EngineContainer {
   readonly process: { -readonly [K in keyof EngineProcess]: EngineProcess[K] };
-  private readonly at: string;
+  private readonly pathPrefix: string;
   private waiting?: ContainerRun;
   private running?: string;
   /**
@@ -44,22 +44,22 @@ export class EngineContainer {
     private readonly prepare: (run: ContainerRun) => Promise<void>,
     private readonly changed: () => void,
   ) {
-    this.at = join(runDir, part);
+    this.pathPrefix = join(runDir, part);
     this.process = { state: 'absent', since: now };
   }
 
   /** Describes the container while it waits for the agent to start Redis or Sentinel in it. Otherwise undefined. */
-  get waits(): ContainerRun | undefined {
+  get waitingRun(): ContainerRun | undefined {
     return this.process.state === 'waiting' ? this.waiting : undefined;
   }
 
   /** The unique ID (token) of the container's current run, if Redis or Sentinel is running in it. */
-  get runs(): string | undefined {
+  get runningToken(): string | undefined {
     return this.process.state === 'running' ? this.running : undefined;
   }
 
   lastExit(): ContainerExit | undefined {
-    const match = /^(\S+) (\d+)$/m.exec(readText(`${this.at}.ended`) ?? '');
+    const match = /^(\S+) (\d+)$/m.exec(readText(`${this.pathPrefix}.ended`) ?? '');
     return match ? { token: match[1] as string, status: Number(match[2]) } : undefined;
   }
 
@@ -67,18 +67,18 @@ export class EngineContainer {
   poll(now: number): void {
     // Detect changes without reading the files. A file that launch.sh renames keeps its inode, and a new file has a
     // different one.
-    const stamp = `${stampOf(`${this.at}.waiting`)} ${stampOf(`${this.at}.running`)}`;
+    const stamp = `${stampOf(`${this.pathPrefix}.waiting`)} ${stampOf(`${this.pathPrefix}.running`)}`;
     if (stamp !== this.stamp) {
       this.stamp = stamp;
-      this.waiting = readRun(`${this.at}.waiting`);
-      this.running = readRun(`${this.at}.running`)?.token;
+      this.waiting = readRun(`${this.pathPrefix}.waiting`);
+      this.running = readRun(`${this.pathPrefix}.running`)?.token;
       const { waiting } = this;
       if (waiting && waiting.token !== this.preparing) {
         this.preparing = waiting.token;
         void this.prepareFor(waiting);
       }
     }
-    this.settle(now);
+    this.updateState(now);
   }
 
   /**
@@ -86,7 +86,7 @@ export class EngineContainer {
    * longer has this `token`. Never blocks, even if no process reads the pipe.
    */
   order(what: 'start' | 'kill' | 'limit', token: string): void {
-    const pipe = openSync(`${this.at}.orders`, constants.O_RDWR | constants.O_NONBLOCK);
+    const pipe = openSync(`${this.pathPrefix}.orders`, constants.O_RDWR | constants.O_NONBLOCK);
     try {
       writeSync(pipe, `${what} ${token}\n`);
     } finally {
@@ -100,7 +100,7 @@ export class EngineContainer {
     this.changed();
   }
 
-  private settle(now: number): void {
+  private updateState(now: number): void {
     const state = this.waiting
       ? this.prepared === this.waiting.token
         ? 'waiting'

@@ -37,8 +37,8 @@ export interface DnsProps {
  */
 export async function resolveMembers(props: DnsProps): Promise<MemberAddresses> {
   const { settings, resolve = resolveName, everyMs = LOOKUP_RETRY_MS } = props;
-  const kept = readSavedAddresses(settings);
-  if (kept) return kept;
+  const saved = readSavedAddresses(settings);
+  if (saved) return saved;
   const names = [...new Set([...settings.servers, ...settings.sentinels])];
   const found = new Map<string, string>();
   const asked = new Set<string>();
@@ -69,7 +69,7 @@ export async function resolveMembers(props: DnsProps): Promise<MemberAddresses> 
 }
 
 export function saveAddresses(settings: DnsProps['settings'], { servers, sentinels }: MemberAddresses): void {
-  replaceFile(parseSaved(settings), `${servers.join(' ')}\n${sentinels.join(' ')}\n`);
+  replaceFile(savedAddressesPath(settings), `${servers.join(' ')}\n${sentinels.join(' ')}\n`);
 }
 
 export async function resolveName(name: string): Promise<string> {
@@ -82,7 +82,9 @@ export async function resolveName(name: string): Promise<string> {
  */
 export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'], found: MemberAddresses): void {
   const all = new Map([...pairs(servers, found.servers), ...pairs(sentinels, found.sentinels)]);
-  const lines = [...all].filter(([name]) => isIP(name) === 0).map(([name, one]) => `${one} ${withoutDot(name)}`);
+  const lines = [...all]
+    .filter(([name]) => isIP(name) === 0)
+    .map(([name, one]) => `${one} ${withoutTrailingDot(name)}`);
   const path = join(runDir, HOSTS);
   // The kubelet creates a directory here if it mounts the path before the agent has written the file.
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(path);
@@ -90,18 +92,18 @@ export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'],
 }
 
 function pairs(names: readonly string[], addresses: readonly string[]): [string, string][] {
-  return names.map((name, place) => [name, addresses[place] as string]);
+  return names.map((name, index) => [name, addresses[index] as string]);
 }
 
 /** Removes the trailing dot of a fully qualified name, to match the form in a certificate. */
-export function withoutDot(name: string): string {
+export function withoutTrailingDot(name: string): string {
   return name.replace(/\.$/, '');
 }
 
 /** Returns the saved addresses, or undefined if they are missing or do not match the number of members. */
 export function readSavedAddresses(settings: DnsProps['settings']): MemberAddresses | undefined {
   try {
-    const [servers = [], sentinels = []] = readFileSync(parseSaved(settings), 'utf8')
+    const [servers = [], sentinels = []] = readFileSync(savedAddressesPath(settings), 'utf8')
       .split('\n')
       .map((line) => line.split(' ').filter((word) => isIP(word) !== 0));
     const fits = servers.length === settings.servers.length && sentinels.length === settings.sentinels.length;
@@ -111,6 +113,6 @@ export function readSavedAddresses(settings: DnsProps['settings']): MemberAddres
   }
 }
 
-function parseSaved({ runDir }: Pick<AgentSettings, 'runDir'>): string {
+function savedAddressesPath({ runDir }: Pick<AgentSettings, 'runDir'>): string {
   return join(runDir, 'located');
 }

@@ -29,8 +29,8 @@ export interface LinkProps {
   /** Commands that are sent first on each new connection. A function is called again for each connection. */
   readonly setup?: LinkSetup | (() => LinkSetup);
   onReady?(): void;
-  /** Called when the connection closes. `stood` is true if it had been established. */
-  onClosed?(stood: boolean): void;
+  /** Called when the connection closes. `wasEstablished` is true if it had been established. */
+  onClosed?(wasEstablished: boolean): void;
   onPush?(push: readonly Reply[]): void;
 }
 
@@ -53,7 +53,7 @@ export const AGENT_LIMITS: ParserLimits = { ...LIMITS, replyBytes: 6 * 1024 * 10
 
 interface SentCommand {
   readonly args: readonly string[];
-  readonly unanswered?: readonly string[];
+  readonly noReplyCommand?: readonly string[];
   readonly timeoutMs?: number;
 }
 
@@ -61,7 +61,7 @@ interface LinkSession {
   readonly connection: Connection;
   readyAt?: number;
   /** Whether the agent closed this connection because the peer did not reply. */
-  gaveUp: boolean;
+  isAborted: boolean;
 }
 
 /**
@@ -71,7 +71,7 @@ interface LinkSession {
 export class Link {
   private session?: LinkSession;
   /** Whether to log in with the second password (`accepted`) instead of the first (`used`). */
-  private second = false;
+  private usesSecondPassword = false;
 
   constructor(private readonly props: LinkProps) {}
 
@@ -82,20 +82,20 @@ export class Link {
 
   /**
    * Sends a command and calls `done` exactly once.
-   * @param unanswered a command to send first, with its reply suppressed
+   * @param noReplyCommand a command to send first, with its reply suppressed
    * @param timeoutMs how long to wait for the reply
    * @default - wait until the reply arrives or the connection closes
    */
-  ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number, unanswered?: readonly string[]): void {
+  ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number, noReplyCommand?: readonly string[]): void {
     const attempts = this.props.keys.accepted === undefined ? 1 : 2;
-    this.send({ args, unanswered, timeoutMs }, done, attempts);
+    this.send({ args, noReplyCommand, timeoutMs }, done, attempts);
   }
 
   /** Closes the connection. Pending commands finish as `silent`. */
   abort(): void {
     const { session } = this;
     if (!session) return;
-    session.gaveUp = true;
+    session.isAborted = true;
     this.end(session);
     session.connection.close();
   }
@@ -103,21 +103,21 @@ export class Link {
   private send(query: SentCommand, done: OutcomeCallback, attempts: number): void {
     this.session ??= this.open();
     const { session } = this;
-    const { args, timeoutMs, unanswered } = query;
-    void session.connection.send(args, timeoutMs, unanswered).then((outcome) => {
+    const { args, timeoutMs, noReplyCommand } = query;
+    void session.connection.send(args, timeoutMs, noReplyCommand).then((outcome) => {
       if (outcome.kind === 'denied' && session.readyAt === undefined && attempts > 1) {
-        if (this.session === undefined || this.session === session) this.second = !this.second;
+        if (this.session === undefined || this.session === session) this.usesSecondPassword = !this.usesSecondPassword;
         this.end(session);
         this.send(query, done, attempts - 1);
         return;
       }
-      done(session.gaveUp ? { kind: 'silent', afterMs: 0 } : outcome);
+      done(session.isAborted ? { kind: 'silent', afterMs: 0 } : outcome);
     });
   }
 
   private open(): LinkSession {
     const { host, port, keys, endpointOf, setup, onPush } = this.props;
-    const password = this.second && keys.accepted !== undefined ? keys.accepted : keys.used;
+    const password = this.usesSecondPassword && keys.accepted !== undefined ? keys.accepted : keys.used;
     const connection = Connection.open(
       {
         ...(endpointOf?.(host, port) ?? { host, port }),
@@ -135,7 +135,7 @@ export class Link {
         },
       },
     );
-    const session: LinkSession = { connection, gaveUp: false };
+    const session: LinkSession = { connection, isAborted: false };
     void connection.ready.then((outcome) => {
       if (connection.state !== 'ready') return;
       session.readyAt = this.props.now();

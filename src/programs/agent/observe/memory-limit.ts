@@ -31,7 +31,7 @@ export class MemoryLimitMonitor {
 
   /** Checks the limit if a check is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (this.schedule.isUp(now)) this.check();
+    if (this.schedule.startIfDue(now)) this.check();
     return this.schedule.due;
   }
 
@@ -46,7 +46,7 @@ export class MemoryLimitMonitor {
     const isLow = this.status?.isLowered === true;
     if (isLow && !this.isLow) log(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
     this.isLow = isLow;
-    const token = this.redis.runs;
+    const token = this.redis.runningToken;
     if (token === undefined) return;
     try {
       this.redis.order('limit', token);

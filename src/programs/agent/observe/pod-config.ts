@@ -17,7 +17,7 @@ export function podConfigOf(settings: AgentSettings, { servers, sentinels }: Mem
     sentinels,
     nearest: sentinels[hasSentinel ? ordinal : ordinal % sentinels.length] as string,
     electorId: identity(namespace, topology, 'agent', ordinal),
-    sentinelIds: sentinels.map((_, place) => identity(namespace, topology, place)),
+    sentinelIds: sentinels.map((_, index) => identity(namespace, topology, index)),
     persistent: settings.persistent,
   };
 }

@@ -6,7 +6,7 @@ import { Link, type LinkProps } from './link.js';
 export interface RespQuery {
   commands(): readonly (readonly string[])[];
   /** A command that is sent before the others. Its reply is suppressed, which saves the agent a wake-up. */
-  readonly unanswered?: readonly string[];
+  readonly noReplyCommand?: readonly string[];
   /**
    * Records the reply to the last command. Returns true if the observed state was updated, `same` if nothing relevant
    * changed, `again` to repeat the query at once, or false if the reply is unusable.
@@ -26,8 +26,8 @@ export class RespConnection implements PeerConnection<RespQuery> {
         events.onReady();
         props.onReady?.();
       },
-      onClosed: (stood) => {
-        if (stood) events.onLost();
+      onClosed: (wasEstablished) => {
+        if (wasEstablished) events.onLost();
       },
     });
   }
@@ -45,7 +45,7 @@ export class RespConnection implements PeerConnection<RespQuery> {
         if (isLast) done(endOf(outcome, (reply) => query.take(reply, askedAt, earlier)));
         else if (outcome.kind === 'reply') earlier.push(outcome.reply);
       };
-      this.link.ask(command, take, undefined, index === 0 ? query.unanswered : undefined);
+      this.link.ask(command, take, undefined, index === 0 ? query.noReplyCommand : undefined);
     }
   }
 
@@ -66,7 +66,7 @@ function endOf(outcome: Outcome, take: (reply: Reply) => boolean | 'again' | 'sa
     case 'busy':
       return outcome.message.startsWith('BUSY ') ? 'script' : 'busy';
     case 'refused':
-      return outcome.nobodyListens ? 'refused' : 'closed';
+      return outcome.isNotListening ? 'refused' : 'closed';
     default:
       return outcome.kind;
   }

@@ -31,17 +31,17 @@ export function readSentinelState(
 
 function currentAddress(
   old: MemberAddress,
-  places: string | undefined,
+  savedAddresses: string | undefined,
   servers: readonly MemberAddress[],
   canonical: MemberNames['canonical'],
 ): MemberAddress | undefined {
-  for (const line of (places ?? '').split('\n')) {
+  for (const line of (savedAddresses ?? '').split('\n')) {
     const [ordinal, address] = line.split(' ');
     if (address === old) return servers[Number(ordinal)];
   }
   // The address is not in the list, but it may be another form of a server's address.
-  const observed = canonical(old);
-  return servers.includes(observed) ? observed : undefined;
+  const translated = canonical(old);
+  return servers.includes(translated) ? translated : undefined;
 }
 
 /** Removes temporary files that an interrupted rewrite of `sentinel.conf` has left behind. */

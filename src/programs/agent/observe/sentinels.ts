@@ -61,12 +61,12 @@ export class SentinelConnections {
 
   /** The addresses that a Sentinel last reported. */
   reportedBy(address: MemberAddress): ReportedAddresses {
-    let named = this.reported.get(address);
-    if (!named) {
-      named = {};
-      this.reported.set(address, named);
+    let addresses = this.reported.get(address);
+    if (!addresses) {
+      addresses = {};
+      this.reported.set(address, addresses);
     }
-    return named;
+    return addresses;
   }
 
   private isOwn(address: MemberAddress): boolean {
@@ -76,28 +76,28 @@ export class SentinelConnections {
 
   queries(address: MemberAddress, seen: MutableSentinelState): ReturnType<Transport<RespQuery>['sentinelQueries']> {
     const isOwn = this.isOwn(address);
-    const named = this.reportedBy(address);
+    const addresses = this.reportedBy(address);
     const { masterName } = this.context.settings;
     const { canonical, isFormer } = this.context.memberNames;
-    const askView = ['SENTINEL', 'MASTER', masterName];
+    const viewCommand = ['SENTINEL', 'MASTER', masterName];
     // At the end of a failover, `SENTINEL MASTER` returns the new epoch with the old master's address, so ask for the
     // address separately.
-    const askName = ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName];
+    const addressCommand = ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName];
     let inFailover = false;
     return {
       view: {
-        commands: () => (inFailover ? [askName, askView] : [askView]),
+        commands: () => (inFailover ? [addressCommand, viewCommand] : [viewCommand]),
         take: (reply, askedAt, [name]) => {
           const { master, configEpoch, failoverState, heardMs, downAfterMs } = viewOf(reply);
           if (master.host === '') return false;
           const has = (flag: string) => master.flags.includes(flag);
-          const isAsked = inFailover;
+          const hasAddressReply = inFailover;
           inFailover = has('failover_in_progress');
-          if (inFailover && !isAsked) return 'again';
-          named.master = reportedAddress(name ?? null)?.host ?? master.host;
-          named.port = master.port;
+          if (inFailover && !hasAddressReply) return 'again';
+          addresses.master = reportedAddress(name ?? null)?.host ?? master.host;
+          addresses.port = master.port;
           const view = {
-            master: canonical(named.master),
+            master: canonical(addresses.master),
             epoch: configEpoch,
             subjectivelyDown: has('s_down'),
             objectivelyDown: has('o_down'),
@@ -120,7 +120,7 @@ export class SentinelConnections {
           if (!isList(reply)) return false;
           // If a replica is listed by its former and its current address, the current entry has to win in the map.
           const peers = replicaPeers(reply).toSorted((a, b) => Number(isFormer(b.host)) - Number(isFormer(a.host)));
-          named.replicas = peers.map(({ host }) => host);
+          addresses.replicas = peers.map(({ host }) => host);
           seen.replicas = new Map(
             peers.map(({ host, flags, reportedMaster }) => [
               canonical(host),
@@ -132,7 +132,7 @@ export class SentinelConnections {
           return true;
         },
       },
-      ...(isOwn && { cpu: { commands: () => [['INFO', 'cpu']], take: (reply) => this.takeCpu(reply) } }),
+      ...(isOwn && { cpu: { commands: () => [['INFO', 'cpu']], take: (reply) => this.recordCpu(reply) } }),
     };
   }
 
@@ -154,7 +154,7 @@ export class SentinelConnections {
     });
   }
 
-  private takeCpu(reply: Reply): boolean | 'same' {
+  private recordCpu(reply: Reply): boolean | 'same' {
     const info = parseInfo(typeof reply === 'string' ? reply : '');
     const seconds = Number(info.get('used_cpu_sys')) + Number(info.get('used_cpu_user'));
     if (!Number.isFinite(seconds)) return false;

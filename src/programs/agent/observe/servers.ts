@@ -104,7 +104,7 @@ export function confirmQuery({ minReplicas }: PodConfig, confirmed: (round: Conf
   return {
     // `WAIT` only waits for the last command that this connection replicated, so without a new one, old
     // acknowledgements would count. `PUBLISH` is replicated but changes no data.
-    unanswered: ['PUBLISH', CONFIRM_CHANNEL, '?'],
+    noReplyCommand: ['PUBLISH', CONFIRM_CHANNEL, '?'],
     commands: () => [['WAIT', String(minReplicas), String(WAIT_TIMEOUT_MS)]],
     take: (reply, askedAt) => {
       if (typeof reply !== 'number') return false;

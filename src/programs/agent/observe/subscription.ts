@@ -42,15 +42,15 @@ export class Subscription {
 
   /** Reconnects or sends a PING if either is due. Returns when to call this method again. */
   tick(now: number): number {
-    const pause = this.link.connectedSince === undefined ? RECONNECT_MS : PING_INTERVAL_MS;
-    if (now < this.attemptAt + pause) return this.attemptAt + pause;
+    const interval = this.link.connectedSince === undefined ? RECONNECT_MS : PING_INTERVAL_MS;
+    if (now < this.attemptAt + interval) return this.attemptAt + interval;
     if (this.pinging) this.link.abort();
     this.attemptAt = now;
     this.pinging = true;
     this.link.ask(['PING'], () => {
       this.pinging = false;
     });
-    return now + pause;
+    return now + interval;
   }
 }
 

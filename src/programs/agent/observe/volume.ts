@@ -55,7 +55,7 @@ export class DataDirectory {
    * Creates the data directory and checks that it is writable.
    * @throws Error if the volume is read-only or full
    */
-  async freeSpace(): Promise<void> {
+  async ensureWritable(): Promise<void> {
     await assertWritable(this.dir);
   }
 
@@ -76,14 +76,14 @@ export class DataDirectory {
     const files = await readManifest(folder, names).catch(() => undefined);
     // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is different
     // now, the synced data has been written.
-    const copiedOver = await readFile(factPath(this.dataDir, 'outdated'), 'utf8').catch(() => undefined);
-    const outdated = copiedOver !== undefined && copiedOver === (files?.base ?? '');
-    const isWritten = copiedOver !== undefined && !outdated;
+    const outdatedBase = await readFile(factPath(this.dataDir, 'outdated'), 'utf8').catch(() => undefined);
+    const outdated = outdatedBase !== undefined && outdatedBase === (files?.base ?? '');
+    const isWritten = outdatedBase !== undefined && !outdated;
     // Files that never held a complete full sync do not count as data. They are still checked, because a server that
     // cannot load them would crash-loop.
     const there = isWritten || !(await exists(factPath(this.dataDir, 'incomplete')));
     const fault = files
-      ? await faultOf(folder, files, version, isOf(failure, fingerprint) ? failure : undefined)
+      ? await faultOf(folder, files, version, appliesTo(failure, fingerprint) ? failure : undefined)
       : { fault: 'the manifest of the append-only files is missing or unreadable' };
     const position = there && files && !fault ? await readPosition(folder, files, incarnationId) : NO_DATA;
     return { data: { there, firstStart, position, ...(outdated && { outdated }), ...fault }, fingerprint, removed };
@@ -106,7 +106,7 @@ export class DataDirectory {
     // start.
     const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
     const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
-    const fault = await faultOf(this.dir, file, version, isOf(failure, fingerprint) ? failure : undefined);
+    const fault = await faultOf(this.dir, file, version, appliesTo(failure, fingerprint) ? failure : undefined);
     return {
       data: { there, firstStart, position: there && !fault ? UNKNOWN_POSITION : NO_DATA, ...fault },
       fingerprint,
@@ -135,8 +135,8 @@ export class DataDirectory {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);
     const damaged = `${data}.damaged`;
     if (!(await exists(damaged))) return undefined;
-    const isCopy = await exists(factPath(this.dataDir, 'incomplete'));
-    if ((await exists(data)) && !isCopy) return undefined;
+    const isIncomplete = await exists(factPath(this.dataDir, 'incomplete'));
+    if ((await exists(data)) && !isIncomplete) return undefined;
     await rm(data, { recursive: true, force: true });
     await rename(damaged, data);
     return data;
@@ -164,21 +164,21 @@ export class DataDirectory {
  * @throws Error if the directory cannot be created or written
  */
 export async function assertWritable(dir: string): Promise<void> {
-  const diskUsage = join(dir, '.room');
+  const testFile = join(dir, '.room');
   try {
     await mkdir(dir, { recursive: true, mode: 0o700 });
-    await writeFile(diskUsage, Buffer.alloc(MIN_FREE_BYTES));
+    await writeFile(testFile, Buffer.alloc(MIN_FREE_BYTES));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(
       `volume: ${dir} cannot be written by uid ${process.getuid?.()} (${code}), so nothing was started. Check whether the volume is read-only or full, or the pod lacks fsGroup`,
     );
   } finally {
-    await rm(diskUsage, { force: true }).catch(() => {});
+    await rm(testFile, { force: true }).catch(() => {});
   }
 }
 
-function isOf(failure: LoadFailure | undefined, fingerprint: string): boolean {
+function appliesTo(failure: LoadFailure | undefined, fingerprint: string): boolean {
   return failure !== undefined && (failure.fingerprint ?? fingerprint) === fingerprint;
 }
 
@@ -196,8 +196,8 @@ async function faultOf(
   }
   const foreign = base && (await foreignFault(folder, base, versionLine));
   if (foreign) return { fault: foreign, foreign: true };
-  const cut = base && (await truncated(folder, base));
-  if (cut) return { fault: cut };
+  const truncation = base && (await truncated(folder, base));
+  if (truncation) return { fault: truncation };
   if (!failure) return undefined;
   return {
     fault: `the data files could not be loaded (exit status ${failure.status}; see the log of the redis container)`,

@@ -45,20 +45,7 @@ export interface RedisConfInput {
  * empty replica. The agent raises the priority after the first sync.
  */
 export function redisConf(input: RedisConfInput): string {
-  const {
-    common,
-    busyReplyMs,
-    bind,
-    port,
-    dir,
-    pidFile,
-    me,
-    authLines: admission,
-    login,
-    tls,
-    master,
-    position,
-  } = input;
+  const { common, busyReplyMs, bind, port, dir, pidFile, me, authLines, login, tls, master, position } = input;
   const lines = [
     // This line comes first, so that the user's configuration can override it.
     `busy-reply-threshold ${busyReplyMs}`,
@@ -69,7 +56,7 @@ export function redisConf(input: RedisConfInput): string {
     `pidfile ${quoted(pidFile)}`,
     `replica-announce-ip ${me}`,
     `replica-announce-port ${port}`,
-    ...admission,
+    ...authLines,
     ...(login.user === undefined ? [] : [`masteruser ${login.user}`]),
     ...(login.password === undefined ? [] : [`masterauth ${quoted(login.password)}`]),
     'replica-priority 0',

@@ -54,9 +54,9 @@ function resultOf(host: string, port: number, outcome: Outcome): ConnectionTest 
   return { service, port, problem: hasReplied ? undefined : describe(outcome) };
 }
 
-function sentinelPassword({ keptDir, sentinelPassword: source }: AgentSettings): string | undefined {
+function sentinelPassword({ passwordsDir, sentinelPassword: source }: AgentSettings): string | undefined {
   if (source === 'none') return undefined;
-  return Passwords.load(keptDir, {}, source === 'same' ? 'passwords' : 'sentinel-passwords')?.used;
+  return Passwords.load(passwordsDir, {}, source === 'same' ? 'passwords' : 'sentinel-passwords')?.used;
 }
 
 /**

@@ -34,7 +34,7 @@ export interface CertificateRequirements {
   readonly now: number;
 }
 
-const MAKE_SECRET = 'Create the Secret, or add the keys that are set in tls';
+const MISSING_SECRET_FIX = 'Create the Secret, or add the keys that are set in tls';
 /** The OIDs of the extended key usages `serverAuth` and `clientAuth`. */
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
@@ -52,12 +52,12 @@ export function readCertificate(dir: string, requirements: CertificateRequiremen
       const { code } = error as NodeJS.ErrnoException;
       if (code !== 'ENOENT')
         return { fault: `${join(dir, name)} cannot be read (${code}). Make it readable for the pod's group` };
-      return { missing: true, fault: `${join(dir, name)} is missing. ${MAKE_SECRET}` };
+      return { missing: true, fault: `${join(dir, name)} is missing. ${MISSING_SECRET_FIX}` };
     }
   }
   const { cert = '', key = '', ca = '' } = files;
   try {
-    return { value: checked({ cert, key, ca }, requirements) };
+    return { value: validateCertificate({ cert, key, ca }, requirements) };
   } catch (error) {
     return { fault: (error as Error).message };
   }
@@ -67,19 +67,19 @@ export function readCertificate(dir: string, requirements: CertificateRequiremen
  * Validates the certificate's key, chain, validity period, host name and key usage.
  * @throws Error if the certificate cannot be used
  */
-function checked(
+function validateCertificate(
   files: Pick<ValidatedCertificate, 'cert' | 'key' | 'ca'>,
   { host, asClient, now }: CertificateRequirements,
 ): ValidatedCertificate {
   const chain = certificatesIn(files.cert, TLS_FILES.cert);
-  const authorities = certificatesIn(files.ca, TLS_FILES.ca);
+  const caCertificates = certificatesIn(files.ca, TLS_FILES.ca);
   const [leaf] = chain as [X509Certificate];
   if (!leaf.checkPrivateKey(privateKeyIn(files.key))) {
     throw new Error(
       `${TLS_FILES.key} does not match the certificate in ${TLS_FILES.cert}. Use the key that the certificate was issued for`,
     );
   }
-  const path = chainToCa(chain, authorities);
+  const path = chainToCa(chain, caCertificates);
   for (const one of path) checkTime(one, now);
   checkName(leaf, host);
   checkUsage(leaf, asClient);
@@ -90,11 +90,11 @@ function checked(
 function certificatesIn(text: string, file: string): X509Certificate[] {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? [];
   if (blocks.length === 0) throw new Error(`${file} contains no PEM certificate (-----BEGIN CERTIFICATE-----)`);
-  return blocks.map((block, place) => {
+  return blocks.map((block, index) => {
     try {
       return new X509Certificate(block);
     } catch {
-      throw new Error(`certificate ${place + 1} of ${file} is damaged`);
+      throw new Error(`certificate ${index + 1} of ${file} is damaged`);
     }
   });
 }
@@ -109,13 +109,13 @@ function privateKeyIn(text: string): KeyObject {
 }
 
 /** Builds the chain from the leaf certificate to a CA in the bundle, and throws if there is none. */
-function chainToCa(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): X509Certificate[] {
+function chainToCa(chain: readonly X509Certificate[], caCertificates: readonly X509Certificate[]): X509Certificate[] {
   const path = [chain[0] as X509Certificate];
   for (let length = 0; length <= chain.length; length++) {
     const last = path.at(-1) as X509Certificate;
-    const root = authorities.find((one) => signed(one, last));
+    const root = caCertificates.find((one) => hasSigned(one, last));
     if (root) return root.fingerprint256 === last.fingerprint256 ? path : [...path, root];
-    const next = chain.find((one) => !path.includes(one) && signed(one, last));
+    const next = chain.find((one) => !path.includes(one) && hasSigned(one, last));
     if (!next) break;
     path.push(next);
   }
@@ -126,9 +126,9 @@ function chainToCa(chain: readonly X509Certificate[], authorities: readonly X509
   );
 }
 
-function signed(authority: X509Certificate, one: X509Certificate): boolean {
+function hasSigned(issuer: X509Certificate, one: X509Certificate): boolean {
   try {
-    return one.checkIssued(authority) && one.verify(authority.publicKey);
+    return one.checkIssued(issuer) && one.verify(issuer.publicKey);
   } catch {
     return false;
   }
@@ -136,23 +136,23 @@ function signed(authority: X509Certificate, one: X509Certificate): boolean {
 
 function checkTime({ validFrom, validTo, subject }: X509Certificate, now: number): void {
   const which = `the certificate ${oneLine(subject)}`;
-  if (now > Date.parse(validTo)) throw new Error(`${which} expired on ${day(validTo)}. Renew it`);
+  if (now > Date.parse(validTo)) throw new Error(`${which} expired on ${isoTime(validTo)}. Renew it`);
   if (now < Date.parse(validFrom)) {
-    throw new Error(`${which} is not valid before ${day(validFrom)}. Wait, or correct the node's clock`);
+    throw new Error(`${which} is not valid before ${isoTime(validFrom)}. Wait, or correct the node's clock`);
   }
 }
 
 /** Whether the certificate is valid for a hostname or IP address. */
 export function isValidFor({ cert }: ValidatedCertificate, host: string): boolean {
-  return holdsName(new X509Certificate(cert), host);
+  return coversHost(new X509Certificate(cert), host);
 }
 
-function holdsName(leaf: X509Certificate, host: string): boolean {
+function coversHost(leaf: X509Certificate, host: string): boolean {
   return (isIP(host) === 0 ? leaf.checkHost(host) : leaf.checkIP(host)) !== undefined;
 }
 
 function checkName(leaf: X509Certificate, host: string): void {
-  if (holdsName(leaf, host)) return;
+  if (coversHost(leaf, host)) return;
   const names = leaf.subjectAltName ?? 'none';
   const shown = names.length > 300 ? `${names.slice(0, 300)}…` : names;
   throw new Error(`the certificate does not include this pod's host name ${host}. Its names are ${shown}`);
@@ -171,7 +171,7 @@ function checkUsage({ keyUsage }: X509Certificate, asClient: boolean): void {
   }
 }
 
-function day(text: string): string {
+function isoTime(text: string): string {
   return new Date(text).toISOString().replace('.000Z', 'Z');
 }
 

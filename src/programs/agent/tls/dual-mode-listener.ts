@@ -40,7 +40,7 @@ export interface ListenerLimits {
   /** How long a client may take to send its first byte, in milliseconds. Redis clients always send first. */
   readonly firstByteMs: number;
   /** The maximum number of bytes buffered across all connections. The connection that exceeds it is closed. */
-  readonly waitingBytes: number;
+  readonly bufferedBytes: number;
   /** How long a client may take to read remaining data after the engine has closed the connection, in milliseconds. */
   readonly lingerMs: number;
   /** The interval between attempts to open the listener, in milliseconds. */
@@ -50,7 +50,7 @@ export interface ListenerLimits {
 const LIMITS: ListenerLimits = {
   connections: 2000,
   firstByteMs: 10_000,
-  waitingBytes: 24 * 1024 * 1024,
+  bufferedBytes: 24 * 1024 * 1024,
   lingerMs: 10_000,
   retryMs: 50,
 };
@@ -85,7 +85,7 @@ export class DualModeListener {
   private server?: Server;
   private readonly limits: ListenerLimits;
   private readonly pairs = new Set<ConnectionPair>();
-  private waitingBytes = 0;
+  private bufferedBytes = 0;
   private timer?: NodeJS.Timeout;
   private probing?: Promise<boolean>;
   private ended = false;
@@ -189,10 +189,10 @@ export class DualModeListener {
       ended: () => this.pairs.delete(pair),
       engineEnded: () => this.checkEngine(),
       closeIfStalled: () => this.closeIfStalled(),
-      waits: (bytes) => {
-        this.waitingBytes += bytes;
+      addBuffered: (bytes) => {
+        this.bufferedBytes += bytes;
       },
-      isFull: () => this.waitingBytes > this.limits.waitingBytes,
+      isFull: () => this.bufferedBytes > this.limits.bufferedBytes,
     });
     this.pairs.add(pair);
   }
@@ -223,10 +223,10 @@ export class DualModeListener {
 function listens({ host, plain }: InternalEndpoint): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port: plain });
-    const settle = (does: boolean) => {
+    const settle = (isListening: boolean) => {
       clearTimeout(timer);
       socket.destroy();
-      resolve(does);
+      resolve(isListening);
     };
     const timer = setTimeout(() => settle(true), 1000);
     socket.once('connect', () => settle(true));
@@ -241,7 +241,7 @@ interface ConnectionPairEvents {
   /** Reports that the engine closed the connection. Resolves after the engine's port has been probed. */
   engineEnded(): Promise<void>;
   /** Adds to the total of buffered bytes. A negative number subtracts from it. */
-  waits(bytes: number): void;
+  addBuffered(bytes: number): void;
   /** Whether the total of buffered bytes exceeds the limit. */
   isFull(): boolean;
 }
@@ -250,9 +250,9 @@ interface ConnectionPairEvents {
 class ConnectionPair {
   private inner?: Socket;
   private readonly timer: NodeJS.Timeout;
-  private waiting = 0;
-  private isOver = false;
-  private isLeaving = false;
+  private bufferedBytes = 0;
+  private isDestroyed = false;
+  private isClosing = false;
 
   constructor(
     private readonly outer: Socket,
@@ -271,12 +271,12 @@ class ConnectionPair {
   }
 
   destroy(): void {
-    if (this.isOver) return;
-    this.isOver = true;
+    if (this.isDestroyed) return;
+    this.isDestroyed = true;
     clearTimeout(this.timer);
     this.outer.destroy();
     this.inner?.destroy();
-    this.events.waits(-this.waiting);
+    this.events.addBuffered(-this.bufferedBytes);
     this.events.ended();
   }
 
@@ -301,29 +301,29 @@ class ConnectionPair {
     if (this.events.closeIfStalled() || to.write(chunk)) return;
     from.pause();
     const bytes = to.writableLength;
-    this.waiting += bytes;
-    this.events.waits(bytes);
+    this.bufferedBytes += bytes;
+    this.events.addBuffered(bytes);
     if (this.events.isFull()) {
       this.destroy();
       return;
     }
     to.once('drain', () => {
-      if (this.isOver) return;
-      this.waiting -= bytes;
-      this.events.waits(-bytes);
+      if (this.isDestroyed) return;
+      this.bufferedBytes -= bytes;
+      this.events.addBuffered(-bytes);
       from.resume();
     });
   }
 
   /** Closes the client connection after sending the remaining data, unless the engine is down. */
   private onEngineClosed(): void {
-    if (this.isOver || this.isLeaving) return;
-    this.isLeaving = true;
+    if (this.isDestroyed || this.isClosing) return;
+    this.isClosing = true;
     const { outer } = this;
     // If the client closed the connection first, there is no need to probe the engine.
     const checked = outer.readableEnded ? Promise.resolve() : this.events.engineEnded();
     void checked.then(() => {
-      if (this.isOver) return;
+      if (this.isDestroyed) return;
       const late = setTimeout(() => this.destroy(), this.limits.lingerMs);
       outer.once('close', () => clearTimeout(late));
       outer.destroySoon();

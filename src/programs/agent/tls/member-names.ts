@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { FormerAddresses } from '../observe/address-watch.js';
-import { type MemberAddresses, withoutDot } from '../observe/dns.js';
+import { type MemberAddresses, withoutTrailingDot } from '../observe/dns.js';
 
 /**
  * Translates between the two forms of a member's address. Members are addressed by hostname with TLS and by IP address
@@ -26,35 +26,35 @@ export interface MemberNames {
 /** A `MemberNames` that leaves all addresses unchanged. */
 export const IDENTITY_NAMES: MemberNames = {
   canonical: (reported) => reported,
-  like: (_told, member) => member,
+  like: (_reported, member) => member,
   isFormer: () => false,
 };
 
 /**
  * Creates the translator between the members' hostnames, current IP addresses and former IP addresses.
- * @param located the members' IP addresses
+ * @param resolved the members' IP addresses
  * @param planned the members' addresses in the form that `PodConfig` uses
  */
 export function memberNamesOf(
   settings: Pick<AgentSettings, 'servers' | 'sentinels'>,
-  located: MemberAddresses,
+  resolved: MemberAddresses,
   planned: MemberAddresses,
   former: FormerAddresses = {},
 ): MemberNames {
   const planForm = new Map<string, MemberAddress>();
   const names = new Map<MemberAddress, string>();
   for (const part of ['servers', 'sentinels'] as const) {
-    for (const [place, member] of planned[part].entries()) {
-      const name = withoutDot(settings[part][place] as string);
-      planForm.set(name, member).set(located[part][place] as string, member);
+    for (const [index, member] of planned[part].entries()) {
+      const name = withoutTrailingDot(settings[part][index] as string);
+      planForm.set(name, member).set(resolved[part][index] as string, member);
       names.set(member, name);
     }
   }
   const moved = new Map(Object.entries(former).filter(([address]) => !planForm.has(address)));
-  for (const [address, name] of moved) planForm.set(address, planForm.get(withoutDot(name)) ?? address);
+  for (const [address, name] of moved) planForm.set(address, planForm.get(withoutTrailingDot(name)) ?? address);
   return {
     isFormer: (address) => moved.has(address),
-    canonical: (reported) => planForm.get(withoutDot(reported)) ?? reported,
+    canonical: (reported) => planForm.get(withoutTrailingDot(reported)) ?? reported,
     like: (reported, member) =>
       reported !== undefined && isIP(reported) === 0 ? (names.get(member) ?? member) : member,
   };

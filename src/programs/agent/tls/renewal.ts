@@ -32,15 +32,15 @@ export class CertificateRenewal implements RenewalHost {
   private stamp = '';
   private warnedAt = -Infinity;
 
-  /** @param runs whether this pod's Sentinel is running */
+  /** @param isSentinelRunning whether this pod's Sentinel is running */
   constructor(
     private readonly context: AgentContext,
     private readonly tlsStore: TlsStore,
     private readonly transport: SocketTransport,
-    private readonly runs: () => boolean,
+    private readonly isSentinelRunning: () => boolean,
     readonly killSentinel: () => void,
   ) {
-    this.stamp = this.stampNow();
+    this.stamp = this.readStamp();
   }
 
   get status(): CertificateStatus {
@@ -64,7 +64,7 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   get sentinelRuns(): boolean {
-    return this.runs();
+    return this.isSentinelRunning();
   }
 
   /** Whether the nearest Sentinel still reports an IP address for a member that is now addressed by hostname. */
@@ -90,7 +90,7 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   private readFiles(): void {
-    const stamp = this.stampNow();
+    const stamp = this.readStamp();
     // Check a rejected certificate again even if it is unchanged, because its validity period may have begun.
     if (stamp === this.stamp && this.ignored === undefined) return;
     this.stamp = stamp;
@@ -147,7 +147,7 @@ export class CertificateRenewal implements RenewalHost {
       const id = own < 0 ? undefined : runningCertificate(settings.dataDir);
       done(
         server,
-        sentinels.map((one, place) => (place === own ? { ...one, id, untrusted: !isAccepted } : one)),
+        sentinels.map((one, index) => (index === own ? { ...one, id, untrusted: !isAccepted } : one)),
       );
     });
   }
@@ -184,7 +184,7 @@ export class CertificateRenewal implements RenewalHost {
     return { address, id: certificateId, healthy: id !== '' && flags.join(',') === 'master' };
   }
 
-  private stampNow(): string {
+  private readStamp(): string {
     const dir = this.context.settings.tls?.dir ?? '';
     return Object.values(TLS_FILES)
       .map((name) => {

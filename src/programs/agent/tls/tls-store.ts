@@ -6,7 +6,7 @@ import { CURRENT_CERTIFICATE_FILE } from '../../../contract/paths.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { replaceFile } from '../files.js';
-import { type MemberAddresses, withoutDot } from '../observe/dns.js';
+import { type MemberAddresses, withoutTrailingDot } from '../observe/dns.js';
 import { type CertificateRequirements, TLS_FILES, type ValidatedCertificate } from './certificate.js';
 import type { TlsTransitionSettings } from './transition.js';
 
@@ -68,7 +68,7 @@ export class TlsStore {
    * Returns how to connect to members with TLS. Connections go to the saved IP address, so they need no DNS, and the
    * certificate is verified against the hostname.
    */
-  resolver(ownName: string, located: ReadonlyMap<string, string>): EndpointResolver {
+  resolver(ownName: string, resolved: ReadonlyMap<string, string>): EndpointResolver {
     return (address, port) => {
       const name = address === this.settings.local ? ownName : address;
       // SNI does not allow an IP address. Without a server name, the certificate is verified against the host.
@@ -81,7 +81,7 @@ export class TlsStore {
         ...(servername !== undefined && { servername }),
         ...(isOwn && { rejectUnauthorized: false }),
       };
-      return { host: located.get(address) ?? address, port, tls };
+      return { host: resolved.get(address) ?? address, port, tls };
     };
   }
 
@@ -132,20 +132,20 @@ export function certificateIdIn(path: string): string | undefined {
  */
 export function announcedAddresses(
   settings: Pick<AgentSettings, 'servers' | 'sentinels' | 'tls'>,
-  located: MemberAddresses,
+  resolved: MemberAddresses,
 ): MemberAddresses {
-  if (!dialsTls(settings)) return located;
-  return { servers: settings.servers.map(withoutDot), sentinels: settings.sentinels.map(withoutDot) };
+  if (!dialsTls(settings)) return resolved;
+  return { servers: settings.servers.map(withoutTrailingDot), sentinels: settings.sentinels.map(withoutTrailingDot) };
 }
 
 /** Maps each member's hostname to its IP address. */
 export function addressesByName(
   settings: Pick<AgentSettings, 'servers' | 'sentinels'>,
-  located: MemberAddresses,
+  resolved: MemberAddresses,
 ): Map<string, string> {
   const pairs = (names: readonly string[], addresses: readonly string[]) =>
-    names.map((name, place): [string, string] => [withoutDot(name), addresses[place] as string]);
-  return new Map([...pairs(settings.servers, located.servers), ...pairs(settings.sentinels, located.sentinels)]);
+    names.map((name, index): [string, string] => [withoutTrailingDot(name), addresses[index] as string]);
+  return new Map([...pairs(settings.servers, resolved.servers), ...pairs(settings.sentinels, resolved.sentinels)]);
 }
 
 /** The requirements that this pod's certificate must meet. */
@@ -158,7 +158,7 @@ export function certificateRequirements(
 
 /** The hostname by which other members reach this pod. */
 export function ownName({ hasServer, servers, sentinels, ordinal }: AgentSettings): string {
-  return withoutDot((hasServer ? servers : sentinels)[ordinal] as string);
+  return withoutTrailingDot((hasServer ? servers : sentinels)[ordinal] as string);
 }
 
 /** Whether this pod's outgoing connections use TLS. Members are then addressed by the names in their certificates. */

@@ -44,9 +44,9 @@ export function internalEndpointOf(
 export function endpointResolver(
   settings: AgentSettings,
   tlsStore: TlsStore | undefined,
-  located: MemberAddresses,
+  resolved: MemberAddresses,
 ): EndpointResolver | undefined {
-  const byName = addressesByName(settings, located);
+  const byName = addressesByName(settings, resolved);
   const secure = tlsStore?.resolver(ownName(settings), byName);
   const transition = settings.tls?.transition;
   if (!transition) return secure;

@@ -15,7 +15,7 @@ import { UploadQueue } from './upload-queue.js';
 import { WindowKeeper } from './window.js';
 
 const FIRST_RETRY_MS = 250;
-const LAST_RETRY_MS = 5000;
+const MAX_RETRY_MS = 5000;
 /**
  * How often the archiver checks whether it must take a dump. The first check also waits this long, because replicas can
  * be 2 s apart, and an earlier dump could be older than the first archived write.
@@ -46,7 +46,7 @@ export interface ArchiverOptions {
  */
 export class Archiver {
   private readonly store: Store;
-  private readonly outbox: UploadQueue;
+  private readonly uploads: UploadQueue;
   private readonly window: WindowKeeper;
   private recorder?: Recorder;
   /** The last segment that was recorded since the last gap in the archive. It may still be queued for upload. */
@@ -59,19 +59,19 @@ export class Archiver {
   constructor(private readonly options: ArchiverOptions) {
     const { root, namespace, incarnation: id, log, maxQueuedBytes = MAX_QUEUED_BYTES } = options;
     this.store = archiveIn(root.within(folderOf({ namespace, id })));
-    this.outbox = new UploadQueue(this.store, maxQueuedBytes, log);
+    this.uploads = new UploadQueue(this.store, maxQueuedBytes, log);
     this.window = new WindowKeeper(options);
   }
 
   get status(): ArchiveStatus {
     const { start } = this.window;
-    const end = (this.outbox.uploaded?.end ?? 0) - 1;
+    const end = (this.uploads.uploaded?.end ?? 0) - 1;
     const window = start !== undefined && start <= end ? { from: timeText(start), to: timeText(end) } : undefined;
     return { window, problem: this.problem };
   }
 
   private get problem(): string | undefined {
-    const { problem, delaySeconds } = this.outbox;
+    const { problem, delaySeconds } = this.uploads;
     if (problem !== undefined) return problem;
     if (!this.recorder) return this.recordingProblem;
     if (delaySeconds > MAX_UPLOAD_DELAY_SECONDS) return `An upload has been stalled for ${Math.round(delaySeconds)} s.`;
@@ -82,7 +82,7 @@ export class Archiver {
   /** Records writes until `stop()` is called or the topology is recreated, which gives it a new incarnation ID. */
   async run(): Promise<void> {
     void this.keepWindow();
-    const backoff = new Backoff(FIRST_RETRY_MS, LAST_RETRY_MS);
+    const backoff = new Backoff(FIRST_RETRY_MS, MAX_RETRY_MS);
     while (!this.isStopped) {
       const started = performance.now();
       const message = await this.record().then(
@@ -92,7 +92,7 @@ export class Archiver {
       if (this.isStopped) break;
       if (message !== this.recordingProblem) this.options.log({ event: 'waiting', message });
       this.recordingProblem = message;
-      if (performance.now() - started > LAST_RETRY_MS) backoff.reset();
+      if (performance.now() - started > MAX_RETRY_MS) backoff.reset();
       await backoff.wait();
     }
   }
@@ -107,7 +107,7 @@ export class Archiver {
   private async record(): Promise<void> {
     const { source, incarnation, log } = this.options;
     if (!this.position) await this.resumeFromBucket();
-    if (this.outbox.isFull) await this.outbox.drain();
+    if (this.uploads.isFull) await this.uploads.drain();
     const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
     // The incarnation ID is checked after the replication ID is known. This keeps the writes of a recreated topology
     // out of the old topology's folder.
@@ -122,8 +122,8 @@ export class Archiver {
     const recorder = new Recorder(link, isFirst, (segment, content) => {
       this.last = segment;
       this.position = recorder.position;
-      this.outbox.add(segment, content);
-      if (!this.outbox.isFull) return;
+      this.uploads.add(segment, content);
+      if (!this.uploads.isFull) return;
       log({ event: 'waiting', message: 'The upload queue is full. Recording pauses until it is empty.' });
       recorder.stop();
     });
@@ -137,7 +137,7 @@ export class Archiver {
   private async resumeFromBucket(): Promise<void> {
     const [newest] = (await segmentsIn(this.store)).sort((one, other) => other.begin - one.begin || other.to - one.to);
     this.last = newest;
-    this.outbox.uploaded = newest;
+    this.uploads.uploaded = newest;
     this.position = newest && { replicationId: newest.replicationId, offset: newest.to };
   }
 
@@ -153,7 +153,7 @@ export class Archiver {
   private async flush(): Promise<Segment | undefined> {
     this.recorder?.cut();
     const { last } = this;
-    await this.outbox.drain();
+    await this.uploads.drain();
     return last;
   }
 

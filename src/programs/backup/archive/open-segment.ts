@@ -39,12 +39,12 @@ export class OpenSegment {
    * Returns the description and the content of the finished segment.
    * @returns undefined if nothing was recorded
    */
-  finish(now: number): { readonly part: Segment; readonly content: Buffer } | undefined {
+  finish(now: number): { readonly segment: Segment; readonly content: Buffer } | undefined {
     if (this.bytes === 0) return undefined;
     const begin = Math.floor(this.startedAt / 1000);
     const end = Math.max(begin, Math.floor(now / 1000));
     return {
-      part: { ...this.start, to: this.start.from + this.bytes, begin, end },
+      segment: { ...this.start, to: this.start.from + this.bytes, begin, end },
       content: Buffer.concat(this.pieces),
     };
   }

@@ -61,10 +61,10 @@ export class Recorder {
     if (!finished && !flush) return;
     if (finished) {
       this.isFirst = false;
-      this.position = { ...this.position, offset: finished.part.to };
+      this.position = { ...this.position, offset: finished.segment.to };
     }
     this.segment = this.newSegment(flush);
-    if (finished) this.onSegment(finished.part, finished.content);
+    if (finished) this.onSegment(finished.segment, finished.content);
   }
 
   private record({ name, bytes, isLast }: Frame): void {

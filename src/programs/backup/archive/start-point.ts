@@ -22,7 +22,7 @@ export async function findStartPoint(
   source: BackupSource,
   previous: ReplicationPosition | undefined,
 ): Promise<StartPoint> {
-  const position = previous && renamed(previous, await queryInfo(await source.master()));
+  const position = previous && withCurrentReplicationId(previous, await queryInfo(await source.master()));
   let fallback: StartPoint | undefined;
   let isBehind = false;
   for (const endpoint of await source.replicas()) {
@@ -46,11 +46,11 @@ export async function findStartPoint(
  * Converts a position to the master's current replication ID, which changes with a failover. Returns undefined if the
  * position is not part of the master's replication history.
  */
-function renamed(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
+function withCurrentReplicationId(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
   const replicationId = master.get('master_replid') ?? '';
   if (position.replicationId === replicationId) return position;
-  const isPast =
+  const isFromPreviousId =
     position.replicationId === master.get('master_replid2') &&
     position.offset < Number(master.get('second_repl_offset'));
-  return isPast ? { ...position, replicationId } : undefined;
+  return isFromPreviousId ? { ...position, replicationId } : undefined;
 }

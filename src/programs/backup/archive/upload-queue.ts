@@ -7,7 +7,7 @@ import type { Store } from '../store.js';
 import { dayOf, nameOf, type Segment } from './segments.js';
 
 const FIRST_RETRY_MS = 500;
-const LAST_RETRY_MS = 10_000;
+const MAX_RETRY_MS = 10_000;
 const EMPTY_POLL_MS = 50;
 
 /** Uploads segments one at a time and in order, so that the archive never has a hole. */
@@ -16,7 +16,7 @@ export class UploadQueue {
   uploaded?: Segment;
   /** Why the current upload is failing. */
   problem?: string;
-  private readonly queue: { readonly part: Segment; readonly content: Buffer }[] = [];
+  private readonly queue: { readonly segment: Segment; readonly content: Buffer }[] = [];
   private bytes = 0;
 
   constructor(
@@ -32,13 +32,13 @@ export class UploadQueue {
   /** How long the oldest queued segment has been waiting for its upload. */
   get delaySeconds(): number {
     const [first] = this.queue;
-    return first ? Date.now() / 1000 - first.part.end : 0;
+    return first ? Date.now() / 1000 - first.segment.end : 0;
   }
 
   add(segment: Segment, raw: Buffer): void {
     const content = gzipSync(raw, { level: 1 });
     this.bytes += content.length;
-    if (this.queue.push({ part: segment, content }) === 1) void this.send();
+    if (this.queue.push({ segment, content }) === 1) void this.send();
   }
 
   /** Waits until the segments that are queued now have been uploaded. */
@@ -49,10 +49,10 @@ export class UploadQueue {
 
   private async send(): Promise<void> {
     for (let first = this.queue[0]; first; first = this.queue[0]) {
-      const { part: segment, content } = first;
+      const { segment, content } = first;
       await retry(() => this.store.within(dayOf(segment)).write(nameOf(segment), [content]), {
         delayMs: FIRST_RETRY_MS,
-        maxDelayMs: LAST_RETRY_MS,
+        maxDelayMs: MAX_RETRY_MS,
         onError: ({ message }) => {
           if (this.problem === undefined) this.log({ event: 'waiting', message });
           this.problem = message;

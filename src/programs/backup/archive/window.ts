@@ -40,17 +40,17 @@ export class WindowKeeper {
    */
   async update(flush: () => Promise<Segment | undefined>): Promise<void> {
     const { root, source, topology, namespace, incarnation, log } = this.options;
-    const backups = await this.locate(flush);
+    const backups = await this.updateStart(flush);
     if (this.start !== undefined) return;
     const isRecent = ({ time }: Backup) => Math.abs(Date.now() - Date.parse(time)) < MIN_DUMP_INTERVAL_MS;
     if (backups.some((backup) => backup.forArchive && isRecent(backup))) return;
     if ((await source.incarnation()) !== incarnation) return;
     const { name } = await takeBackup(replicaDumps(source), root, { topology, namespace, forArchive: true });
     log({ event: 'progress', message: `Took the backup ${name} to start a recovery window.` });
-    await this.locate(flush);
+    await this.updateStart(flush);
   }
 
-  private async locate(flush: () => Promise<Segment | undefined>): Promise<readonly Backup[]> {
+  private async updateStart(flush: () => Promise<Segment | undefined>): Promise<readonly Backup[]> {
     const { root, namespace, incarnation: id } = this.options;
     const { gaps } = this;
     const { backups } = await readIncarnation(root, { namespace, id });

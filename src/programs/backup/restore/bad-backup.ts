@@ -1,6 +1,6 @@
 import { Untranslatable } from '../../replication/engine.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
-import { BadCopy } from '../../replication/verify-copy.js';
+import { InvalidCopy } from '../../replication/verify-copy.js';
 
 /** The backup cannot be restored into this target, and retrying does not help. */
 export class BadBackup extends Error {}
@@ -10,7 +10,7 @@ export class BadBackup extends Error {}
  * returned unchanged.
  */
 export function classify(error: Error, file: string): Error {
-  if (error instanceof Untranslatable || error instanceof BadCopy) return new BadBackup(error.message);
+  if (error instanceof Untranslatable || error instanceof InvalidCopy) return new BadBackup(error.message);
   const isDamaged = error instanceof MalformedData || (error as NodeJS.ErrnoException).code?.startsWith('Z_');
   return isDamaged ? new BadBackup(`${file} is invalid: ${error.message}. Choose another backup or time.`) : error;
 }

@@ -21,8 +21,8 @@ export interface ReplayOptions {
 const PREFETCHED_SEGMENTS = 8;
 
 /** Commands in a replication stream that change no data. */
-const SKIPPED = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']);
-const STRUCTURE = new Set(['SELECT', 'MULTI', 'EXEC']);
+const SKIPPED_COMMANDS = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']);
+const CONTROL_COMMANDS = new Set(['SELECT', 'MULTI', 'EXEC']);
 
 /**
  * Reads the archived writes from the dump's offset up to the requested time. It only passes on commands that write
@@ -48,13 +48,13 @@ export class Replay {
     const { parts } = this.log;
     const opened: Gunzip[] = [];
     try {
-      for (const [index, part] of parts.entries()) {
+      for (const [index, segment] of parts.entries()) {
         for (const next of parts.slice(index + opened.length, index + PREFETCHED_SEGMENTS))
           opened.push(this.open(next));
         try {
-          yield* this.readSegment(part, opened.shift() as Gunzip);
+          yield* this.readSegment(segment, opened.shift() as Gunzip);
         } catch (error) {
-          throw classify(error as Error, `The segment ${nameOf(part)}`);
+          throw classify(error as Error, `The segment ${nameOf(segment)}`);
         }
         if (this.isPastEnd) return;
       }
@@ -63,12 +63,12 @@ export class Replay {
     }
   }
 
-  private open(part: Segment): Gunzip {
+  private open(segment: Segment): Gunzip {
     // An error is reported when the segment is read.
     const content = createGunzip({ chunkSize: 64 * 1024 }).on('error', () => {});
     this.log.archive
-      .within(dayOf(part))
-      .read(nameOf(part))
+      .within(dayOf(segment))
+      .read(nameOf(segment))
       .then((compressed) => pipeline(compressed, content))
       .catch((error: Error) => content.destroy(error));
     return content;
@@ -78,9 +78,9 @@ export class Replay {
    * Yields the commands to replay from one segment. It always reads the whole segment, because gzip's checksum is at
    * the end.
    */
-  private async *readSegment(part: Segment, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  private async *readSegment(segment: Segment, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     const framer = new CommandFramer();
-    let offset = part.from;
+    let offset = segment.from;
     for await (const chunk of content) {
       const output: Buffer[] = [];
       let { isAtBoundary } = this;
@@ -89,7 +89,7 @@ export class Replay {
           this.readTimestamp(frame);
           continue;
         }
-        if (frame.isFirst) this.isSending = offset >= this.log.after && !this.isPastEnd && this.admit(frame, part);
+        if (frame.isFirst) this.isSending = offset >= this.log.after && !this.isPastEnd && this.admit(frame, segment);
         offset += frame.bytes.length;
         if (!this.isSending) continue;
         output.push(this.options.translator.translate(frame));
@@ -102,7 +102,7 @@ export class Replay {
     }
     if (!framer.isAtBoundary || this.isInTransaction)
       throw new MalformedData('it ends inside a command or transaction');
-    if (offset !== part.to) throw new MalformedData(`it ends at offset ${offset} instead of ${part.to}`);
+    if (offset !== segment.to) throw new MalformedData(`it ends at offset ${offset} instead of ${segment.to}`);
   }
 
   private readTimestamp({ bytes }: Frame): void {
@@ -113,18 +113,18 @@ export class Replay {
   }
 
   /** Returns whether to send a command. */
-  private admit(frame: Frame, part: Segment): boolean {
+  private admit(frame: Frame, segment: Segment): boolean {
     const { name } = frame;
     const { known, writes } = this.options.commands;
-    if (SKIPPED.has(name)) return false;
+    if (SKIPPED_COMMANDS.has(name)) return false;
     if (name === 'MULTI' || name === 'EXEC') this.isInTransaction = name === 'MULTI';
     // The translator rewrites a command that the target lacks into plain writes, or refuses it.
-    if (writes.has(name) || STRUCTURE.has(name) || !known.has(name)) return true;
+    if (writes.has(name) || CONTROL_COMMANDS.has(name) || !known.has(name)) return true;
     const subcommand = name === 'FUNCTION' ? String(frame.args[1]).toUpperCase() : '';
     if (subcommand === 'DELETE' || subcommand === 'FLUSH') return true;
     if (subcommand !== 'LOAD' && subcommand !== 'RESTORE') {
       throw new BadBackup(
-        `The segment ${nameOf(part)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
+        `The segment ${nameOf(segment)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
       );
     }
     // With `standbyOf`, the bridge stores its heartbeats as a function library. That is not application code, so it is
@@ -132,7 +132,7 @@ export class Replay {
     if (String(frame.args[3]).startsWith(HEARTBEAT_HEADER)) return false;
     if (this.options.allowFunctions) return true;
     throw new BadBackup(
-      `The segment ${nameOf(part)} contains FUNCTION ${subcommand}, which runs code. If your applications load functions, set restore.allowFunctions. Otherwise restore to an earlier time.`,
+      `The segment ${nameOf(segment)} contains FUNCTION ${subcommand}, which runs code. If your applications load functions, set restore.allowFunctions. Otherwise restore to an earlier time.`,
     );
   }
 }

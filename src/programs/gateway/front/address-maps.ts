@@ -1,6 +1,6 @@
 import { externalPorts } from '../../../contract/external-ports.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { type MemberAddresses, withoutDot } from '../../agent/observe/dns.js';
+import { type MemberAddresses, withoutTrailingDot } from '../../agent/observe/dns.js';
 import type { AddressMapper } from './addresses.js';
 
 const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
@@ -27,7 +27,9 @@ export interface ExternalEndpoint {
 export function toExternal(external: ExternalEndpoint, members: readonly MemberAddresses[]): AddressMapper {
   return (address, role) => {
     const lists = members.map(({ servers, sentinels }) => (role === 'sentinel' ? sentinels : servers));
-    const ordinal = Math.max(...lists.map((hosts) => hosts.findIndex((host) => withoutDot(host) === address.host)));
+    const ordinal = Math.max(
+      ...lists.map((hosts) => hosts.findIndex((host) => withoutTrailingDot(host) === address.host)),
+    );
     if (ordinal < 0) return address;
     const { sentinel, server, read } = externalPorts(external.firstPort, ordinal);
     const ports = { sentinel, master: server, replica: external.hasReadPorts ? read : server };

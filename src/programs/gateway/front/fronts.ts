@@ -36,9 +36,9 @@ export async function startFronts(settings: GatewaySettings): Promise<Fronts> {
   }
   if (external) {
     const addressMap = () => {
-      const located = readSavedAddresses({ ...members, runDir });
-      if (!located) throw new Error('The agent has not yet resolved the addresses of the members.');
-      return toExternal({ ...external, hasReadPorts: holdsReplies }, [members, located]);
+      const resolved = readSavedAddresses({ ...members, runDir });
+      if (!resolved) throw new Error('The agent has not yet resolved the addresses of the members.');
+      return toExternal({ ...external, hasReadPorts: holdsReplies }, [members, resolved]);
     };
     const { maxConnections } = external;
     fronts.set('external', new Front({ ...common, port: EXTERNAL_FRONT_PORT, maxConnections, addressMap }));

@@ -11,7 +11,7 @@ import { describe, isList, type Outcome, type Reply } from '../../../redis/outco
 import { confirmingPeers } from './confirming-peers.js';
 
 /** The timeout of one `WAIT`, after which the acknowledgements are counted again. */
-const WAIT_MS = 50;
+const WAIT_TIMEOUT_MS = 50;
 /**
  * How often a command is sent to keep the relay's own connection to the server open. Otherwise the server's `timeout`
  * setting would close it when idle, and the relay would then disconnect all blocked clients.
@@ -91,7 +91,7 @@ export class Confirmer {
     // so on forever.
     const published = connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
     for (let awaited = required; ; ) {
-      const waited = connection.send(['WAIT', String(awaited), String(WAIT_MS)]);
+      const waited = connection.send(['WAIT', String(awaited), String(WAIT_TIMEOUT_MS)]);
       const { info, term } = this.parse(await connection.send(['INFO', 'replication']));
       const role = replyOf(await start);
       if (info.role !== 'master' || !isList(role) || role[0] !== 'master')

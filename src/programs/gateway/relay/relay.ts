@@ -10,7 +10,7 @@ import { Session, type SessionOwner } from './session.js';
 import { sourceAddress } from './source-address.js';
 
 /** Above this total, each session reads only one chunk at a time. Above twice this total, the largest is closed. */
-const TOTAL_BYTES = 16 * 1024 * 1024;
+const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
 /** How long requests stay suspended after a drain, unless the server is demoted. The agent pauses the master meanwhile. */
 const SUSPEND_MS = 1000;
 
@@ -89,14 +89,14 @@ export class Relay implements SessionOwner {
 
   buffered(bytes: number): void {
     this.bufferedBytes += bytes;
-    if (bytes <= 0 || this.bufferedBytes <= 2 * TOTAL_BYTES) return;
+    if (bytes <= 0 || this.bufferedBytes <= 2 * MAX_TOTAL_BYTES) return;
     const largest = [...this.sessions].reduce((one, other) => (other.bufferedBytes > one.bufferedBytes ? other : one));
     largest.destroy();
     this.options.report.closed('overflow', 1, 'too many clients read their replies too slowly');
   }
 
   isFull(): boolean {
-    return this.bufferedBytes >= TOTAL_BYTES;
+    return this.bufferedBytes >= MAX_TOTAL_BYTES;
   }
 
   ended(session: Session): void {

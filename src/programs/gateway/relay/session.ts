@@ -1,7 +1,7 @@
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 
 /** A session stops reading from the server while it buffers this many bytes. */
-const SESSION_BYTES = 1024 * 1024;
+const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
@@ -161,7 +161,7 @@ export class Session {
   private get isOverLimit(): boolean {
     // A small reply keeps a whole block of Node's buffer pool alive, so a queue of them takes far more than its bytes.
     if (this.client.writableLength > 0) return true;
-    return this.bufferedBytes >= SESSION_BYTES || (this.bufferedBytes > 0 && this.owner.isFull());
+    return this.bufferedBytes >= MAX_SESSION_BYTES || (this.bufferedBytes > 0 && this.owner.isFull());
   }
 
   private account(bytes: number): void {

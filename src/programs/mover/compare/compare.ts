@@ -39,14 +39,14 @@ interface KeySnapshot {
   readonly expiresAt: number;
 }
 
-type KeyReading = (key: Bytes) => Promise<KeySnapshot>;
+type ReadKey = (key: Bytes) => Promise<KeySnapshot>;
 
 /** Compares both sides by key, type, value and TTL, in all databases, while applications keep writing. */
 export async function compare(props: CompareOptions): Promise<KeyComparison> {
   const [writer, copy] = [new ByteClient(props.writer), new ByteClient(props.copy)];
   const result: KeyComparison = { same: 0, changing: 0, different: [] };
   try {
-    const readings = [await readKey(writer), await readKey(copy)] as const;
+    const readings = [await keyReaderFor(writer), await keyReaderFor(copy)] as const;
     for (const side of [writer, copy]) {
       for await (const { database, keys } of keysToCompare(side, props.extent)) {
         await Promise.all([writer.select(database), copy.select(database)]);
@@ -105,7 +105,7 @@ async function* randomKeys(server: ByteClient, database: number, count: number):
   }
 }
 
-async function readKey(server: ByteClient): Promise<KeyReading> {
+async function keyReaderFor(server: ByteClient): Promise<ReadKey> {
   const expiry = await expiryCommand(server);
   return async (name) => {
     const key = bufferOf(name);
@@ -126,7 +126,7 @@ async function readKey(server: ByteClient): Promise<KeyReading> {
  * Compares one key on both sides. Returns `same`, `changing` if the original is being written, or a description of the
  * difference. A difference is only reported if it remains after the copy has caught up.
  */
-async function classify(key: Bytes, atWriter: KeyReading, atCopy: KeyReading, caughtUp: () => Promise<void>) {
+async function classify(key: Bytes, atWriter: ReadKey, atCopy: ReadKey, caughtUp: () => Promise<void>) {
   let first: KeySnapshot | undefined;
   for (let reading = 1; ; reading++) {
     const [original, copied] = await Promise.all([atWriter(key), atCopy(key)]);

@@ -6,8 +6,8 @@ import type { ByteClient, Bytes } from '../byte-client.js';
 /**
  * The number of elements per read. A large value is read in parts, so that it blocks neither the server nor the mover.
  */
-const ELEMENTS = 200;
-const BYTES = 256 * 1024;
+const ELEMENTS_PER_READ = 200;
+const BYTES_PER_READ = 256 * 1024;
 
 /**
  * Yields a value's elements in batches. For strings and lists, each batch includes its position, because the order
@@ -28,8 +28,8 @@ export async function digestOf(server: ByteClient, key: Buffer, type: string): P
 }
 
 const READ: Readonly<Record<string, Read>> = {
-  string: ranged('GETRANGE', BYTES),
-  list: ranged('LRANGE', ELEMENTS),
+  string: ranged('GETRANGE', BYTES_PER_READ),
+  list: ranged('LRANGE', ELEMENTS_PER_READ),
   set: scanned('SSCAN', (members) => members),
   hash: scanned('HSCAN', pairsOf),
   // Engine versions print the same score with different numbers of digits.
@@ -38,9 +38,16 @@ const READ: Readonly<Record<string, Read>> = {
   ),
   async *stream(server, key) {
     for (let from = '-'; ; ) {
-      const entries = await server.ask<[string, Bytes[]][]>('XRANGE', key, from, '+', 'COUNT', String(ELEMENTS));
+      const entries = await server.ask<[string, Bytes[]][]>(
+        'XRANGE',
+        key,
+        from,
+        '+',
+        'COUNT',
+        String(ELEMENTS_PER_READ),
+      );
       yield entries;
-      const [time, sequence] = entries[ELEMENTS - 1]?.[0].split('-') ?? [];
+      const [time, sequence] = entries[ELEMENTS_PER_READ - 1]?.[0].split('-') ?? [];
       if (sequence === undefined) break;
       from = `${time}-${BigInt(sequence) + 1n}`;
     }
@@ -63,7 +70,13 @@ function scanned(command: string, elementsIn: (flat: Bytes[]) => Reply[]): Read 
   return async function* (server, key) {
     let cursor = '0';
     do {
-      const [next, flat] = await server.ask<[string, Bytes[]]>(command, key, cursor, 'COUNT', String(ELEMENTS));
+      const [next, flat] = await server.ask<[string, Bytes[]]>(
+        command,
+        key,
+        cursor,
+        'COUNT',
+        String(ELEMENTS_PER_READ),
+      );
       yield elementsIn(flat);
       cursor = next;
     } while (cursor !== '0');

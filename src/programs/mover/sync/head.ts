@@ -4,7 +4,7 @@ import { FeedServer } from '../../replication/feed-server.js';
 import { queryInfo } from '../../replication/query.js';
 import type { ReceivingTopology } from '../../replication/receiving-topology.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
-import { BadCopy, errorCount } from '../../replication/verify-copy.js';
+import { errorCount, InvalidCopy } from '../../replication/verify-copy.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 import type { Ledger } from '../ledger.js';
 import type { MoverOptions } from '../roles.js';
@@ -116,7 +116,7 @@ export class ReceivingFollower implements Follower {
   /** Waits until all servers have the first copy, and records the result. */
   async complete(sync: Sync): Promise<void> {
     await this.verify().catch(async (error: Error) => {
-      if (!(error instanceof BadCopy)) throw error;
+      if (!(error instanceof InvalidCopy)) throw error;
       await this.record('failed', error.message);
       throw new NeedsTranslation(error.message);
     });

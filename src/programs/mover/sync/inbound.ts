@@ -70,7 +70,7 @@ export class Inbound {
     const head = this.head.topology.head();
     assertNotCluster(roles.writerName, info);
     await assertCapacity(roles, info, head);
-    const isProtected = !options.isDiscarded && (await this.assertLineage(roles, info));
+    const isProtected = !options.isDiscarded && (await this.assertSourceHasAllWrites(roles, info));
     const attempt = { ...options, roles, source, info, engine: engineOf(await queryInfo(head)), isProtected };
     const { sync, ...headLink } = await (isByKey ? this.copyKeys(attempt) : this.replicate(attempt));
     task.spawn(headLink.link.closed.then((reason) => Promise.reject(reason)));
@@ -107,7 +107,7 @@ export class Inbound {
   }
 
   /** Throws unless the source has every write that the topology has. Returns whether the topology has any data. */
-  private async assertLineage(roles: Roles, source: Info): Promise<boolean> {
+  private async assertSourceHasAllWrites(roles: Roles, source: Info): Promise<boolean> {
     const infos = await Promise.all(roles.options.topology.servers.map(queryInfo));
     const keys = Math.max(...infos.map(totalKeys));
     if (keys === 0) return false;

@@ -15,10 +15,10 @@ for (let byte = 0; byte < 256; byte++) {
   HIGH[byte] = Number(rest >> 32n);
   LOW[byte] = Number(rest & 0xffffffffn);
 }
-for (let place = 256; place < STRIDE * 256; place++) {
-  const [high, low] = [HIGH[place - 256] as number, LOW[place - 256] as number];
-  HIGH[place] = (high >>> 8) ^ (HIGH[low & 0xff] as number);
-  LOW[place] = ((low >>> 8) | (high << 24)) ^ (LOW[low & 0xff] as number);
+for (let index = 256; index < STRIDE * 256; index++) {
+  const [high, low] = [HIGH[index - 256] as number, LOW[index - 256] as number];
+  HIGH[index] = (high >>> 8) ^ (HIGH[low & 0xff] as number);
+  LOW[index] = ((low >>> 8) | (high << 24)) ^ (LOW[low & 0xff] as number);
 }
 
 /** Reads a little-endian 32-bit integer. This is three times faster than `readInt32LE`. */

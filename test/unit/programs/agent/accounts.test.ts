@@ -72,7 +72,7 @@ it('sets all passwords of a user in one ACL SETUSER, so that none is briefly inv
   expect(accounts.internalUserCommands('server')).toEqual([
     ['ACL', 'SETUSER', 'agent', 'resetpass', 'on', `#${ofOwn('old', 'agent')}`, `#${ofOwn('new', 'agent')}`],
   ]);
-  expect(accounts.listedUserCommands('shop')).toEqual([
+  expect(accounts.userPasswordCommand('shop')).toEqual([
     'ACL',
     'SETUSER',
     'shop',

@@ -271,7 +271,7 @@ it('applies backpressure to the engine while a client does not read', async () =
 
 it('closes a stalled connection when the total buffer limit is exceeded', async () => {
   const speak = (socket: Socket) => socket.once('data', () => socket.write(Buffer.alloc(64 * 1024 * 1024)));
-  const { door: listener, port } = await opened({ engine: await Engine.at([], speak), limits: { waitingBytes: 1 } });
+  const { door: listener, port } = await opened({ engine: await Engine.at([], speak), limits: { bufferedBytes: 1 } });
   await until(() => listener.isOpen, 'an open door');
   const { socket } = client(port);
   socket.pause();

@@ -145,7 +145,7 @@ describe('the response to an HAProxy check', () => {
   it.each([
     ['UP; name=master/cache-0; node=x', 'up'],
     ['UP 4/4; name=master/cache-0', 'up'],
-    ['UP 3/4; name=master/cache-0', 'doubted'],
+    ['UP 3/4; name=master/cache-0', 'failing'],
     ['NOLB; name=master/cache-0', 'stopping'],
     ['NOLB 2/4; name=master/cache-0', 'stopping'],
     ['DOWN; name=master/cache-0', 'down'],
@@ -162,7 +162,7 @@ describe('the response to an HAProxy check', () => {
     // The columns are the status if ready, if certainly not ready, and if uncertain. Undefined means that the check is
     // held.
     ['up', undefined, 404, 503],
-    ['doubted', 200, 404, 503],
+    ['failing', 200, 404, 503],
     ['stopping', 200, 503, 503],
     ['down', 200, undefined, undefined],
   ])('in state %s is %s if ready, %s if certainly not ready, and %s if uncertain', (belief, ready, certain, doubt) => {

@@ -26,8 +26,8 @@ describe('periodic timers', () => {
     let wakeUps = 0;
     while (now < 20_000) {
       wakeUps++;
-      queries.isUp(now);
-      for (const one of slow) if (now >= one.start && one.rhythm.isUp(now)) one.done++;
+      queries.startIfDue(now);
+      for (const one of slow) if (now >= one.start && one.rhythm.startIfDue(now)) one.done++;
       const dues = slow.map(({ start, rhythm: periodic }) => Math.max(start, periodic.due));
       now = Math.min(queries.due, ...dues.filter((due) => due > now));
     }
@@ -37,10 +37,10 @@ describe('periodic timers', () => {
 
   it('can be made due immediately', () => {
     const periodic = new Periodic(1000);
-    expect(periodic.isUp(0)).toBe(true);
-    expect(periodic.isUp(500)).toBe(false);
+    expect(periodic.startIfDue(0)).toBe(true);
+    expect(periodic.startIfDue(500)).toBe(false);
     periodic.makeDue();
-    expect(periodic.isUp(500)).toBe(true);
+    expect(periodic.startIfDue(500)).toBe(true);
     expect(periodic.due).toBe(1500);
   });
 });

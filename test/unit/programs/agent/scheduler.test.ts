@@ -30,9 +30,9 @@ describe('the scheduling of an agent', () => {
   });
 
   it('sleeps until a decision or a request is due, but at most 250 ms while a reply is pending', () => {
-    expect(paced().sleepsUntil(0, 5000, false)).toBe(1000);
-    expect(paced().sleepsUntil(0, 400, false)).toBe(400);
-    expect(paced().sleepsUntil(100, 900, true)).toBe(350);
+    expect(paced().nextWakeAt(0, 5000, false)).toBe(1000);
+    expect(paced().nextWakeAt(0, 400, false)).toBe(400);
+    expect(paced().nextWakeAt(100, 900, true)).toBe(350);
   });
 });
 

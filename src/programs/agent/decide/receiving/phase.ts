@@ -82,9 +82,9 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   // A peer's promotion counts only if the peer has the same ID, because its volume may be left over from another data
   // set. But the ID may have changed since the promotion, so it also counts if all other members are promoted.
   const isUnanimous = promoted.length === otherMembers(plan).length;
-  const witness = promoted.find(({ id }) => id === record.id || isUnanimous);
-  if (witness) {
-    const { load = record.load, promotedOffset, site } = witness;
+  const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
+  if (promotedPeer) {
+    const { load = record.load, promotedOffset, site } = promotedPeer;
     const phase = isHead(plan) ? 'promoting' : 'active';
     return save({ ...record, phase, load, promotedOffset, site }, 'peer-is-active');
   }

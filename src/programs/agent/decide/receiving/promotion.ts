@@ -60,7 +60,7 @@ export function decidePromotion(
   const { plan, now } = observed;
   const needs = record.site ? { ...POLL_NEEDS, servers: 100 } : POLL_NEEDS;
   const wait = (why: string): Step<PromotionMemory> => ({ ...idle(memory, why, needs), again: 20 });
-  const give = (order: Order, why: string): Step<PromotionMemory> => {
+  const issue = (order: Order, why: string): Step<PromotionMemory> => {
     const { last } = memory;
     if (last?.order === order.do && now - last.at < REPEAT_ORDER_MS) return wait(why);
     const log = order.do === 'end-server' ? [event('server-killed', { reason: why })] : [];
@@ -80,15 +80,15 @@ export function decidePromotion(
   const since = now - VIEW_MAX_AGE_MS;
   const views = plan.sentinels.flatMap((address) => freshView(observed.sentinels.get(address), since) ?? []);
   if (views.some((view) => view.master !== plan.me || view.subjectivelyDown || view.failoverInProgress)) {
-    return give({ do: 'end-server' }, 'failover-during-promotion');
+    return issue({ do: 'end-server' }, 'failover-during-promotion');
   }
   if (!info || info.loading || infoAt(observed) < since) return wait('the server is not available');
   const holdsLoad = record.load === undefined || hasSynced || holdsNewestData(observed, info);
   // A server that fails to load a dump is left empty and without an offset, even if it was in sync before.
   const isEmptied = record.site !== undefined && !hasReplicated(info) && isBehindReplica(observed, info);
-  if (!holdsLoad || isEmptied || isAttached(observed, info)) return give({ do: 'end-server' }, 'loaded-data-missing');
+  if (!holdsLoad || isEmptied || isAttached(observed, info)) return issue({ do: 'end-server' }, 'loaded-data-missing');
   if (views.length < majority(plan.sentinels.length)) return wait('a majority of the Sentinels must start');
-  return give({ do: 'follow', server: plan.me }, 'promoting');
+  return issue({ do: 'follow', server: plan.me }, 'promoting');
 }
 
 /** Whether server 0 holds the newest data. Used only if it has not been in sync since it started or was last master. */

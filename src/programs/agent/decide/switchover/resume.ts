@@ -78,7 +78,7 @@ function confirmMaster(
   if (now < notBefore) return waiting(state.resume, 'waiting for another election');
   const step = stepElection(observed, election ?? newElection(observed, plan.me, after), nextNumber);
   if (step.outcome === 'lost') return waiting({ notBefore: now + ELECTION_RETRY_MS }, step.why);
-  if (step.outcome === 'going') {
+  if (step.outcome === 'pending') {
     return { ...waiting({ election: step.election }, step.why), orders: step.orders, needs: step.needs };
   }
   return {

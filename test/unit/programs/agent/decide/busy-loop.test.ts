@@ -11,7 +11,7 @@ import { Scene, type SceneProps } from './scene.js';
 function looksAt(percent: (second: number) => number, seconds: number, props: SceneProps = {}): number[] {
   const scene = new Scene(props);
   const reconnects: number[] = [];
-  let memory: BusyLoopMemory = newMemory().spinning;
+  let memory: BusyLoopMemory = newMemory().busyLoop;
   let looked = scene.now;
   for (let second = 0; second <= seconds; second++) {
     scene.advance(1000);
@@ -59,6 +59,6 @@ describe('a Sentinel', () => {
     const scene = new Scene();
     scene.cpu = { at: scene.now, percent: 90 };
     scene.sentinel = { state: 'waiting', since: scene.now };
-    expect(decideBusyLoop(scene.observed(), newMemory().spinning).orders).toEqual([]);
+    expect(decideBusyLoop(scene.observed(), newMemory().busyLoop).orders).toEqual([]);
   });
 });

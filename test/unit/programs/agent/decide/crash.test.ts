@@ -241,7 +241,7 @@ describe('the promotion', () => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
-      if (order.do === 'follow' && scene.ahead === 0) scene.stall(2000);
+      if (order.do === 'follow' && scene.stalledMs === 0) scene.stall(2000);
       return false;
     };
     scenario.run(3000);

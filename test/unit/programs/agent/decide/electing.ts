@@ -5,7 +5,7 @@ import { counter, type Scene } from './scene.js';
 
 export interface Electing {
   readonly election: Election;
-  readonly outcome?: Exclude<ElectionStep, { outcome: 'going' }>;
+  readonly outcome?: Exclude<ElectionStep, { outcome: 'pending' }>;
 }
 
 export function play(scene: Scene): Play<Electing> {
@@ -14,7 +14,7 @@ export function play(scene: Scene): Play<Electing> {
   return new Play(scene, memory, (observed, before) => {
     if (before.outcome) return { memory: before, orders: [], needs: {}, why: '' };
     const step = stepElection(observed, before.election, next);
-    if (step.outcome !== 'going') return { memory: { ...before, outcome: step }, orders: [], needs: {}, why: '' };
+    if (step.outcome !== 'pending') return { memory: { ...before, outcome: step }, orders: [], needs: {}, why: '' };
     return { ...step, memory: { election: step.election }, again: 20 };
   });
 }

@@ -169,7 +169,7 @@ describe('slow votes', () => {
     scenario.votes = (sentinel, epoch) => {
       // A vote counts only together with the Sentinel's state, so request that before the stall.
       scene.ask('view', sentinel);
-      if (epoch === 6) scene.ahead = ms;
+      if (epoch === 6) scene.stalledMs = ms;
       return MINE(epoch);
     };
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: good ? 6 : 7 });
@@ -179,7 +179,7 @@ describe('slow votes', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_sentinel, epoch) => {
-      scene.ahead = 1100;
+      scene.stalledMs = 1100;
       return MINE(epoch);
     };
     expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels voted' });

@@ -138,7 +138,7 @@ describe('the fence of a strict master', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
-    scenario.until(() => scenario.memory.fence.doubtSince !== undefined, 3000).run(150);
+    scenario.until(() => scenario.memory.fence.unconfirmedSince !== undefined, 3000).run(150);
     scene.confirms = 2;
     scenario.run(3000);
     expect(scenario.orders()).toEqual([]);
@@ -148,7 +148,7 @@ describe('the fence of a strict master', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
-    scenario.until(() => scenario.memory.fence.doubtSince !== undefined, 3000);
+    scenario.until(() => scenario.memory.fence.unconfirmedSince !== undefined, 3000);
     scene.confirms = undefined;
     scenario.run(450);
     expect(scenario.orders()).toEqual([]);
@@ -342,7 +342,7 @@ describe('paused writes', () => {
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     cutOff(scene);
     scenario.until(() => scenario.memory.durable.fenced, 3000);
-    scene.handOverAsked = scene.now;
+    scene.stopRequestedAt = scene.now;
     scenario.until(() => scenario.memory.switchoverPhase.phase === 'catch-up', 5000);
     heal(scene);
     const before = scenario.given.length;

@@ -102,8 +102,8 @@ export class WorldHost implements DriverHost {
   }
 
   private files() {
-    const { server, sentinel, data, sentinelState, handOverAsked, promoteOrdered, isProxied, cpu } = this.world;
-    const requests = { handOverAsked, promoteOrdered, switchover: this.world.switchover };
+    const { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, isProxied, cpu } = this.world;
+    const requests = { stopRequestedAt, promoteOrdered, switchover: this.world.switchover };
     return { server, sentinel, data, sentinelState, ...requests, isProxied, sentinelCpu: cpu };
   }
 
@@ -118,7 +118,7 @@ export class WorldHost implements DriverHost {
 /** A clock whose agent time is the world's time, and whose real time also includes the scripted stalls. */
 class WorldClock extends Clock {
   constructor(private readonly world: World) {
-    super(() => world.now + world.ahead);
+    super(() => world.now + world.stalledMs);
   }
 
   override now(): number {

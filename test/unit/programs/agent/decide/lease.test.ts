@@ -45,7 +45,7 @@ describe('the lease of a master', () => {
     const { scene, memory } = play().run(1100);
     const observed = scene.observed();
     const step = decideLease({ ...observed, realNow: observed.realNow + LEASE_MS }, memory, {}, true, counter());
-    expect(step.memory.hasRunOut).toBe(true);
+    expect(step.memory.mustFence).toBe(true);
   });
 
   it.each<[string, SceneProps]>([

@@ -19,7 +19,7 @@ function observed(changes: Partial<PasswordObservation> = {}): PasswordObservati
     downAfter: 3000,
     secret: { value: OLD },
     used: OLD,
-    told: new Map(),
+    appliedSteps: new Map(),
     ...changes,
   };
 }
@@ -29,7 +29,7 @@ const accepting = (changes: Partial<PasswordObservation> = {}) =>
   observed({
     secret: { value: NEW },
     accepted: NEW,
-    told: new Map([
+    appliedSteps: new Map([
       ['server', 'accept'],
       ['sentinel', 'accept'],
     ]),
@@ -41,14 +41,14 @@ const memory = (changes: Partial<PasswordMemory> = {}): PasswordMemory => ({ ...
 const survey = (changes: Partial<PasswordSurvey> = {}): PasswordSurvey => ({
   password: NEW,
   askedAt: 99_000,
-  refusers: [],
+  rejectedBy: [],
   unanswered: [],
-  masterInsists: false,
+  masterAcceptsOnlyNew: false,
   seesDown: false,
   ...changes,
 });
 
-const PUT = { do: 'put-in-force', used: NEW, accepted: OLD };
+const PUT = { do: 'activate', used: NEW, accepted: OLD };
 
 describe('a pod', () => {
   it.each([
@@ -57,28 +57,28 @@ describe('a pod', () => {
     [
       'also accepts a new password from its Secret',
       observed({ secret: { value: NEW } }),
-      [{ do: 'put-in-force', used: OLD, accepted: NEW }],
+      [{ do: 'activate', used: OLD, accepted: NEW }],
     ],
     [
       'that accepts both passwords configures its server and Sentinel, and surveys all members',
-      accepting({ told: new Map() }),
+      accepting({ appliedSteps: new Map() }),
       [
-        { do: 'tell', part: 'server', step: 'accept' },
-        { do: 'tell', part: 'sentinel', step: 'accept' },
+        { do: 'apply-step', part: 'server', step: 'accept' },
+        { do: 'apply-step', part: 'sentinel', step: 'accept' },
         { do: 'survey', password: NEW },
       ],
     ],
     [
       'retries for a process that was not running',
-      accepting({ told: new Map([['sentinel', 'accept']]) }),
+      accepting({ appliedSteps: new Map([['sentinel', 'accept']]) }),
       [
-        { do: 'tell', part: 'server', step: 'accept' },
+        { do: 'apply-step', part: 'server', step: 'accept' },
         { do: 'survey', password: NEW },
       ],
     ],
     [
       'waits while a member rejects the new password',
-      accepting({ survey: survey({ refusers: ['10.0.0.2'] }) }),
+      accepting({ survey: survey({ rejectedBy: ['10.0.0.2'] }) }),
       [{ do: 'survey', password: NEW }],
     ],
     [
@@ -89,7 +89,7 @@ describe('a pod', () => {
     ['uses the new password when all members accept it', accepting({ survey: survey() }), [PUT]],
     [
       'uses the new password immediately if the master requires it, even if other members reject it',
-      accepting({ ordinal: 2, survey: survey({ refusers: ['10.0.0.2'], masterInsists: true }) }),
+      accepting({ ordinal: 2, survey: survey({ rejectedBy: ['10.0.0.2'], masterAcceptsOnlyNew: true }) }),
       [PUT],
     ],
     [
@@ -101,14 +101,14 @@ describe('a pod', () => {
       'that uses the new password configures its server and Sentinel',
       observed({ secret: { value: NEW }, used: NEW, accepted: OLD }),
       [
-        { do: 'tell', part: 'server', step: 'use' },
-        { do: 'tell', part: 'sentinel', step: 'use' },
+        { do: 'apply-step', part: 'server', step: 'use' },
+        { do: 'apply-step', part: 'sentinel', step: 'use' },
       ],
     ],
   ])('%s', (_, input, orders) => {
     const step = decidePassword(input, memory(), true);
-    const decided = step.orders.some((order) => order.do === 'put-in-force')
-      ? step.orders.filter((order) => order.do === 'put-in-force')
+    const decided = step.orders.some((order) => order.do === 'activate')
+      ? step.orders.filter((order) => order.do === 'activate')
       : step.orders;
     expect(decided).toEqual(orders);
   });
@@ -120,7 +120,7 @@ describe('a pod', () => {
 
   it('reconnects the Sentinel to a pod that started before the Secret was changed back', () => {
     const back = accepting({ secret: { value: OLD }, survey: survey({ password: OLD }) });
-    const refused = memory({ step: 'accept', refusedBy: ['cache-0'] });
+    const refused = memory({ step: 'accept', rejectedBy: ['cache-0'] });
     expect(decidePassword(back, refused, false).orders).toEqual([{ do: 'reconnect-sentinel' }]);
   });
 
@@ -140,7 +140,7 @@ describe('a pod', () => {
     let surveys = 0;
     for (let put = false; !put; surveys++) {
       const step = decidePassword(accepting({ ordinal, survey: survey({ askedAt: surveys }) }), state, false);
-      put = step.orders.some((order) => order.do === 'put-in-force');
+      put = step.orders.some((order) => order.do === 'activate');
       state = step.memory;
     }
     expect(surveys).toBe(expected);
@@ -148,7 +148,7 @@ describe('a pod', () => {
 
   it('resets its count of surveys when a member rejects the password again', () => {
     const before = memory({ turn: 4 });
-    const step = decidePassword(accepting({ ordinal: 2, survey: survey({ refusers: ['10.0.0.3'] }) }), before, false);
+    const step = decidePassword(accepting({ ordinal: 2, survey: survey({ rejectedBy: ['10.0.0.3'] }) }), before, false);
     expect(step.memory.turn).toBe(0);
   });
 
@@ -159,7 +159,7 @@ describe('a pod', () => {
     const silent = survey({ unanswered: ['10.0.0.3'], askedAt: 99_999 });
     const before = memory({ unansweredSince: 100_000 - waited });
     const step = decidePassword(accepting({ survey: silent }), before, false);
-    expect(step.orders.some((order) => order.do === 'put-in-force')).toBe(uses);
+    expect(step.orders.some((order) => order.do === 'activate')).toBe(uses);
   });
 });
 
@@ -183,7 +183,7 @@ describe('the log', () => {
       secret: { value: NEW },
       used: NEW,
       accepted: OLD,
-      told: new Map([
+      appliedSteps: new Map([
         ['server', 'use'],
         ['sentinel', 'use'],
       ]),
@@ -195,7 +195,7 @@ describe('the log', () => {
     const inputs = [
       accepting({ survey: survey() }),
       observed({ secret: { value: NEW } }),
-      accepting({ told: new Map() }),
+      accepting({ appliedSteps: new Map() }),
     ];
     for (const input of inputs) {
       const { log = [], why } = decidePassword(input, memory(), true);
@@ -219,15 +219,15 @@ describe('a Sentinel whose password may have been rejected', () => {
   });
 
   it('triggers a survey at every poll while a member rejects the password', () => {
-    const refused = decidePassword(own({ refusers: ['10.0.0.2'] }), memory(), true);
-    expect(decidePassword(own({ refusers: ['10.0.0.2'] }), refused.memory, true).orders).toEqual([
+    const refused = decidePassword(own({ rejectedBy: ['10.0.0.2'] }), memory(), true);
+    expect(decidePassword(own({ rejectedBy: ['10.0.0.2'] }), refused.memory, true).orders).toEqual([
       { do: 'survey', password: OLD },
     ]);
   });
 
   it.each([
-    ['a member that rejected the password now accepts it', { refusedBy: ['10.0.0.2'] }, own(), true],
-    ['the same members still reject it', { refusedBy: ['10.0.0.2'] }, own({ refusers: ['10.0.0.2'] }), false],
+    ['a member that rejected the password now accepts it', { rejectedBy: ['10.0.0.2'] }, own(), true],
+    ['the same members still reject it', { rejectedBy: ['10.0.0.2'] }, own({ rejectedBy: ['10.0.0.2'] }), false],
     ['it has just marked a member down, which may be starting', {}, own({ seesDown: true }), false],
     ['it has marked a member down for 4 s', { seesDownSince: 95_000 }, own({ seesDown: true }), false],
     [
@@ -249,15 +249,15 @@ describe('a Sentinel whose password may have been rejected', () => {
   });
 
   it('needs no more surveys once all members have been healthy for long enough', () => {
-    const early = decidePassword(own(), memory({ looks: 5 }), false).memory;
+    const early = decidePassword(own(), memory({ polls: 5 }), false).memory;
     expect(early.settled).toBe(false);
-    const late = decidePassword(own(), memory({ looks: 15 }), false).memory;
+    const late = decidePassword(own(), memory({ polls: 15 }), false).memory;
     expect(late.settled).toBe(true);
-    expect(decidePassword(observed(), { ...late, looks: 24 }, true).orders).toEqual([]);
+    expect(decidePassword(observed(), { ...late, polls: 24 }, true).orders).toEqual([]);
   });
 
   it('triggers no survey in a pod without a Sentinel', () => {
     const alone = observed({ parts: ['server'] });
-    expect(decidePassword(alone, memory({ looks: 4 }), true).orders).toEqual([]);
+    expect(decidePassword(alone, memory({ polls: 4 }), true).orders).toEqual([]);
   });
 });

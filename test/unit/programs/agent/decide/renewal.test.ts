@@ -25,7 +25,7 @@ function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true
       {
         now,
         current: NEW,
-        lookedAt: now - 1,
+        polledAt: now - 1,
         hasServer,
         own: own === 'none' ? undefined : own,
         announcesAddresses: false,
@@ -34,7 +34,7 @@ function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true
       memory,
     );
     memory = step.memory;
-    const orders = step.orders.map((order) => order.do).filter((order) => order !== 'look');
+    const orders = step.orders.map((order) => order.do).filter((order) => order !== 'poll');
     return orders.join(' ') || (memory.settled === NEW && step.why === 'in use' ? 'settled' : 'waits');
   });
 }
@@ -216,7 +216,7 @@ describe('after a certificate renewal', () => {
       {
         now: 1,
         current: NEW,
-        lookedAt: Number.NEGATIVE_INFINITY,
+        polledAt: Number.NEGATIVE_INFINITY,
         hasServer: true,
         own: 0,
         announcesAddresses: false,
@@ -224,11 +224,11 @@ describe('after a certificate renewal', () => {
       },
       newRenewalMemory(),
     );
-    expect(first.orders).toEqual([{ do: 'look' }]);
+    expect(first.orders).toEqual([{ do: 'poll' }]);
     const looked = {
       now: 2,
       current: NEW,
-      lookedAt: 1,
+      polledAt: 1,
       server: OLD,
       hasServer: true,
       announcesAddresses: false,
@@ -236,7 +236,7 @@ describe('after a certificate renewal', () => {
       sentinels: sentinels('ooo'),
     };
     const second = decideRenewal(looked, first.memory);
-    expect(decideRenewal({ ...looked, now: 3 }, second.memory).orders).toEqual([{ do: 'look' }]);
+    expect(decideRenewal({ ...looked, now: 3 }, second.memory).orders).toEqual([{ do: 'poll' }]);
   });
 });
 
@@ -265,7 +265,7 @@ function playMesh(
         {
           now,
           current: NEW,
-          lookedAt: now,
+          polledAt: now,
           server: NEW,
           hasServer: true,
           own,

@@ -7,9 +7,9 @@ import { Scene, type SceneProps } from './scene.js';
 
 const NO_FILE = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
-function play(scene: Scene, patient = false, hadDataSigned = false): Play<SentinelSupervision> {
+function play(scene: Scene, patient = false, hadDataRecorded = false): Play<SentinelSupervision> {
   const { sentinel, durable } = newMemory({ patient });
-  return new Play(scene, { sentinel: { ...sentinel, hadDataSigned }, durable }, decideSentinel);
+  return new Play(scene, { sentinel: { ...sentinel, hadDataRecorded }, durable }, decideSentinel);
 }
 
 /** Creates a scene in which the local Sentinel waits to start and has no state file. */

@@ -6,7 +6,7 @@ import { counter, type Scene } from './scene.js';
 
 export function play(scene: Scene): Play<SwitchoverPhase> {
   const next = counter();
-  scene.advance(10).handOverAsked = scene.now;
+  scene.advance(10).stopRequestedAt = scene.now;
   return new Play<SwitchoverPhase>(scene, {}, (observed, memory) => {
     const step = decidePlannedStop(observed, memory, next);
     return { ...step, needs: { own: 1000, sentinels: 1000, ...step.needs } };

@@ -74,7 +74,7 @@ describe('a planned stop of the master', () => {
     const scenario = untilOver(play(new Scene()));
     scenario.run(5000);
     expect(scenario.orders('release-hook')).toHaveLength(1);
-    scenario.scene.handOverAsked = undefined;
+    scenario.scene.stopRequestedAt = undefined;
     scenario.run(1500);
     expect(scenario.memory).toEqual({ lastMs: expect.any(Number) });
   });
@@ -282,7 +282,7 @@ describe('failures during a switchover', () => {
     (phase) => {
       const scene = new Scene();
       const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
-      scene.handOverAsked = scene.now;
+      scene.stopRequestedAt = scene.now;
       let hold = true;
       scenario.onOrder = (order) => {
         if (phase === 'promote' && order.do === 'follow' && !order.master) return hold;
@@ -310,7 +310,7 @@ describe('an agent that stalls', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
-      if (order.do === 'pause' && scene.ahead === 0) scene.stall(5000);
+      if (order.do === 'pause' && scene.stalledMs === 0) scene.stall(5000);
       return false;
     };
     scenario.run(3000);
@@ -334,7 +334,7 @@ describe('a switchover in the complete agent', () => {
   it('runs once, and leaves the old master as a replica', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
-    scene.handOverAsked = scene.now;
+    scene.stopRequestedAt = scene.now;
     scenario.until(() => isReleased(scenario), 10_000);
     scenario.run(5000);
     expect(scenario.orders('ask-votes')).toHaveLength(1);
@@ -345,7 +345,7 @@ describe('a switchover in the complete agent', () => {
   it('writes no mark while writes are paused', () => {
     const scene = new Scene().says('s1', { offset: 999 }).says('s2', { offset: 999 });
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
-    scene.handOverAsked = scene.now;
+    scene.stopRequestedAt = scene.now;
     scenario.until(() => scenario.orders('pause').length > 0, 5000);
     const marks = scenario.orders('mark').length;
     scene.says('s0', { changes: 99 });
@@ -357,7 +357,7 @@ describe('a switchover in the complete agent', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     scene.says('s1', { offset: 999 }).says('s2', { offset: 999 });
-    scene.handOverAsked = scene.now;
+    scene.stopRequestedAt = scene.now;
     scenario.until(() => scenario.memory.switchoverPhase.phase === 'catch-up', 5000);
     scene.says('s0', 'refused').says('s1', ORPHAN).says('s2', ORPHAN);
     scenario.run(3000);

@@ -75,7 +75,7 @@ describe('a switchover on request', () => {
     scene.latency = 5;
     const scenario = requested(scene);
     scenario.until(() => scenario.orders('pause').length > 0, 1000);
-    scene.handOverAsked = scene.now;
+    scene.stopRequestedAt = scene.now;
     expect(promotions(scenario.run(5000))).toEqual(['s2']);
     expect(kindsOf(scenario, /drop-clients|release-hook/)).toEqual(['drop-clients', 'release-hook']);
   });

@@ -139,7 +139,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const scene = lost();
     scene.latency = 120;
     const scenario = play(scene);
-    scenario.until(() => scenario.memory.switching !== undefined, 5000);
+    scenario.until(() => scenario.memory.failover !== undefined, 5000);
     scene.says('s2', { role: 'master' });
     expect(scenario.run(3000).orders()).toMatchObject(takesOver([], 's2'));
   });
@@ -249,7 +249,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const scene = lost();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
-      if (order.do === 'follow' && scene.ahead === 0) {
+      if (order.do === 'follow' && scene.stalledMs === 0) {
         scene.stall(30_000).sentinelsSay({ master: 's2', epoch: 7 });
         scene.says('s2', { role: 'master' });
       }

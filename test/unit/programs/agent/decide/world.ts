@@ -40,7 +40,7 @@ export interface SceneProps extends Partial<Omit<PodConfig, 'servers' | 'sentine
 export class World {
   now = BEGIN;
   /** How far real time is ahead of the agent's time because of stalls, in milliseconds. */
-  ahead = 0;
+  stalledMs = 0;
   readonly plan: PodConfig;
   server: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
   sentinel: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
@@ -54,7 +54,7 @@ export class World {
   };
   /** Whether the local server replies BUSY because of a script. */
   runsScript = false;
-  handOverAsked?: number;
+  stopRequestedAt?: number;
   promoteOrdered = false;
   switchover?: ObservedState['switchover'];
   isProxied = false;
@@ -154,7 +154,7 @@ export class World {
 
   /** Simulates an agent stall: real time advances, but the agent's time does not. */
   stall(ms: number): this {
-    this.ahead += ms;
+    this.stalledMs += ms;
     return this;
   }
 }
