@@ -114,7 +114,7 @@ async function measure(
   seconds: number,
 ): Promise<Result> {
   const master = (await rehearsal.view.master()) ?? (await rehearsal.healthy());
-  const { addressOf, password } = rehearsal.sites;
+  const { addressOf, password } = rehearsal.endpoints;
   const port = profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT;
   const relay = () => (profile === 'durable' ? cpuMicroseconds(rehearsal, master, 'gateway') : 0);
   const servers = () => rehearsal.servers.reduce((sum, pod) => sum + cpuMicroseconds(rehearsal, pod, 'redis'), 0);

@@ -1,5 +1,5 @@
 /** A position in the text. Lines and columns start at 0. */
-interface Place {
+interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
@@ -9,17 +9,17 @@ const CLOSING: Readonly<Record<string, string>> = { '{': '}', '[': ']' };
 interface Scan {
   /** The line in which the value ends. */
   readonly end: number;
-  readonly problem?: Place & { readonly message: string };
+  readonly problem?: TextPosition & { readonly message: string };
 }
 
-type OpenBracket = Place & { readonly bracket: string };
+type OpenBracket = TextPosition & { readonly bracket: string };
 
 /**
  * Finds the end of a YAML value in brackets or quotes. An unclosed bracket or quote is reported at its opening
  * position.
  * @param ends returns true for a line that cannot continue the value
  */
-export function unclosed(lines: readonly string[], start: Place, ends: (line: string) => boolean): Scan {
+export function scanBrackets(lines: readonly string[], start: TextPosition, ends: (line: string) => boolean): Scan {
   const open: OpenBracket[] = [];
   for (let line = start.line; line < lines.length; line++) {
     const text = lines[line] ?? '';
@@ -33,7 +33,7 @@ export function unclosed(lines: readonly string[], start: Place, ends: (line: st
 }
 
 /** Updates `open` with the brackets of one line. Returns undefined if the value continues in the next line. */
-function scanLine(text: string, { line, column: first }: Place, open: OpenBracket[]): Scan | undefined {
+function scanLine(text: string, { line, column: first }: TextPosition, open: OpenBracket[]): Scan | undefined {
   for (let column = first; column < text.length; column++) {
     const letter = text[column] ?? '';
     const here = { line, column };
@@ -58,13 +58,16 @@ function scanLine(text: string, { line, column: first }: Place, open: OpenBracke
 }
 
 /** Ends the scan of a value at this position, with an error if anything but a comment follows on the line. */
-function endOfValue(text: string, { line, column }: Place): Scan {
-  const behind = /^\s*([^\s#].*)$/.exec(text.slice(column))?.[1];
-  if (behind === undefined) return { end: line };
-  return stop({ line, column: text.indexOf(behind, column) }, `unexpected text after the value. Remove '${behind}'.`);
+function endOfValue(text: string, { line, column }: TextPosition): Scan {
+  const trailing = /^\s*([^\s#].*)$/.exec(text.slice(column))?.[1];
+  if (trailing === undefined) return { end: line };
+  return stop(
+    { line, column: text.indexOf(trailing, column) },
+    `unexpected text after the value. Remove '${trailing}'.`,
+  );
 }
 
-function stop(place: Place, message: string): Scan {
+function stop(place: TextPosition, message: string): Scan {
   return { end: place.line, problem: { ...place, message } };
 }
 

@@ -106,10 +106,10 @@ export class TopologyDocument {
    * searches the whole document for each alias.
    */
   private findUnsupported(): LayoutError[] {
-    const faults: LayoutError[] = [];
+    const unsupported: LayoutError[] = [];
     const anchors = new Set<string>();
     const add = (node: unknown, message: string) => {
-      faults.push({ position: this.position(startOf(node) ?? 0), message });
+      unsupported.push({ position: this.position(startOf(node) ?? 0), message });
     };
     visit(this.document, {
       Pair: (_, { key }) => {
@@ -126,7 +126,7 @@ export class TopologyDocument {
         }
       },
     });
-    return faults;
+    return unsupported;
   }
 
   private describeRepetition(offset: number): string {

@@ -9,8 +9,8 @@ interface Advice {
   readonly advice: string;
 }
 
-const advise = (ours: string) => `Use ${ours}.`;
-const notOffered = (way: string) => `This is not supported. ${way}`;
+const advise = (replacement: string) => `Use ${replacement}.`;
+const unsupported = (alternative: string) => `This is not supported. ${alternative}`;
 
 /**
  * Advice for keys from bitnami/redis, bitnami/valkey, redis-ha, the Opstree and Spotahome operators, and Docker Compose
@@ -56,7 +56,7 @@ const ADVICE: readonly Advice[] = [
   { key: 'redis', advice: advise("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
   { key: 'valkey', advice: advise("'engine: valkey'") },
   { key: 'architecture', advice: 'Remove it. A topology always uses replication with Sentinel.' },
-  { key: 'cluster', advice: notOffered('A topology has one master with replicas, and does not use Redis Cluster.') },
+  { key: 'cluster', advice: unsupported('A topology has one master with replicas, and does not use Redis Cluster.') },
   // Images.
   { key: 'image', advice: advise(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
   { key: 'tag', advice: advise(`'engine: { redis: "${REDIS_VERSION}" }' to set the version`) },
@@ -143,7 +143,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['sysctl', 'sysctlImage', 'kernelSettings'],
-    notOffered('Configure the nodes instead, because no pod is privileged.'),
+    unsupported('Configure the nodes instead, because no pod is privileged.'),
   ),
   // Failover.
   ...same(['downAfterMilliseconds', 'down-after-milliseconds'], advise("'failover: { downAfter: 3s }'")),
@@ -203,7 +203,7 @@ const ADVICE: readonly Advice[] = [
     advise("'pod: { securityContext: { runAsUser: 1000 } }' or 'pod: { securityContext: none }'"),
   ),
   { key: 'pod.affinity.podAntiAffinity', advice: advise("'spread'") },
-  { key: 'pod.affinity.podAffinity', advice: notOffered("You can add it with 'podTemplate' in the TypeScript API.") },
+  { key: 'pod.affinity.podAffinity', advice: unsupported("You can add it with 'podTemplate' in the TypeScript API.") },
   ...same(
     ['affinity', 'nodeAffinity', 'additionalAffinities', 'nodeAffinityPreset'],
     advise("'pod: { affinity: { nodeAffinity: { … } } }' for node affinity, and 'spread' for pod anti-affinity"),
@@ -232,17 +232,17 @@ const ADVICE: readonly Advice[] = [
   ...same(['lifecycle', 'preStop', 'lifecycleHooks'], 'Remove it. A master always switches over before it stops.'),
   ...same(
     ['initContainers', 'extraContainers', 'sidecars', 'extraVolumes', 'extraVolumeMounts', 'extraEnvVars', 'env'],
-    notOffered("You can add it with 'podTemplate' in the TypeScript API."),
+    unsupported("You can add it with 'podTemplate' in the TypeScript API."),
   ),
   ...same(
     ['extraObjects', 'extraDeploy', 'extraManifests'],
-    notOffered('Put additional objects in a separate manifest.'),
+    unsupported('Put additional objects in a separate manifest.'),
   ),
-  ...same(['hostNetwork', 'hostPort'], notOffered('Clients reach the servers and Sentinels through Services.')),
-  ...same(['autoscaling', 'hpa'], notOffered("Set a fixed number of 'servers', because failover depends on it.")),
+  ...same(['hostNetwork', 'hostPort'], unsupported('Clients reach the servers and Sentinels through Services.')),
+  ...same(['autoscaling', 'hpa'], unsupported("Set a fixed number of 'servers', because failover depends on it.")),
   ...same(
     ['dnsPolicy', 'dnsConfig', 'hostAliases'],
-    notOffered("You can add it with 'podTemplate' in the TypeScript API."),
+    unsupported("You can add it with 'podTemplate' in the TypeScript API."),
   ),
   // Resources.
   ...same(['requests', 'limits'], advise("'resources: { redis: { requests: …, limits: … } }'")),
@@ -262,7 +262,7 @@ const ADVICE: readonly Advice[] = [
   { key: 'resourcesPreset', advice: advise("'memory' and 'resources'") },
   // Network, TLS, metrics and access.
   ...same(['networkPolicy'], advise("'network'")),
-  ...same(['ingress', 'gateway'], notOffered('Redis does not use HTTP.')),
+  ...same(['ingress', 'gateway'], unsupported('Redis does not use HTTP.')),
   ...same(
     ['ssl', 'certificates', 'tls.enabled', 'tls.existingSecret', 'tls.certificatesSecret', 'tls.secretName'],
     advise("'tls: { secret: { name: … } }'"),
@@ -279,7 +279,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['containerPorts', 'containerPort', 'servicePort', 'port', 'ports', 'redisPort', 'sentinelPort'],
-    notOffered('The ports are always 6379 and 26379.'),
+    unsupported('The ports are always 6379 and 26379.'),
   ),
   ...same(['prometheus', 'redisExporter', 'exporter'], advise("the keys under 'metrics'")),
   ...same(['serviceMonitor', 'metrics.serviceMonitor'], advise("'metrics: { monitor: { kind: ServiceMonitor } }'")),
@@ -313,7 +313,7 @@ const ADVICE: readonly Advice[] = [
       'clusterIP',
       'externalIPs',
     ],
-    notOffered("Use an annotation if one exists, or patch a Service such as 'masterService' in the TypeScript API."),
+    unsupported("Use an annotation if one exists, or patch a Service such as 'masterService' in the TypeScript API."),
   ),
   ...same(
     [
@@ -345,13 +345,13 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['relabelings', 'relabellings', 'metricRelabelings', 'honorLabels', 'sampleLimit', 'targetLimit', 'scrapeTimeout'],
-    notOffered('Create your own PodMonitor or ServiceMonitor to set it.'),
+    unsupported('Create your own PodMonitor or ServiceMonitor to set it.'),
   ),
-  ...same(['serviceBindings'], notOffered("Run 'cdkrs client' to get the connection settings for an application.")),
+  ...same(['serviceBindings'], unsupported("Run 'cdkrs client' to get the connection settings for an application.")),
   ...same(['useExternalDNS'], advise("'access: { master: { annotations: { … } } }', which External DNS reads")),
   ...same(
     ['command', 'args', 'customCommand', 'customArgs', 'preExecCmds'],
-    notOffered("The agent starts the server, so put additional directives in 'redisConfig'."),
+    unsupported("The agent starts the server, so put additional directives in 'redisConfig'."),
   ),
   ...same(['kubectl'], 'Remove it. The proxies find the master without the Kubernetes API.'),
   ...same(['debug', 'diagnosticMode'], 'Remove it. The agent always logs its decisions.'),
@@ -374,7 +374,7 @@ export const FOREIGN_KEYS = {
   },
 
   /** Returns the advice for the last two keys of the path or, if there is none, for its last key. */
-  answerAnywhere(path: readonly (string | number)[]): string | undefined {
+  adviceAnywhere(path: readonly (string | number)[]): string | undefined {
     return BY_KEY.get(path.slice(-2).join('.')) ?? BY_KEY.get(String(path.at(-1)));
   },
 } as const;

@@ -67,8 +67,8 @@ export class LayeredTopology {
 
   private add(file: string, text: string, extendedBy: readonly string[]): void {
     const document = readDocument(file, text);
-    const { extends: given, ...values } = document.value ?? {};
-    const bases = given === undefined ? [] : [given].flat();
+    const { extends: extended, ...values } = document.value ?? {};
+    const bases = extended === undefined ? [] : [extended].flat();
     const chain = [...extendedBy, file];
     for (const [index, base] of bases.entries()) {
       const position = document.positionOf('value', ['extends', index]);
@@ -103,7 +103,7 @@ function readDocument(file: string, text: string): TopologyDocument {
     const isKnown = (path: readonly string[]) => path.join() === 'extends' || !!entryAt(topologyKeys.entries, path);
     const document = new TopologyDocument(text, isKnown);
     if (document.value) return document;
-    throw new TopologyFileError(sortProblems(document.errors.map((fault) => ({ file, ...fault }))));
+    throw new TopologyFileError(sortProblems(document.errors.map((syntaxError) => ({ file, ...syntaxError }))));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TopologyFileError([{ file, message: 'the brackets or lists are nested too deeply' }]);

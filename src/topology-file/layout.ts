@@ -53,7 +53,7 @@ export function findLayoutError(
       above = entry;
     }
     if (!above) continue;
-    const { fault: wrong, end } = readValue(above, lines);
+    const { error: wrong, end } = readValue(above, lines);
     if (wrong) return wrong;
     i = end;
   }
@@ -123,10 +123,10 @@ function between(
     ...(level === inner ? [inner.parent ?? ''] : []),
     name,
   ];
-  const beside = (level: Level) => `${spaces(level.indent)} to align it with '${level.last}'`;
+  const alignWith = (level: Level) => `${spaces(level.indent)} to align it with '${level.last}'`;
   const fitting = [inner, outer].filter((level) => (isItem ? level.isList : isKnown(path(level))));
   const [certain, ...others] = fitting;
-  const remedy = certain && others.length === 0 ? beside(certain) : `${beside(inner)}, or ${beside(outer)}`;
+  const remedy = certain && others.length === 0 ? alignWith(certain) : `${alignWith(inner)}, or ${alignWith(outer)}`;
   return layoutError(
     line,
     indent,

@@ -1,4 +1,4 @@
-import { unclosed } from './brackets.js';
+import { scanBrackets } from './brackets.js';
 import type { FilePosition } from './problem.js';
 
 /** A syntax error in the YAML of a topology file, and how to fix it. */
@@ -54,9 +54,9 @@ function valuePart(text: string, column: number): Pick<Entry, 'value' | 'valueAt
 export function readValue(
   entry: Entry,
   lines: readonly string[],
-): { readonly fault?: LayoutError; readonly end: number } {
+): { readonly error?: LayoutError; readonly end: number } {
   const { line, indent, name, value, valueAt } = entry;
-  const wrong = (message: string) => ({ fault: layoutError(line, valueAt, message), end: line });
+  const wrong = (message: string) => ({ error: layoutError(line, valueAt, message), end: line });
   if (/^[|>]/.test(value)) {
     // A block scalar includes all following lines that are indented further.
     const after = lines.findIndex((next, i) => i > line && isShallow(next, indent));
@@ -65,8 +65,8 @@ export function readValue(
   if (/^[[{"']/.test(value)) {
     // A closing bracket may have the same indentation as the key.
     const isOver = (next: string) => isShallow(next, indent) && !/^\s*[}\]]/.test(next);
-    const { problem, end } = unclosed(lines, { line, column: valueAt }, isOver);
-    return problem ? { fault: layoutError(problem.line, problem.column, problem.message), end } : { end };
+    const { problem, end } = scanBrackets(lines, { line, column: valueAt }, isOver);
+    return problem ? { error: layoutError(problem.line, problem.column, problem.message), end } : { end };
   }
   if (/^[@`%]|^\*(\s|$)/.test(value)) {
     return wrong(`a value that begins with ${value[0]} must be in quotes: "${value}"`);

@@ -93,18 +93,18 @@ export function parseTopology(file: string, text: string, { named = true } = {})
     typed: (path) => document.typed(path),
     foreign: FOREIGN_KEYS.advice,
     elsewhere: misplacedKeyHint,
-    foreignAnywhere: FOREIGN_KEYS.answerAnywhere,
+    foreignAnywhere: FOREIGN_KEYS.adviceAnywhere,
   });
   // Invalid values are left out, so the remaining props can still be validated, and all errors are reported in one run.
-  const given = topologyKeys.read(document.values, context) ?? {};
-  const problems = context.faults.map(({ path, ofKey, message }): Problem => {
-    return { ...document.locationOf(ofKey ? 'key' : 'value', path), message: `'${path.join('.')}' ${message}` };
+  const parsed = topologyKeys.read(document.values, context) ?? {};
+  const problems = context.errors.map(({ path, isInKey, message }): Problem => {
+    return { ...document.locationOf(isInKey ? 'key' : 'value', path), message: `'${path.join('.')}' ${message}` };
   });
   if (!named && document.values.name === undefined) {
     const message = "'name' must be set if the topology is read from standard input. Add a line such as 'name: cache'.";
     problems.push({ file, position: { line: 1, column: 1 }, message });
   }
-  const props = { ...given, name: given.name ?? (named ? basename(file, extname(file)) : 'unnamed') };
+  const props = { ...parsed, name: parsed.name ?? (named ? basename(file, extname(file)) : 'unnamed') };
   const { settings, violations = [] } = Topology.resolve(props);
   for (const { path, message } of violations) {
     problems.push({ ...document.locationOf('value', path), message });

@@ -20,7 +20,7 @@ function lostInPartition(differences: Differences): number {
   world.events.runUntil(25_000);
   const master = world.newestMaster();
   if (!master || !majority.includes(master)) throw new Error('the majority did not elect a master');
-  return world.ledger.missing(master.place).acknowledged.length;
+  return world.ledger.missing(master.dataset).acknowledged.length;
 }
 
 it('with five servers, one confirming replica loses writes in a partition, and two lose none', () => {

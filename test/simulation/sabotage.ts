@@ -222,7 +222,7 @@ export const SABOTAGES: readonly Sabotage[] = [
   },
   {
     name: "excluding the agent's own stalls from timeouts",
-    differences: { dishonestClock: true },
+    differences: { ignoresStalls: true },
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['hang-agent'],
     setting: { queryMs: 60 },

@@ -12,8 +12,8 @@ import {
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
 export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
 
-function urlOf({ sites }: Rehearsal, pod: string): string {
-  return `http://${sites.addressOf(pod)}:${sites.agentPort}${INCARNATION_PATH}`;
+function urlOf({ endpoints }: Rehearsal, pod: string): string {
+  return `http://${endpoints.addressOf(pod)}:${endpoints.agentPort}${INCARNATION_PATH}`;
 }
 
 /** The status of a pod's agent. Rejects while the agent is starting. */
@@ -33,7 +33,7 @@ export async function untilPhase(rehearsal: Rehearsal, phase: Phase): Promise<vo
 export async function sendOrder(
   rehearsal: Rehearsal,
   order: object,
-  { pod = 'cache-0', password = rehearsal.sites.password ?? '' } = {},
+  { pod = 'cache-0', password = rehearsal.endpoints.password ?? '' } = {},
 ): Promise<{ readonly code: number } & Partial<OrderReply>> {
   const { id, nonce } = await incarnationOf(rehearsal, pod);
   const body = JSON.stringify({ id, nonce, ...order });

@@ -25,7 +25,7 @@ const EVERYTHING: MonitoredTopology = {
   masterProxies: true,
   hasMover: true,
   hasGateway: true,
-  backup: { lateAfter: 26 * 3600, testLateAfter: 170 * 3600 },
+  backup: { overdueAfter: 26 * 3600, testOverdueAfter: 170 * 3600 },
   interval: 30,
 };
 
@@ -42,17 +42,21 @@ const SOURCES: Readonly<Record<string, string>> = {
 export function withAlertTable(page: string): string {
   if (!MARKED.test(page)) throw new Error('the page has no marks <!-- alerts --> and <!-- end -->');
   // A topology with `standbyOf` has different alerts than one that receives a migration or restore, so add those too.
-  const ofSites = alertGroups({ ...EVERYTHING, isSite: true }).filter(({ name }) => name.endsWith('.sites'));
-  const rows = [...alertGroups(EVERYTHING), ...ofSites].flatMap(({ name, rules }) =>
+  const siteGroups = alertGroups({ ...EVERYTHING, isSite: true }).filter(({ name }) => name.endsWith('.sites'));
+  const rows = [...alertGroups(EVERYTHING), ...siteGroups].flatMap(({ name, rules }) =>
     rules.map((alert) => rowOf(alert, SOURCES[name.split('.').at(-1) ?? ''] ?? '')),
   );
-  const table = ['| alert | severity | after | meaning | from |', '|---|---|---|---|---|', ...rows].join('\n');
+  const table = [
+    '| alert | severity | fires after | description | metrics source |',
+    '|---|---|---|---|---|',
+    ...rows,
+  ].join('\n');
   return page.replace(MARKED, () => `<!-- alerts -->\n\n${table}\n\n<!-- end -->`);
 }
 
-function rowOf({ alert, labels, annotations, for: lasting }: Alert, source: string): string {
+function rowOf({ alert, labels, annotations, for: pendingFor }: Alert, source: string): string {
   const link = `[\`${alert.slice(ALERT_PREFIX.length)}\`](runbooks.md#${alert.toLowerCase()})`;
-  return `| ${[link, labels.severity, lasting ?? 'at once', firstSentence(annotations.description ?? ''), source].join(' | ')} |`;
+  return `| ${[link, labels.severity, pendingFor ?? 'at once', firstSentence(annotations.description ?? ''), source].join(' | ')} |`;
 }
 
 /** The first sentence of an alert's description. */

@@ -6,7 +6,7 @@ export interface DocsChart {
   /** The file name in docs/pictures, without the extension. */
   readonly name: string;
   readonly title: string;
-  readonly address: UrlState;
+  readonly urlState: UrlState;
   /** How much time to show before the fault, in milliseconds. */
   readonly before: number;
   readonly after: number;
@@ -23,7 +23,7 @@ export const CHARTS: readonly DocsChart[] = [
   {
     name: 'failover',
     title: 'A failover: the master is killed, and its agent promotes a replica',
-    address: { ...BUSY, acts: acts('master-killed') },
+    urlState: { ...BUSY, acts: acts('master-killed') },
     before: 150,
     after: 350,
     slotMs: 5,
@@ -31,7 +31,7 @@ export const CHARTS: readonly DocsChart[] = [
   {
     name: 'switchover',
     title: 'A switchover: the pod of the master is deleted, and no write is lost',
-    address: { ...BUSY, acts: acts('pod-of-the-master-deleted') },
+    urlState: { ...BUSY, acts: acts('pod-of-the-master-deleted') },
     before: 150,
     after: 350,
     slotMs: 5,
@@ -40,7 +40,7 @@ export const CHARTS: readonly DocsChart[] = [
     name: 'partition',
     title:
       'A partition with the default profile: for a few seconds, the isolated master accepts writes that will be lost',
-    address: { ...DEFAULT_URL_STATE, profile: 'default', acts: acts('node-of-the-master-isolated') },
+    urlState: { ...DEFAULT_URL_STATE, profile: 'default', acts: acts('node-of-the-master-isolated') },
     before: 1000,
     after: 8000,
     slotMs: 50,
@@ -49,10 +49,10 @@ export const CHARTS: readonly DocsChart[] = [
 
 const WIDTH = 720;
 
-export function renderChart({ title, address, before, after, slotMs }: DocsChart): string {
+export function renderChart({ title, urlState, before, after, slotMs }: DocsChart): string {
   const to = FAULT_AT_MS + after;
-  const session = new InteractiveSession({ ...address, time: to });
-  return chartSvg(seriesOf(session.play.world, FAULT_AT_MS - before, to, slotMs, marksOf(session)), WIDTH, title);
+  const session = new InteractiveSession({ ...urlState, time: to });
+  return chartSvg(seriesOf(session.scenario.world, FAULT_AT_MS - before, to, slotMs, marksOf(session)), WIDTH, title);
 }
 
 /** The chart's markers: injected faults and promotions. */

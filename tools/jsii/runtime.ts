@@ -22,7 +22,7 @@ const MILLISECONDS = [
 export function createTopology(facade: Construct, props: object): RedisSentinel {
   const reading = ReadContext.begin();
   const values = topologyKeys.read(toValue(PROPS, props, reading), reading);
-  const violations = reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` }));
+  const violations = reading.errors.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` }));
   if (violations.length > 0) throw new TopologyValidationError(facade.node.path, violations);
   // cdk8s ignores the id `Default` when it derives names, so the names are the same as without the wrapper.
   return new RedisSentinel(facade, 'Default', values);

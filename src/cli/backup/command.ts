@@ -13,19 +13,19 @@ export const backup: Command = {
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [...IN_CLUSTER],
   examples: [{ command: 'backup production -n caches', meaning: 'before a risky change' }],
-  async run({ operands: [given = ''], json, value }) {
+  async run({ operands: [operand = ''], json, value }) {
     const { targetOf } = await import('../shared/target.js');
     const { Kubectl } = await import('../shared/kubectl.js');
     const { BackupJobs } = await import('../shared/backup-jobs.js');
     const { interruptible } = await import('../shared/interrupt.js');
     const { print, printJson } = await import('../shared/print.js');
     const { withProgress } = await import('../shared/progress.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
-    const taken = await interruptible((signal) =>
+    const target = targetOf(operand, value('--namespace'), value('--context'));
+    const result = await interruptible((signal) =>
       withProgress(json, (report) => new BackupJobs(target.name, new Kubectl(target.kubectl), signal, report).backUp()),
     );
-    if (json) printJson(taken);
-    else print(taken.message);
+    if (json) printJson(result);
+    else print(result.message);
     return EXIT.ok;
   },
 };

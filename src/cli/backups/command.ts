@@ -13,7 +13,7 @@ export const backups: Command = {
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [...IN_CLUSTER],
   examples: [{ command: 'backups production -n caches', meaning: 'find a backup or a point in time to restore' }],
-  async run({ operands: [given = ''], json, value }) {
+  async run({ operands: [operand = ''], json, value }) {
     const { targetOf } = await import('../shared/target.js');
     const { Kubectl } = await import('../shared/kubectl.js');
     const { BackupJobs } = await import('../shared/backup-jobs.js');
@@ -23,7 +23,7 @@ export const backups: Command = {
     const { catalogText } = await import('./text.js');
     const { print, printJson } = await import('../shared/print.js');
     const { withProgress } = await import('../shared/progress.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     const kubectl = new Kubectl(target.kubectl);
     const [catalog, running] = await interruptible(async (signal) => {
       const listed = await withProgress(json, (report) =>

@@ -27,10 +27,10 @@ export const cli: Command = {
     { command: 'cli production --pod 1 -- INFO replication', meaning: 'one command on one server' },
     { command: 'cli production --sentinel -- SENTINEL MASTERS', meaning: "a Sentinel's view" },
   ],
-  async run({ operands: [given = '', ...args], json, value, has }) {
+  async run({ operands: [operand = '', ...args], json, value, has }) {
     const { targetOf } = await import('../shared/target.js');
     const { runCli } = await import('./run.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     return runCli(target, { args, json, pod: value('--pod'), user: value('--user'), sentinel: has('--sentinel') });
   },
 };

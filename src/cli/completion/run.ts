@@ -55,8 +55,8 @@ function zsh(commands: readonly Command[]): string {
   const cases = commands.map((command) => {
     const specs = [...command.options, ...COMMON_OPTIONS].map(({ name, short, value, choices, meaning }) => {
       const names = short ? `{${short},${name}}` : name;
-      const behind = value ? `:${value}:${choices ? `(${choices.join(' ')})` : '_files'}` : '';
-      return `${names}${shellQuote(`[${meaning.replaceAll(/[[\]]/g, '')}]${behind}`)}`;
+      const valueSpec = value ? `:${value}:${choices ? `(${choices.join(' ')})` : '_files'}` : '';
+      return `${names}${shellQuote(`[${meaning.replaceAll(/[[\]]/g, '')}]${valueSpec}`)}`;
     });
     const { choices } = command.operands;
     const rest = choices

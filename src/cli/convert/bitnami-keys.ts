@@ -68,7 +68,7 @@ const RETENTION: RuleTable = {
   whenDeleted: text('persistence.retention.whenDeleted'),
 };
 
-const OWN_RESOURCES = not("each container has its own default resources; set 'resources' to change them");
+const DEFAULT_RESOURCES = not("each container has its own default resources; set 'resources' to change them");
 
 const SERVICE_ACCOUNT = serviceAccount('automountServiceAccountToken');
 
@@ -114,7 +114,7 @@ const SENTINEL: RuleTable = {
   configuration: sentinelConf,
   configmap: sentinelConf,
   ...below('resources', resources('resources.sentinel')),
-  resourcesPreset: OWN_RESOURCES,
+  resourcesPreset: DEFAULT_RESOURCES,
   'service.annotations': texts('access.sentinel.annotations'),
   'service.type': is('ClusterIP', USE_EXTERNAL_ACCESS),
   'service.loadBalancerClass': not(USE_EXTERNAL_ACCESS),
@@ -136,7 +136,7 @@ const SENTINEL: RuleTable = {
 const METRICS: RuleTable = {
   enabled: ifTrue('metrics.exporter'),
   ...below('resources', resources('resources.exporter')),
-  resourcesPreset: OWN_RESOURCES,
+  resourcesPreset: DEFAULT_RESOURCES,
   ...below('serviceMonitor', monitor('ServiceMonitor')),
   ...below('podMonitor', monitor('PodMonitor')),
   'prometheusRule.enabled': ifTrue('$rules'),
@@ -193,7 +193,7 @@ const TLS: RuleTable = {
   ),
 };
 
-const labelsOfClients =
+const clientLabelsRule =
   (selector: 'namespaceSelector' | 'podSelector'): ConversionRule =>
   (draft, value, key) => {
     const [peer = {}] = draft.get<object[]>('network.from') ?? [];
@@ -205,8 +205,8 @@ const NETWORK: RuleTable = {
   enabled: is(true, WITHOUT_POLICY),
   allowExternal: (_, value) =>
     value === false ? undefined : "only pods with the client label may connect; to allow all pods, set 'network: open'",
-  ingressNSMatchLabels: labelsOfClients('namespaceSelector'),
-  ingressNSPodMatchLabels: labelsOfClients('podSelector'),
+  ingressNSMatchLabels: clientLabelsRule('namespaceSelector'),
+  ingressNSPodMatchLabels: clientLabelsRule('podSelector'),
   allowExternalEgress: not('not needed: the pods connect only to each other and to DNS'),
   'metrics.allowExternal': not("to allow scraping, set 'network: { metrics: { namespaces: […] } }'"),
 };

@@ -20,15 +20,15 @@ function prepare(draft: TopologyDraft): void {
       'a master with 3 replicas is the default of the chart, so the default of 3 servers is used instead',
     );
   else if (replicas !== undefined) draft.move('$replicas', 'servers', hasSentinel ? replicas : replicas + 1);
-  if (!hasSentinel) draft.assume('$wantsMaster', true);
-  if (draft.get('$tls')) draft.assume('$tlsClients', 'required');
+  if (!hasSentinel) draft.setDefault('$wantsMaster', true);
+  if (draft.get('$tls')) draft.setDefault('$tlsClients', 'required');
   draft.moveBelow('$masterAccess', hasSentinel ? undefined : 'access.master', NO_MASTER_SERVICE);
 }
 
-function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
+function differences(draft: TopologyDraft, settings: TopologySettings): string[] {
   return [
-    ...memoryDifference(draft, ours, "the chart's limit was 192Mi, or none in older versions"),
-    ...downAfterDifference(draft, ours, 'the chart waited 60s'),
+    ...memoryDifference(draft, settings, "the chart's limit was 192Mi, or none in older versions"),
+    ...downAfterDifference(draft, settings, 'the chart waited 60s'),
     ...draft.unlessSet(
       'spread',
       'each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart',
@@ -68,7 +68,7 @@ const common = {
 };
 
 /** Returns a function that computes the chart's `fullname`, the base name of its objects, from a release name. */
-const objects = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
+const fullnameOf = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
 
 /**
  * Returns a function that lists the chart's Services.
@@ -76,10 +76,10 @@ const objects = (chart: string) => (release: string) => (release.includes(chart)
  */
 function services(master: string): SourceFormat['services'] {
   return (name) => [
-    { old: name, leads: 'sentinel' },
-    { old: `${name}-${master}`, leads: 'master' },
-    { old: `${name}-replicas`, leads: 'read' },
-    { old: `${name}-headless`, leads: 'server' },
+    { old: name, routesTo: 'sentinel' },
+    { old: `${name}-${master}`, routesTo: 'master' },
+    { old: `${name}-replicas`, routesTo: 'read' },
+    { old: `${name}-headless`, routesTo: 'server' },
   ];
 }
 
@@ -93,7 +93,7 @@ export const BITNAMI_REDIS: SourceFormat = {
   ...common,
   id: 'bitnami-redis',
   title: "the values of Bitnami's Redis chart",
-  marks: [
+  signatureKeys: [
     ...SIGNATURE_KEYS,
     'master',
     'slave',
@@ -103,7 +103,7 @@ export const BITNAMI_REDIS: SourceFormat = {
     'global.redis',
   ],
   secretKey: 'redis-password',
-  objects: objects('redis'),
+  objects: fullnameOf('redis'),
   services: services('master'),
 };
 
@@ -111,13 +111,13 @@ export const BITNAMI_VALKEY: SourceFormat = {
   ...common,
   id: 'bitnami-valkey',
   title: "the values of Bitnami's Valkey chart",
-  marks: [...SIGNATURE_KEYS, 'primary', 'sentinel.primarySet', 'global.valkey'],
+  signatureKeys: [...SIGNATURE_KEYS, 'primary', 'sentinel.primarySet', 'global.valkey'],
   secretKey: 'valkey-password',
   prepare(draft) {
-    draft.assume('$engine', 'valkey');
+    draft.setDefault('$engine', 'valkey');
     prepare(draft);
-    if (draft.get('$sentinel')) draft.assume('masterName', 'myprimary');
+    if (draft.get('$sentinel')) draft.setDefault('masterName', 'myprimary');
   },
-  objects: objects('valkey'),
+  objects: fullnameOf('valkey'),
   services: services('primary'),
 };

@@ -62,7 +62,7 @@ export interface Conversion {
 export function convert(text: string, name: string, from?: string): Conversion {
   const source = sourceOf(text, from);
   const draft = new TopologyDraft();
-  if (source.namespace !== undefined) draft.assume('namespace', source.namespace);
+  if (source.namespace !== undefined) draft.setDefault('namespace', source.namespace);
   const leaves = walk(source.values, source.format, draft);
   const plain = draft.get('$plainPassword');
   source.format.prepare(draft);
@@ -135,21 +135,21 @@ function parentOf(
   leaves: readonly string[],
   reasonOf: (key: string) => string | undefined,
 ): string {
-  let holder = key;
+  let parent = key;
   for (let at = key.lastIndexOf('.'); at > 0; at = key.lastIndexOf('.', at - 1)) {
-    const above = key.slice(0, at);
-    const inside = leaves.filter((leaf) => leaf.startsWith(`${above}.`));
-    const isAlike = (leaf: string) => {
-      for (let end = leaf.length; end > above.length; end = leaf.lastIndexOf('.', end - 1)) {
+    const prefix = key.slice(0, at);
+    const inside = leaves.filter((leaf) => leaf.startsWith(`${prefix}.`));
+    const hasSameReason = (leaf: string) => {
+      for (let end = leaf.length; end > prefix.length; end = leaf.lastIndexOf('.', end - 1)) {
         const found = reasonOf(leaf.slice(0, end));
         if (found !== undefined) return found === reason;
       }
       return false;
     };
-    if (inside.length < 2 || !inside.every(isAlike)) break;
-    holder = above;
+    if (inside.length < 2 || !inside.every(hasSameReason)) break;
+    parent = prefix;
   }
-  return holder;
+  return parent;
 }
 
 /**
@@ -157,12 +157,12 @@ function parentOf(
  * is deleted when the old release is uninstalled.
  */
 function secretCommands({ format, release }: SourceFile, name: string, { namespace }: TopologySettings): string[] {
-  const where = namespace === undefined ? '' : ` -n ${namespace}`;
+  const namespaceFlag = namespace === undefined ? '' : ` -n ${namespace}`;
   const old = format.objects(release ?? 'RELEASE');
   const key = format.secretKey;
   return [
-    `kubectl get secret ${format.secret?.(old) ?? old}${where} -o go-template='{{index .data "${key}" | base64decode}}' |`,
-    `  kubectl create secret generic ${new Names(name).secret}${where} --from-file=password=/dev/stdin`,
+    `kubectl get secret ${format.secret?.(old) ?? old}${namespaceFlag} -o go-template='{{index .data "${key}" | base64decode}}' |`,
+    `  kubectl create secret generic ${new Names(name).secret}${namespaceFlag} --from-file=password=/dev/stdin`,
   ];
 }
 
@@ -182,7 +182,7 @@ function addresses(
   };
   return format
     .services(format.objects(release ?? 'RELEASE'), sentinels)
-    .map(({ old, leads }) => ({ old, ...now[leads] }));
+    .map(({ old, routesTo }) => ({ old, ...now[routesTo] }));
 }
 
 /** Builds the `migrateFrom` line that points to the source installation. */
@@ -190,18 +190,18 @@ function migrateFromLine(
   { format, release, sentinels }: SourceFile,
   { masterName, auth }: TopologySettings,
   hasPassword: boolean,
-  asksForSentinels: boolean,
+  usesSentinels: boolean,
 ): string {
   const old = format.objects(release ?? 'RELEASE');
   const services = format.services(old, sentinels);
-  const leading = (to: ServiceTarget) => services.find(({ leads }) => leads === to)?.old;
-  const sentinel = format.sentinelsAreOptional && !asksForSentinels ? undefined : leading('sentinel');
+  const serviceFor = (to: ServiceTarget) => services.find(({ routesTo }) => routesTo === to)?.old;
+  const sentinel = format.sentinelsAreOptional && !usesSentinels ? undefined : serviceFor('sentinel');
   const named = masterName === 'mymaster' ? '' : `, masterName: ${masterName}`;
   const open = auth.sentinels && !auth.sentinels.secret ? ', password: false' : '';
   const headless = format.headless?.(old);
   const place =
     sentinel === undefined
-      ? `server: ${headless ?? leading('master')}`
+      ? `server: ${headless ?? serviceFor('master')}`
       : `sentinels: { hosts: [${headless ?? sentinel}]${named}${open} }`;
   const { source } = auth;
   const isNamed = source.kind === 'secret' && source.name !== undefined;
@@ -218,9 +218,9 @@ function inOrder(topology: Readonly<Record<string, unknown>>): Record<string, un
   );
 }
 
-type Parts = Omit<Conversion, 'text'>;
+type ConversionFields = Omit<Conversion, 'text'>;
 
-function fileText(conversion: Parts, comments: ReadonlyMap<string, string>): string {
+function fileText(conversion: ConversionFields, comments: ReadonlyMap<string, string>): string {
   const { from, topology, differences, notTaken } = conversion;
   const lines = topologyLines(inOrder(topology), comments);
   return [

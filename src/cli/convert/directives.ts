@@ -14,16 +14,16 @@ export const redisConf: ConversionRule = (draft, value, key) => {
   if (directives === undefined)
     return "the value contains a template; set it by hand, as in 'redisConfig: { directive: value }'";
   for (const [name, text] of directives) {
-    const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const reason = (ruleIn(SPECIAL_DIRECTIVES, canonicalDirective(name)) ?? passThrough(name))(draft, text, there);
-    if (reason !== undefined) draft.refuse(there, reason);
+    const sourceKey = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
+    const reason = (ruleIn(SPECIAL_DIRECTIVES, canonicalDirective(name)) ?? passThrough(name))(draft, text, sourceKey);
+    if (reason !== undefined) draft.refuse(sourceKey, reason);
   }
   return undefined;
 };
 
 /** Looks up a rule by name. Ignores inherited properties, because the user's file can contain `__proto__`. */
-function ruleIn(rows: Readonly<Record<string, ConversionRule>>, name: string): ConversionRule | undefined {
-  return Object.hasOwn(rows, name) ? rows[name] : undefined;
+function ruleIn(rules: Readonly<Record<string, ConversionRule>>, name: string): ConversionRule | undefined {
+  return Object.hasOwn(rules, name) ? rules[name] : undefined;
 }
 
 /** Parses directives from a mapping, a list or a multi-line string. Returns undefined if a line contains a template. */
@@ -102,8 +102,8 @@ export function rename(draft: TopologyDraft, line: string, key: string): string 
 
 function passThrough(name: string): ConversionRule {
   return (draft, value, key) => {
-    const owned = whyManaged(name);
-    if (owned !== undefined) return owned;
+    const managedReason = whyManaged(name);
+    if (managedReason !== undefined) return managedReason;
     // A dot would be read as a path in the topology.
     if (!/^[a-z][a-z0-9_-]*$/.test(name))
       return 'This name cannot be converted. If it is a directive, add it to `redisConfig` by hand.';
@@ -124,12 +124,12 @@ export const sentinelConf: ConversionRule = (draft, value, key) => {
   for (const [first, rest] of directives) {
     const words = first === 'sentinel' ? rest.split(/\s+/) : [first, ...rest.split(/\s+/)];
     const name = words[0] ?? '';
-    const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const row = ruleIn(SENTINEL_DIRECTIVES, name);
-    const reason = row
-      ? row(draft, words.at(-1), there)
+    const sourceKey = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
+    const rule = ruleIn(SENTINEL_DIRECTIVES, name);
+    const reason = rule
+      ? rule(draft, words.at(-1), sourceKey)
       : 'not supported: the agent generates the Sentinel configuration';
-    if (reason !== undefined) draft.refuse(there, reason);
+    if (reason !== undefined) draft.refuse(sourceKey, reason);
   }
   return undefined;
 };

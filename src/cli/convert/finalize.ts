@@ -14,37 +14,37 @@ const MAX_ROUNDS = 100;
  */
 export function finalize(draft: TopologyDraft, name: string): TopologySettings {
   for (let round = 0; round < MAX_ROUNDS; round++) {
-    const { settings, faults } = validate(draft.topology(), name);
+    const { settings, errors } = validate(draft.topology(), name);
     if (settings) return withoutDefaults(draft, name, settings);
-    for (const { path, message } of faults) {
+    for (const { path, message } of errors) {
       if (path[0] === 'name') throw new Error(message);
-      const place = nearest(draft, path);
-      if (place === undefined) continue;
-      draft.drop(place, `not valid in a topology: ${message}`);
+      const keyPath = nearest(draft, path);
+      if (keyPath === undefined) continue;
+      draft.drop(keyPath, `not valid in a topology: ${message}`);
       // Keep a feature enabled if its last setting was dropped.
-      const holder = SWITCHES.find((one) => place.startsWith(`${one}.`));
-      if (holder !== undefined && !draft.paths.some((one) => one.startsWith(holder))) draft.assume(holder, true);
+      const feature = FEATURE_KEYS.find((one) => keyPath.startsWith(`${one}.`));
+      if (feature !== undefined && !draft.paths.some((one) => one.startsWith(feature))) draft.setDefault(feature, true);
     }
   }
   throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
 }
 
 /** The topology keys that accept either `true` or an object of settings. */
-const SWITCHES = ['access.master', 'access.read', 'metrics.rules'];
+const FEATURE_KEYS = ['access.master', 'access.read', 'metrics.rules'];
 
 interface Validation {
   readonly settings?: TopologySettings;
-  readonly faults: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[];
+  readonly errors: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[];
 }
 
 function validate(topology: object, name: string): Validation {
-  const reading = ReadContext.begin();
-  const props = { ...topologyKeys.read(topology, reading), name } as NamedProps;
-  if (reading.faults.length > 0) {
-    return { faults: reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
+  const context = ReadContext.begin();
+  const props = { ...topologyKeys.read(topology, context), name } as NamedProps;
+  if (context.errors.length > 0) {
+    return { errors: context.errors.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
   }
   const { settings, violations = [] } = Topology.resolve(props);
-  return { settings, faults: violations };
+  return { settings, errors: violations };
 }
 
 /** Returns the draft's key that best matches the path of a validation error, or its last key if none matches. */
@@ -52,7 +52,7 @@ function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | 
   for (let length = path.length; length > 0; length--) {
     const part = path.slice(0, length).join('.');
     const found =
-      draft.paths.find((place) => place === part) ?? draft.paths.find((place) => place.startsWith(`${part}.`));
+      draft.paths.find((keyPath) => keyPath === part) ?? draft.paths.find((keyPath) => keyPath.startsWith(`${part}.`));
     if (found !== undefined) return found;
   }
   return draft.paths.at(-1);
@@ -60,9 +60,9 @@ function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | 
 
 function withoutDefaults(draft: TopologyDraft, name: string, settings: TopologySettings): TopologySettings {
   const whole = JSON.stringify(settings);
-  for (const place of [...draft.paths].reverse()) {
-    const { settings: without } = validate(draft.topology(place), name);
-    if (without && JSON.stringify(without) === whole) draft.drop(place);
+  for (const keyPath of [...draft.paths].reverse()) {
+    const { settings: without } = validate(draft.topology(keyPath), name);
+    if (without && JSON.stringify(without) === whole) draft.drop(keyPath);
   }
   return settings;
 }

@@ -79,10 +79,10 @@ const SPOTAHOME: RuleTable = {
 };
 
 /** Describes how the topology's defaults differ from the operator's. Used for both Spotahome and Opstree. */
-function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
+function differences(draft: TopologyDraft, settings: TopologySettings): string[] {
   return [
-    ...memoryDifference(draft, ours, 'the operator set no limit'),
-    ...downAfterDifference(draft, ours, 'the operator waited 5s'),
+    ...memoryDifference(draft, settings, 'the operator set no limit'),
+    ...downAfterDifference(draft, settings, 'the operator waited 5s'),
   ];
 }
 
@@ -90,23 +90,23 @@ export const SPOTAHOME_OPERATOR: SourceFormat = {
   id: 'spotahome',
   title: "an object of Spotahome's operator",
   table: below('RedisFailover', SPOTAHOME),
-  marks: ['RedisFailover'],
+  signatureKeys: ['RedisFailover'],
   order: [],
   defaults: {},
   offByDefault: ['RedisFailover.spec.redis.exporter', 'RedisFailover.spec.sentinel.exporter'],
   secretKey: 'password',
   prepare(draft) {
-    if (!draft.isSet('auth.secret.name')) draft.assume('$noPassword', true);
-    draft.assume('$sentinelAuth', 'none');
-    if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
+    if (!draft.isSet('auth.secret.name')) draft.setDefault('$noPassword', true);
+    draft.setDefault('$sentinelAuth', 'none');
+    if (draft.get('persistence.size') === undefined) draft.setDefault('$noVolume', true);
   },
   differences,
   objects: (name) => name,
   services: (name) => [
-    { old: `rfs-${name}`, leads: 'sentinel' },
-    { old: `rfrm-${name}`, leads: 'master' },
-    { old: `rfrs-${name}`, leads: 'read' },
-    { old: `rfr-${name}`, leads: 'server' },
+    { old: `rfs-${name}`, routesTo: 'sentinel' },
+    { old: `rfrm-${name}`, routesTo: 'master' },
+    { old: `rfrs-${name}`, routesTo: 'read' },
+    { old: `rfr-${name}`, routesTo: 'server' },
   ],
 };
 
@@ -179,26 +179,26 @@ export const OT_OPERATOR: SourceFormat = {
     ...below('RedisSentinel', OT_SENTINELS),
     ...below('Redis', OT_SERVERS),
   },
-  marks: ['RedisReplication', 'RedisSentinel', 'Redis'],
+  signatureKeys: ['RedisReplication', 'RedisSentinel', 'Redis'],
   order: [],
   defaults: {},
   offByDefault: ['RedisReplication', 'RedisSentinel', 'Redis'].map((kind) => `${kind}.spec.redisExporter`),
   secretKey: 'password',
   prepare(draft) {
     const hasSentinels = draft.get('$separateSentinels') !== undefined;
-    if (hasSentinels) draft.assume('masterName', 'myMaster');
-    else draft.assume('$wantsMaster', true);
-    if (!draft.isSet('auth.secret.name')) draft.assume('$noPassword', true);
-    else if (hasSentinels && draft.get('$sentinelSecret') === undefined) draft.assume('$sentinelAuth', 'none');
-    if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
+    if (hasSentinels) draft.setDefault('masterName', 'myMaster');
+    else draft.setDefault('$wantsMaster', true);
+    if (!draft.isSet('auth.secret.name')) draft.setDefault('$noPassword', true);
+    else if (hasSentinels && draft.get('$sentinelSecret') === undefined) draft.setDefault('$sentinelAuth', 'none');
+    if (draft.get('persistence.size') === undefined) draft.setDefault('$noVolume', true);
   },
   differences,
   objects: (name) => name,
   services: (name, sentinels) => [
-    ...(sentinels === undefined ? [] : [{ old: `${sentinels}-sentinel`, leads: 'sentinel' as const }]),
-    { old: `${name}-master`, leads: 'master' },
-    { old: `${name}-replica`, leads: 'read' },
-    { old: name, leads: 'server' },
-    { old: `${name}-headless`, leads: 'server' },
+    ...(sentinels === undefined ? [] : [{ old: `${sentinels}-sentinel`, routesTo: 'sentinel' as const }]),
+    { old: `${name}-master`, routesTo: 'master' },
+    { old: `${name}-replica`, routesTo: 'read' },
+    { old: name, routesTo: 'server' },
+    { old: `${name}-headless`, routesTo: 'server' },
   ],
 };

@@ -117,21 +117,21 @@ const TABLE: RuleTable = {
 
 /** Applies the chart's defaults: no passwords and no proxies unless the values enable them. */
 function prepare(draft: TopologyDraft): void {
-  if (draft.get('$auth') !== 'password') draft.assume('$noPassword', true);
-  if (draft.get('$sentinelAuth') !== 'password') draft.assume('$sentinelAuth', 'none');
+  if (draft.get('$auth') !== 'password') draft.setDefault('$noPassword', true);
+  if (draft.get('$sentinelAuth') !== 'password') draft.setDefault('$sentinelAuth', 'none');
   else draft.drop('$sentinelAuth');
   if (draft.get('auth.sentinels.secret.name') !== undefined) {
-    draft.assume('auth.sentinels.secret.key', 'sentinel-password');
+    draft.setDefault('auth.sentinels.secret.key', 'sentinel-password');
   }
   if (draft.get('$wantsMaster') === undefined) draft.moveBelow('access.master', undefined, 'there are no proxies');
 }
 
-function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
-  const keeps = ours.fsync !== 'none' && !draft.isSet('persistence.snapshots.save');
+function differences(draft: TopologyDraft, settings: TopologySettings): string[] {
+  const usesAof = settings.fsync !== 'none' && !draft.isSet('persistence.snapshots.save');
   return [
-    ...memoryDifference(draft, ours, 'the chart set no limit'),
-    ...(keeps ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
-    ...downAfterDifference(draft, ours, 'the chart waited 10s'),
+    ...memoryDifference(draft, settings, 'the chart set no limit'),
+    ...(usesAof ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
+    ...downAfterDifference(draft, settings, 'the chart waited 10s'),
     ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
   ];
 }
@@ -140,7 +140,7 @@ export const REDIS_HA: SourceFormat = {
   id: 'redis-ha',
   title: 'the values of the redis-ha chart',
   table: TABLE,
-  marks: [
+  signatureKeys: [
     ...['haproxy', 'hardAntiAffinity', 'persistentVolume', 'redis.masterGroupName', 'redis.config', 'redis.resources'],
     ...['sentinel.config', 'replicas', 'exporter', 'redisPassword', 'authKey', 'splitBrainDetection'],
   ],
@@ -174,9 +174,9 @@ export const REDIS_HA: SourceFormat = {
   differences,
   objects: (release) => (release.includes('redis-ha') ? release : `${release}-redis-ha`),
   services: (name) => [
-    { old: name, leads: 'sentinel' },
-    { old: `${name}-haproxy`, leads: 'master' },
-    { old: `${name}-announce-0`, leads: 'server' },
+    { old: name, routesTo: 'sentinel' },
+    { old: `${name}-haproxy`, routesTo: 'master' },
+    { old: `${name}-announce-0`, routesTo: 'server' },
   ],
 };
 
@@ -185,15 +185,15 @@ export const ARGO_CD: SourceFormat = {
   ...REDIS_HA,
   id: 'argo-cd',
   title: "redis-ha in the values of Argo CD's chart",
-  marks: [],
+  signatureKeys: [],
   offByDefault: REDIS_HA.offByDefault.filter((part) => part !== 'haproxy'),
   prepare(draft) {
-    draft.assume('masterName', 'argocd');
-    draft.assume('$noVolume', true);
-    draft.assume('$wantsMaster', true);
-    draft.assume('$auth', 'password');
-    draft.assume('auth.secret.name', 'argocd-redis');
-    draft.assume('auth.secret.key', 'auth');
+    draft.setDefault('masterName', 'argocd');
+    draft.setDefault('$noVolume', true);
+    draft.setDefault('$wantsMaster', true);
+    draft.setDefault('$auth', 'password');
+    draft.setDefault('auth.secret.name', 'argocd-redis');
+    draft.setDefault('auth.secret.key', 'auth');
     prepare(draft);
   },
 };

@@ -19,13 +19,13 @@ interface Kind {
   readonly what: string;
 }
 
-const to =
+const ruleFactory =
   ({ read, wins, what }: Kind) =>
-  (place: KeyPath): ConversionRule =>
+  (keyPath: KeyPath): ConversionRule =>
   (draft, value, key) => {
-    const ours = read(value);
-    if (ours === undefined) return `the value is a template, or is not ${what}; set '${place.replace('$', '')}'`;
-    draft.put(place, ours, key, wins);
+    const converted = read(value);
+    if (converted === undefined) return `the value is a template, or is not ${what}; set '${keyPath.replace('$', '')}'`;
+    draft.put(keyPath, converted, key, wins);
     return undefined;
   };
 
@@ -64,7 +64,7 @@ function cpuIn(value: unknown): string | number | undefined {
 }
 
 /** Formats a duration in the largest unit that gives a whole number: `2m`, `5s` or `1500ms`. */
-export function timeOf(milliseconds: number): string {
+export function durationText(milliseconds: number): string {
   if (milliseconds % 1000 !== 0) return `${milliseconds}ms`;
   return milliseconds % 60_000 === 0 ? `${milliseconds / 60_000}m` : `${milliseconds / 1000}s`;
 }
@@ -82,34 +82,34 @@ function namesIn(value: unknown): unknown {
   return names.includes(undefined) ? undefined : names;
 }
 
-export const text = to({ read: plainText, what: 'text' });
-export const count = to({
+export const text = ruleFactory({ read: plainText, what: 'text' });
+export const count = ruleFactory({
   read: wholeNumber,
   what: 'a whole number',
   wins: (one, other) => Number(one) >= Number(other),
 });
-export const size = to({
+export const size = ruleFactory({
   read: sizeIn,
   what: 'an amount of bytes',
   wins: (one, other) => bytesIn(one) >= bytesIn(other),
 });
-export const cpu = to({
+export const cpu = ruleFactory({
   read: cpuIn,
   what: 'an amount of CPU',
   wins: (one, other) => Number(amountOf(one)) >= Number(amountOf(other)),
 });
-export const texts = to({ read: textsIn, what: 'a map of strings' });
-export const names = to({ read: namesIn, what: 'a list of names' });
+export const texts = ruleFactory({ read: textsIn, what: 'a map of strings' });
+export const names = ruleFactory({ read: namesIn, what: 'a list of names' });
 /** A rule that copies a Kubernetes structure unchanged, unless it contains a template. */
-export const object = to({
+export const object = ruleFactory({
   read: (value) => (hasTemplate(value) ? undefined : value),
   what: 'a Kubernetes object',
 });
 const timeInUnits = (unitMs: number, what: string) =>
-  to({
+  ruleFactory({
     read: (value) => {
       const number = wholeNumber(value);
-      return number === undefined || number === 0 ? undefined : timeOf(number * unitMs);
+      return number === undefined || number === 0 ? undefined : durationText(number * unitMs);
     },
     what,
   });
@@ -121,27 +121,27 @@ function hasTemplate(value: unknown): boolean {
 }
 
 /**
- * Creates a conversion rule that accepts any value and stores it at the topology key `place`.
+ * Creates a conversion rule that accepts any value and stores it at the topology key `keyPath`.
  * @param convert computes the value to store from the source file's value
  */
 export function sets(
-  place: KeyPath,
+  keyPath: KeyPath,
   convert: (value: unknown, key: string) => unknown,
   wins?: ConflictResolver,
 ): ConversionRule {
   return (draft, value, key) => {
-    draft.put(place, convert(value, key), key, wins);
+    draft.put(keyPath, convert(value, key), key, wins);
     return undefined;
   };
 }
 
-/** Returns a factory of rules for boolean keys. Each rule sets `place` to `value` if the key equals `wanted`. */
+/** Returns a factory of rules for boolean keys. Each rule sets `keyPath` to `value` if the key equals `wanted`. */
 const onlyIf =
   (wanted: boolean) =>
-  (place: KeyPath, value: unknown = true): ConversionRule =>
-  (draft, given, key) => {
-    if (!['true', 'false'].includes(String(given))) return 'the value is a template, or is not true or false';
-    if (String(given) === String(wanted)) draft.put(place, value, key);
+  (keyPath: KeyPath, value: unknown = true): ConversionRule =>
+  (draft, input, key) => {
+    if (!['true', 'false'].includes(String(input))) return 'the value is a template, or is not true or false';
+    if (String(input) === String(wanted)) draft.put(keyPath, value, key);
     return undefined;
   };
 
@@ -151,8 +151,8 @@ export const ifFalse = onlyIf(false);
 /** Creates a rule for a setting that is fixed in a topology. It accepts `value`, and rejects others with `reason`. */
 export const is =
   (value: unknown, reason: string): ConversionRule =>
-  (_, given) =>
-    String(given) === String(value) ? undefined : reason;
+  (_, input) =>
+    String(input) === String(value) ? undefined : reason;
 
 /** Creates a rule that always reports its key as not converted, with `reason`. */
 export const not =
@@ -162,5 +162,5 @@ export const not =
 
 /** Returns a copy of a rule table in which every path is prefixed with `key` and a dot. */
 export function below(key: string, table: RuleTable): RuleTable {
-  return Object.fromEntries(Object.entries(table).map(([path, row]) => [`${key}.${path}`, row]));
+  return Object.fromEntries(Object.entries(table).map(([path, rule]) => [`${key}.${path}`, rule]));
 }

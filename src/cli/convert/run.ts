@@ -28,21 +28,21 @@ export interface ConversionOutput extends Conversion {
 }
 
 /** The topology's name if `--output` is not given. Otherwise the topology is named after the output file. */
-const NAME = 'cache';
+const DEFAULT_NAME = 'cache';
 
 /**
  * Converts a source file, and writes the topology file if `output` is set.
  * @throws if the source cannot be read or converted, or the output file exists and `force` is false
  */
-export function convertFile({ file, output: given, from, force, home }: ConvertOptions): ConversionOutput {
-  const output = given === undefined ? undefined : newFileOf(given);
-  const name = output === undefined ? NAME : basename(output, extname(output));
+export function convertFile({ file, output: outputArgument, from, force, home }: ConvertOptions): ConversionOutput {
+  const output = outputArgument === undefined ? undefined : newFileOf(outputArgument);
+  const name = output === undefined ? DEFAULT_NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
   if (output !== undefined) parseTopology(output, 'profile: default\n');
   const conversion = converted(file, name, from);
   const text = `${schemaLine(schemaPath(output ?? STDIN, home))}\n${conversion.text}`;
   // Validate the result so that an invalid file is never written.
-  parseTopology(output ?? `${NAME}.yaml`, text);
+  parseTopology(output ?? `${DEFAULT_NAME}.yaml`, text);
   if (output !== undefined) writeNew(output, text, force);
   return { ...conversion, text, file: output };
 }
@@ -77,7 +77,7 @@ export function report({
     ...(secret.length > 0 ? ['', 'Copy the password from the old Secret to a new Secret:'] : []),
     ...secret.map((line) => `  ${line}`),
     '',
-    `What applications must change${output === undefined ? `, if the topology is called '${NAME}'` : ''}:`,
+    `What applications must change${output === undefined ? `, if the topology is called '${DEFAULT_NAME}'` : ''}:`,
     ...alignColumns(addresses.map(({ old, now, hint }) => ['', old, `${now ?? hint}`])),
     `  their pods need the label ${clientLabel}`,
     '',

@@ -34,15 +34,15 @@ function members(draft: TopologyDraft): void {
   const isEven = servers >= 2 && servers % 2 === 0;
   let sentinels = servers < 2 ? 3 : servers;
   if (isEven) {
-    const given = draft.get<number>('$separateSentinels') ?? 3;
-    sentinels = given >= 3 && given % 2 === 1 ? given : 3;
+    const configured = draft.get<number>('$separateSentinels') ?? 3;
+    sentinels = configured >= 3 && configured % 2 === 1 ? configured : 3;
     draft.move('$separateSentinels', 'sentinels.separate.count', sentinels);
     draft.addComment(
       'sentinels',
       'An even number of servers needs separate Sentinel pods. With `servers: 3` they share the server pods.',
     );
   }
-  if (servers === 2) draft.assume('writeSafety.minReplicasToWrite', 0);
+  if (servers === 2) draft.setDefault('writeSafety.minReplicasToWrite', 0);
   if (draft.get('writeSafety.minReplicasToWrite') === 0)
     draft.drop('writeSafety.maxLag', 'has no effect, because writes do not require a replica');
   const quorum = draft.get<number>('quorum');
@@ -60,21 +60,21 @@ function members(draft: TopologyDraft): void {
  */
 function containers(draft: TopologyDraft): void {
   for (const container of ['sentinel', 'exporter', 'proxy']) {
-    const place = `resources.${container}`;
-    const [request, limit] = [`${place}.requests.memory`, `${place}.limits.memory`];
+    const keyPath = `resources.${container}`;
+    const [request, limit] = [`${keyPath}.requests.memory`, `${keyPath}.limits.memory`];
     if (draft.get(request) === undefined || draft.get(limit) === undefined) continue;
-    if (bytesIn(draft.get(request)) !== bytesIn(draft.get(limit)) || draft.get(`${place}.limits.cpu`)) continue;
-    draft.move(limit, `${place}.memory`);
+    if (bytesIn(draft.get(request)) !== bytesIn(draft.get(limit)) || draft.get(`${keyPath}.limits.cpu`)) continue;
+    draft.move(limit, `${keyPath}.memory`);
     draft.drop(request);
-    if (draft.get(`${place}.requests.cpu`) !== undefined) draft.move(`${place}.requests.cpu`, `${place}.cpu`);
+    if (draft.get(`${keyPath}.requests.cpu`) !== undefined) draft.move(`${keyPath}.requests.cpu`, `${keyPath}.cpu`);
   }
 }
 
 function memory(draft: TopologyDraft): void {
   if (draft.get('$redis.limits.memory') !== undefined) draft.move('$redis.limits.memory', 'memory');
   else if (draft.get('$redis.requests.memory') === undefined && draft.get('$preset')) draft.move('$preset', 'memory');
-  const given = bytesIn(draft.get('memory'));
-  if (given < MIN_MEMORY) {
+  const configured = bytesIn(draft.get('memory'));
+  if (configured < MIN_MEMORY) {
     draft.addComment(
       'memory',
       `Raised from ${draft.get('memory')}, which is too little for the data and the replication buffers.`,
@@ -83,10 +83,10 @@ function memory(draft: TopologyDraft): void {
   }
   convertMaxmemory(draft);
   const request = draft.get('$redis.requests.memory');
-  const isAll = request !== undefined && bytesIn(request) >= bytesIn(draft.get('memory'));
-  if (isAll) draft.drop('$redis.requests.memory');
-  const isShort = (request === undefined || isAll) && draft.get('$redis.limits.cpu') === undefined;
-  if (isShort && draft.get('$redis.requests.cpu') !== undefined) {
+  const requestCoversLimit = request !== undefined && bytesIn(request) >= bytesIn(draft.get('memory'));
+  if (requestCoversLimit) draft.drop('$redis.requests.memory');
+  const usesShorthand = (request === undefined || requestCoversLimit) && draft.get('$redis.limits.cpu') === undefined;
+  if (usesShorthand && draft.get('$redis.requests.cpu') !== undefined) {
     draft.move('$redis.requests.cpu', 'resources.redis.cpu');
   }
   draft.moveBelow('$redis', 'resources.redis');
@@ -109,21 +109,21 @@ function convertMaxmemory(draft: TopologyDraft): void {
 
 function persistence(draft: TopologyDraft): void {
   const save = draft.get<string[]>('$save');
-  const withoutFile = draft.get('$appendOnly') === false;
-  const keepsNothing =
-    draft.get('$noVolume') === true || (withoutFile && (save?.length ?? 0) === 0 && save !== undefined);
-  if (keepsNothing) {
+  const isAofOff = draft.get('$appendOnly') === false;
+  const isPersistenceOff =
+    draft.get('$noVolume') === true || (isAofOff && (save?.length ?? 0) === 0 && save !== undefined);
+  if (isPersistenceOff) {
     draft.moveBelow('persistence', undefined, 'has no effect, because persistence is off');
     draft.move(draft.get('$noVolume') === true ? '$noVolume' : '$appendOnly', 'persistence', 'none');
     return;
   }
   if (save !== undefined && save.length > 0) {
-    if (!withoutFile) draft.assume('persistence.appendOnly', {});
+    if (!isAofOff) draft.setDefault('persistence.appendOnly', {});
     draft.move('$save', 'persistence.snapshots.save');
-  } else if (withoutFile) {
+  } else if (isAofOff) {
     draft.move('$appendOnly', 'persistence.snapshots', {});
   }
-  if (draft.get('$fsync') !== undefined && !withoutFile) {
+  if (draft.get('$fsync') !== undefined && !isAofOff) {
     draft.drop('persistence.appendOnly');
     draft.move('$fsync', 'persistence.appendOnly.fsync');
   }
@@ -147,14 +147,14 @@ function password(draft: TopologyDraft, defaultKey: string): void {
   }
   if (draft.get('auth.secret.name') !== undefined) {
     draft.drop('$plainPassword', 'has no effect, because the chart uses the existing Secret');
-    draft.assume('auth.secret.key', defaultKey);
+    draft.setDefault('auth.secret.key', defaultKey);
   } else {
     draft.drop('auth.secret.key', 'the Secret that you create uses the key `password`');
   }
   if (draft.get('$sentinelAuth') !== 'none') return;
   draft.moveBelow('auth.sentinels', undefined, 'the Sentinels require no password');
   // `auth.sentinels` cannot be set without a source for the password.
-  if (draft.get('auth.secret.name') === undefined) draft.assume('auth.secret', {});
+  if (draft.get('auth.secret.name') === undefined) draft.setDefault('auth.secret', {});
   draft.move('$sentinelAuth', 'auth.sentinels');
 }
 
@@ -170,20 +170,20 @@ function engine(draft: TopologyDraft): void {
   const { repository, tag } = imageOf(draft);
   const kind: EngineKind = draft.get('$engine') === 'valkey' || /valkey/.test(repository) ? 'valkey' : 'redis';
   const [number] = /^\d+\.\d+(\.\d+)?(?=-|$)/.exec(tag.replace(/^v/, '')) ?? [];
-  const isOwn = repository !== '' && !OFFICIAL.test(repository) && !CHART_IMAGES.test(repository);
-  const isFit = number !== undefined && isAtLeast(number, OLDEST_VERSION[kind]);
-  const tagged = draft.get('$image.whole') === undefined ? '$image.tag' : '$image.whole';
-  if (isFit) {
+  const isCustomImage = repository !== '' && !OFFICIAL.test(repository) && !CHART_IMAGES.test(repository);
+  const isSupported = number !== undefined && isAtLeast(number, OLDEST_VERSION[kind]);
+  const tagKey = draft.get('$image.whole') === undefined ? '$image.tag' : '$image.whole';
+  if (isSupported) {
     const version = CHART_IMAGES.test(repository) || repository === '' ? number : tag;
-    if (!isOwn && isPatchOf(Engine[kind]().version, version)) draft.drop(tagged);
-    else draft.move(tagged, `engine.${kind}`, version);
-    if (isOwn) draft.assume('engine.image', repository);
+    if (!isCustomImage && isPatchOf(Engine[kind]().version, version)) draft.drop(tagKey);
+    else draft.move(tagKey, `engine.${kind}`, version);
+    if (isCustomImage) draft.setDefault('engine.image', repository);
   } else {
-    if (kind === 'valkey') draft.assume('engine', 'valkey');
-    if (isOwn) draft.assume('images.redis', `${repository}:${tag || 'latest'}`);
+    if (kind === 'valkey') draft.setDefault('engine', 'valkey');
+    if (isCustomImage) draft.setDefault('images.redis', `${repository}:${tag || 'latest'}`);
     else if (tag !== '') {
       const why = number ? `${number} is older than the oldest supported version` : `'${tag}' is not a version`;
-      for (const key of draft.keysOf(tagged)) {
+      for (const key of draft.keysOf(tagKey)) {
         draft.refuse(key, `${why}; the default version is used; set 'engine' to choose another`);
       }
     }
@@ -218,19 +218,19 @@ function tls(draft: TopologyDraft): void {
     return;
   }
   draft.drop('$tls');
-  if (draft.get('tls.secret.name') === undefined) draft.assume('tls.secret', {});
+  if (draft.get('tls.secret.name') === undefined) draft.setDefault('tls.secret', {});
   if (draft.get('$tlsClients') === 'required') draft.move('$tlsClients', 'tls.clients');
 }
 
 /** Sets `access.master`, `access.read` and `metrics.rules` to `true` if they are wanted but have no settings. */
 function services(draft: TopologyDraft): void {
-  for (const [fact, place] of [
+  for (const [flag, keyPath] of [
     ['$wantsMaster', 'access.master'],
     ['$wantsRead', 'access.read'],
     ['$rules', 'metrics.rules'],
   ] as const) {
-    if (!draft.get(fact)) continue;
-    if (draft.keysBelow(place).length === 0) draft.move(fact, place, true);
+    if (!draft.get(flag)) continue;
+    if (draft.keysBelow(keyPath).length === 0) draft.move(flag, keyPath, true);
   }
 }
 

@@ -24,24 +24,24 @@ export const PULL_POLICY = not(
 );
 export const WITHOUT_POLICY =
   "a NetworkPolicy is created by default; set 'network: open' to allow all clients, or 'network: none' to omit it";
-const ONE_WRITER = is('ReadWriteOnce', 'not needed: each server has its own ReadWriteOnce volume');
+const READ_WRITE_ONCE = is('ReadWriteOnce', 'not needed: each server has its own ReadWriteOnce volume');
 
 export const OWN_NAME = not(
   'the topology is named after its file; in the same namespace, choose a new name so that the Services do not collide',
 );
 
 /**
- * Returns the rules for a container's `resources`, which store the requests and limits under `place`. For the Redis
- * container, `place` is the intermediate path `$redis`, because its memory limit later moves to the key `memory`.
+ * Returns the rules for a container's `resources`, which store the requests and limits under `keyPath`. For the Redis
+ * container, `keyPath` is the intermediate path `$redis`, because its memory limit later moves to the key `memory`.
  */
-export function resources(place: KeyPath): RuleTable {
+export function resources(keyPath: KeyPath): RuleTable {
   const ephemeral = not('not needed: the pods write only to their volumes');
   return {
-    'requests.cpu': cpu(`${place}.requests.cpu`),
-    'requests.memory': size(`${place}.requests.memory`),
+    'requests.cpu': cpu(`${keyPath}.requests.cpu`),
+    'requests.memory': size(`${keyPath}.requests.memory`),
     'requests.ephemeral-storage': ephemeral,
-    'limits.cpu': cpu(`${place}.limits.cpu`),
-    'limits.memory': size(`${place}.limits.memory`),
+    'limits.cpu': cpu(`${keyPath}.limits.cpu`),
+    'limits.memory': size(`${keyPath}.limits.memory`),
     'limits.ephemeral-storage': ephemeral,
   };
 }
@@ -79,7 +79,7 @@ export const VOLUME: RuleTable = {
   enabled: ifFalse('$noVolume', true),
   size: size('persistence.size'),
   storageClass: text('persistence.storageClass'),
-  accessModes: ONE_WRITER,
+  accessModes: READ_WRITE_ONCE,
   labels: texts('persistence.claim.labels'),
   annotations: texts('persistence.claim.annotations'),
 };
@@ -103,12 +103,12 @@ export function securityContext(defaultIds: readonly number[]): RuleTable {
   const number =
     (name: string): ConversionRule =>
     (draft, value, key) => {
-      const given = wholeNumber(value);
-      if (given === undefined) return "the value is not a number; set 'pod: { securityContext: { … } }'";
-      if (!defaultIds.includes(given)) draft.put(`pod.securityContext.${name}`, given, key);
+      const id = wholeNumber(value);
+      if (id === undefined) return "the value is not a number; set 'pod: { securityContext: { … } }'";
+      if (!defaultIds.includes(id)) draft.put(`pod.securityContext.${name}`, id, key);
       return undefined;
     };
-  const stricter = not(RESTRICTED);
+  const restrictedRule = not(RESTRICTED);
   return {
     enabled: ifFalse('pod.securityContext', 'none'),
     runAsUser: number('runAsUser'),
@@ -118,9 +118,9 @@ export function securityContext(defaultIds: readonly number[]): RuleTable {
     allowPrivilegeEscalation: is(false, RESTRICTED),
     readOnlyRootFilesystem: is(true, RESTRICTED),
     privileged: is(false, RESTRICTED),
-    capabilities: stricter,
-    seccompProfile: stricter,
-    seLinuxOptions: stricter,
+    capabilities: restrictedRule,
+    seccompProfile: restrictedRule,
+    seLinuxOptions: restrictedRule,
     fsGroupChangePolicy: not('not needed: the policy is OnRootMismatch'),
   };
 }
@@ -139,12 +139,12 @@ export const POD: RuleTable = {
   serviceAccountName: text('pod.serviceAccountName'),
 };
 
-export function service(place: KeyPath): RuleTable {
+export function service(keyPath: KeyPath): RuleTable {
   return {
-    type: (draft, value, key) => (value === 'ClusterIP' ? undefined : text(`${place}.type`)(draft, value, key)),
-    annotations: texts(`${place}.annotations`),
-    loadBalancerClass: text(`${place}.loadBalancerClass`),
-    loadBalancerSourceRanges: object(`${place}.loadBalancerSourceRanges`),
+    type: (draft, value, key) => (value === 'ClusterIP' ? undefined : text(`${keyPath}.type`)(draft, value, key)),
+    annotations: texts(`${keyPath}.annotations`),
+    loadBalancerClass: text(`${keyPath}.loadBalancerClass`),
+    loadBalancerSourceRanges: object(`${keyPath}.loadBalancerSourceRanges`),
   };
 }
 
@@ -166,7 +166,7 @@ export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
 export const CLAIM: RuleTable = {
   'spec.storageClassName': text('persistence.storageClass'),
   'spec.resources.requests.storage': size('persistence.size'),
-  'spec.accessModes': ONE_WRITER,
+  'spec.accessModes': READ_WRITE_ONCE,
   'spec.volumeMode': is('Filesystem', 'the servers need a file system'),
   'metadata.labels': texts('persistence.claim.labels'),
   'metadata.annotations': texts('persistence.claim.annotations'),
@@ -186,8 +186,8 @@ export const METADATA: RuleTable = {
 /** Matches the labels and annotations that Kubernetes and deployment tools add. */
 const TOOL_METADATA = /^([\w.-]*\.)?(kubernetes\.io|k8s\.io|helm\.sh|argoproj\.io|fluxcd\.io|cattle\.io)\//;
 
-function withoutToolMetadata(place: KeyPath, draft: TopologyDraft, value: unknown, key: string): string | undefined {
+function withoutToolMetadata(keyPath: KeyPath, draft: TopologyDraft, value: unknown, key: string): string | undefined {
   const kept = Object.entries(isMapping(value) ? value : {}).filter(([name]) => !TOOL_METADATA.test(name));
   if (kept.length === 0) return 'not needed: deployment tools write these entries';
-  return texts(place)(draft, Object.fromEntries(kept), key);
+  return texts(keyPath)(draft, Object.fromEntries(kept), key);
 }

@@ -1,7 +1,7 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { TopologyDraft } from './draft.js';
 import type { SourceFormatId } from './ids.js';
-import { type RuleTable, timeOf } from './rules.js';
+import { durationText, type RuleTable } from './rules.js';
 
 /** The pods that a Service routes to: the master, the replicas, the Sentinels, or servers of any role. */
 export type ServiceTarget = 'master' | 'read' | 'sentinel' | 'server';
@@ -15,7 +15,7 @@ export interface SourceFormat {
   /** The conversion rule for each source key. */
   readonly table: RuleTable;
   /** The keys that identify a file as being in this format. For an operator, the kinds of its custom resources. */
-  readonly marks: readonly string[];
+  readonly signatureKeys: readonly string[];
   /**
    * The top-level keys to convert first, in order of precedence. List first the section that the chart itself prefers,
    * so that its values win a conflict.
@@ -52,7 +52,7 @@ export interface SourceFormat {
    * @param objects the base name of the source's objects
    * @param sentinels the name of the Sentinels' custom resource, if they have their own
    */
-  services(objects: string, sentinels?: string): readonly { readonly old: string; readonly leads: ServiceTarget }[];
+  services(objects: string, sentinels?: string): readonly { readonly old: string; readonly routesTo: ServiceTarget }[];
   /**
    * Returns the name of the Service to use in `migrateFrom`, through which the migration reaches the old servers and
    * Sentinels. Applications must use a different Service, so that `cutover` can point that Service at the topology.
@@ -74,9 +74,9 @@ export function memoryDifference(draft: TopologyDraft, { memory }: TopologySetti
  * @param before a clause that describes the default of the chart or operator
  */
 export function downAfterDifference(draft: TopologyDraft, { downAfter }: TopologySettings, before: string): string[] {
-  const silence = timeOf(downAfter.toMilliseconds());
+  const timeout = durationText(downAfter.toMilliseconds());
   return draft.unlessSet(
     'failover.downAfter',
-    `failover starts when the master has not replied for ${silence}; ${before}`,
+    `failover starts when the master has not replied for ${timeout}; ${before}`,
   );
 }

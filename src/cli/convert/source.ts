@@ -64,9 +64,9 @@ const OPERATORS = [SPOTAHOME_OPERATOR, OT_OPERATOR];
 
 function fromOperator(objects: readonly Values[]): SourceFile | undefined {
   if (objects.some(({ kind }) => kind === 'RedisCluster')) throw new Error(NO_CLUSTER);
-  const format = OPERATORS.find(({ marks }) =>
+  const format = OPERATORS.find(({ signatureKeys }) =>
     objects.some(
-      ({ kind, apiVersion }) => marks.includes(String(kind)) && /spotahome|opstree/.test(String(apiVersion)),
+      ({ kind, apiVersion }) => signatureKeys.includes(String(kind)) && /spotahome|opstree/.test(String(apiVersion)),
     ),
   );
   if (!format) return undefined;
@@ -74,8 +74,9 @@ function fromOperator(objects: readonly Values[]): SourceFile | undefined {
   const others = new Map<string, string>();
   for (const object of objects) {
     const kind = String(object.kind);
-    if (!format.marks.includes(kind)) others.set(nameOf(object), 'this is a separate object, which can stay as it is');
-    else if (found[kind]) throw several(kind, objects);
+    if (!format.signatureKeys.includes(kind))
+      others.set(nameOf(object), 'this is a separate object, which can stay as it is');
+    else if (found[kind]) throw multipleObjectsError(kind, objects);
     else found[kind] = withConfigMap(object, objects);
   }
   const { RedisSentinel: sentinels, ...servers } = found;
@@ -108,7 +109,7 @@ function fromRelease(objects: readonly Values[], from?: string): SourceFile | un
   const releases = objects.filter(({ kind }) => kind === 'HelmRelease' || kind === 'Application');
   const [release] = releases;
   if (!release) return undefined;
-  if (releases.length > 1) throw several(String(release.kind), releases);
+  if (releases.length > 1) throw multipleObjectsError(String(release.kind), releases);
   const spec = isMapping(release.spec) ? release.spec : {};
   const values = valuesIn(spec);
   if (!values) throw new Error(`${nameOf(release)} has no inline values. Pass the file that contains the values.`);
@@ -135,8 +136,8 @@ const CHARTS: Readonly<Record<string, SourceFormatId>> = {
 
 /** Detects the format from the name of the release's chart. */
 function idOfChart({ chart, source }: Values, values: Values): SourceFormatId | undefined {
-  const ofFlux = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
-  const name = String(ofFlux ?? (isMapping(source) ? source.chart : ''));
+  const fluxChart = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
+  const name = String(fluxChart ?? (isMapping(source) ? source.chart : ''));
   if (name === 'redis-cluster') throw new Error(NO_CLUSTER);
   // Bitnami's Valkey chart has the same name as the official Valkey chart.
   if (name === 'valkey' && signatureKeysIn(values, VALKEY) > 0) return VALKEY.id;
@@ -165,8 +166,8 @@ interface Candidate {
 function fromValues(objects: readonly Values[], from?: string): SourceFile {
   const [top = {}] = objects;
   if (objects.length > 1) throw new Error('The file contains several YAML documents. Pass only the values.');
-  const asked = from === undefined ? SOURCE_FORMATS : SOURCE_FORMATS.filter(({ id }) => id === from);
-  const candidates = [...candidatesAt(top, '', asked), ...nested(top, asked)].sort((a, b) => b.score - a.score);
+  const formats = from === undefined ? SOURCE_FORMATS : SOURCE_FORMATS.filter(({ id }) => id === from);
+  const candidates = [...candidatesAt(top, '', formats), ...nested(top, formats)].sort((a, b) => b.score - a.score);
   const [best, second] = candidates;
   const isClear = best && (best.score >= 1 || from !== undefined);
   if (!isClear || (best.score === second?.score && best.format !== second.format && best.below === second.below)) {
@@ -175,7 +176,7 @@ function fromValues(objects: readonly Values[], from?: string): SourceFile {
   }
   const others = new Map<string, string>();
   if (best.below !== '') {
-    for (const key of keysBeside(top, best.below))
+    for (const key of keysOutside(top, best.below))
       others.set(key, 'this key belongs to the parent chart, not to Redis');
   }
   const { fullnameOverride } = best.values;
@@ -194,8 +195,8 @@ function nested(top: Values, formats: readonly SourceFormat[], above = ''): Cand
     if (!isMapping(values)) return [];
     const below = `${above}${key}`;
     if (!/redis|valkey/i.test(key)) return above === '' ? nested(values, formats, `${key}.`) : [];
-    const isOfArgo = key === 'redis-ha' && ARGO_KEYS.some((one) => one in top);
-    if (isOfArgo && formats.includes(ARGO_CD)) return [{ format: ARGO_CD, values, below, score: 100 }];
+    const isArgoCd = key === 'redis-ha' && ARGO_KEYS.some((one) => one in top);
+    if (isArgoCd && formats.includes(ARGO_CD)) return [{ format: ARGO_CD, values, below, score: 100 }];
     const bonus = (format: SourceFormat) => (key.includes('redis-ha') && format === REDIS_HA ? 3 : 0);
     return candidatesAt(values, below, formats).map((one) => ({ ...one, score: one.score + bonus(one.format) }));
   });
@@ -205,7 +206,7 @@ function nested(top: Values, formats: readonly SourceFormat[], above = ''): Cand
 const ARGO_KEYS = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
 
 /** Returns the keys of a parent chart's values that are outside the subchart's section at the path `below`. */
-function keysBeside(top: Values, below: string): string[] {
+function keysOutside(top: Values, below: string): string[] {
   const [first = '', second] = below.split('.');
   const inside = second === undefined ? [] : Object.keys(top[first] as Values).filter((key) => key !== second);
   return [...inside.map((key) => `${first}.${key}`), ...Object.keys(top).filter((key) => key !== first)];
@@ -220,19 +221,19 @@ function candidatesAt(values: Values, below: string, formats: readonly SourceFor
     format,
     values,
     below,
-    score: signatureKeysIn(values, format) + hint(values, format),
+    score: signatureKeysIn(values, format) + bonusScore(values, format),
   }));
 }
 
-function signatureKeysIn(values: Values, { marks }: SourceFormat): number {
-  return marks.filter((mark) => has(values, mark.split('.'))).length;
+function signatureKeysIn(values: Values, { signatureKeys }: SourceFormat): number {
+  return signatureKeys.filter((mark) => has(values, mark.split('.'))).length;
 }
 
 /**
  * Returns extra points for a format's detection score, from the image name and a few distinctive keys. Bitnami's two
  * charts and the official Valkey chart share too many keys to be detected otherwise.
  */
-function hint(values: Values, format: SourceFormat): number {
+function bonusScore(values: Values, format: SourceFormat): number {
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));
   if (isOfficialValkey && !has(values, ['architecture'])) return format === VALKEY ? 10 : 0;
   const repository = isMapping(values.image) ? String(values.image.repository) : '';
@@ -255,7 +256,7 @@ function nameOf(object: Values): string {
   return `${object.kind} ${metadata(object).name ?? ''}`.trim();
 }
 
-function several(kind: string, objects: readonly Values[]): Error {
+function multipleObjectsError(kind: string, objects: readonly Values[]): Error {
   const names = objects.filter((one) => one.kind === kind).map((one) => metadata(one).name);
   return new Error(
     `The file contains several ${kind} objects (${names.join(', ')}). Put each into its own file, because each becomes a topology.`,

@@ -87,7 +87,7 @@ const BEFORE_1_0: RuleTable = {
 };
 
 const TABLE: RuleTable = {
-  ...Object.fromEntries(Object.entries(BEFORE_1_0).map(([key, row]) => [key, markedAsOld(row)])),
+  ...Object.fromEntries(Object.entries(BEFORE_1_0).map(([key, rule]) => [key, markedAsOld(rule)])),
   fullnameOverride: OWN_NAME,
   nameOverride: OWN_NAME,
   'global.imageRegistry': text('registry'),
@@ -130,36 +130,36 @@ const TABLE: RuleTable = {
   'metrics.prometheusRule.extraLabels': texts('metrics.rules.labels'),
 };
 
-function markedAsOld(row: ConversionRule): ConversionRule {
+function markedAsOld(rule: ConversionRule): ConversionRule {
   return (draft, value, key) => {
-    draft.assume('$before1.0', true);
-    return row(draft, value, key);
+    draft.setDefault('$before1.0', true);
+    return rule(draft, value, key);
   };
 }
 
 function prepare(draft: TopologyDraft): void {
-  draft.assume('$engine', 'valkey');
+  draft.setDefault('$engine', 'valkey');
   // Before 1.0, `replica.replicas` did not count the primary.
   const replicas = draft.get<number>('$replicas');
   if (replicas !== undefined) draft.move('$replicas', 'servers', replicas + (draft.get('$before1.0') ? 1 : 0));
-  if (!draft.get('$volume') && !draft.get('$replicated')) draft.assume('$noVolume', true);
-  if (draft.get('$auth') !== 'password') draft.assume('$noPassword', true);
-  if (draft.get('auth.secret.name') !== undefined) draft.assume('auth.secret.key', 'default');
+  if (!draft.get('$volume') && !draft.get('$replicated')) draft.setDefault('$noVolume', true);
+  if (draft.get('$auth') !== 'password') draft.setDefault('$noPassword', true);
+  if (draft.get('auth.secret.name') !== undefined) draft.setDefault('auth.secret.key', 'default');
   if (draft.get('$tls')) {
-    draft.assume('tls.secret.keys.certificate', 'server.crt');
-    draft.assume('tls.secret.keys.key', 'server.key');
+    draft.setDefault('tls.secret.keys.certificate', 'server.crt');
+    draft.setDefault('tls.secret.keys.key', 'server.key');
   }
   if (draft.get('$sentinel'))
     draft.moveBelow('access.master', undefined, "clients ask the Sentinels; 'access.master' adds a Service");
-  else draft.assume('$wantsMaster', true);
+  else draft.setDefault('$wantsMaster', true);
 }
 
-function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
-  const isBesideServers = draft.get('$sentinel') && !ours.hasSeparateSentinels;
+function differences(draft: TopologyDraft, settings: TopologySettings): string[] {
+  const isColocated = draft.get('$sentinel') && !settings.hasSeparateSentinels;
   return [
-    ...memoryDifference(draft, ours, 'the chart set no limit'),
-    ...(draft.get('$replicated') ? [] : [`there are ${ours.servers} servers; the chart ran one`]),
-    ...(isBesideServers ? ["the Sentinels run in the servers' pods; the chart gave them separate pods"] : []),
+    ...memoryDifference(draft, settings, 'the chart set no limit'),
+    ...(draft.get('$replicated') ? [] : [`there are ${settings.servers} servers; the chart ran one`]),
+    ...(isColocated ? ["the Sentinels run in the servers' pods; the chart gave them separate pods"] : []),
     ...draft.unlessSet('spread', 'each server needs a node of its own; `spread: preferred` lets them share'),
   ];
 }
@@ -169,7 +169,7 @@ export const VALKEY: SourceFormat = {
   id: 'valkey',
   title: 'the values of the official Valkey chart',
   table: TABLE,
-  marks: [
+  signatureKeys: [
     ...['replica.enabled', 'replica.replicas', 'auth.aclUsers', 'auth.aclConfig', 'auth.usersExistingSecret'],
     ...['dataStorage', 'valkeyConfig', 'valkeyLogLevel', 'sentinel.replicas', 'extraConfig'],
   ],
@@ -183,8 +183,8 @@ export const VALKEY: SourceFormat = {
   differences,
   objects: (release) => (release.includes('valkey') ? release : `${release}-valkey`),
   services: (name) => [
-    { old: name, leads: 'master' },
-    { old: `${name}-read`, leads: 'read' },
-    { old: `${name}-sentinel`, leads: 'sentinel' },
+    { old: name, routesTo: 'master' },
+    { old: `${name}-read`, routesTo: 'read' },
+    { old: `${name}-sentinel`, routesTo: 'sentinel' },
   ],
 };

@@ -8,7 +8,7 @@ import type { SourceFormat } from './source-format.js';
 const UNKNOWN =
   'unknown key; check what it does in the chart, and look for an equivalent with `cdk8s-redis-sentinel explain`';
 
-const NO_CHOICE = "this is the chart's default value, so the topology's default is used instead";
+const CHART_DEFAULT = "this is the chart's default value, so the topology's default is used instead";
 
 /**
  * Applies the source format's conversion rules to all values. Each non-empty key is recorded in the draft as converted
@@ -17,37 +17,37 @@ const NO_CHOICE = "this is the chart's default value, so the topology's default 
  */
 export function walk(values: Readonly<Record<string, unknown>>, format: SourceFormat, draft: TopologyDraft): string[] {
   const leaves: string[] = [];
-  const structure = parentPaths(Object.keys(format.table));
+  const parents = parentPaths(Object.keys(format.table));
   const isDefault = (value: unknown, key: string) =>
     Object.hasOwn(format.defaults, key) && String(format.defaults[key]) === String(value);
-  const convert = (row: SourceFormat['table'][string], value: unknown, key: string) => {
+  const convert = (rule: SourceFormat['table'][string], value: unknown, key: string) => {
     leaves.push(...leavesOf(value, key));
     let chosen = value;
     if (isMapping(value)) {
       const others: [string, unknown][] = [];
       for (const [name, one] of Object.entries(value)) {
-        if (isDefault(one, `${key}.${name}`)) draft.refuse(`${key}.${name}`, NO_CHOICE);
+        if (isDefault(one, `${key}.${name}`)) draft.refuse(`${key}.${name}`, CHART_DEFAULT);
         else others.push([name, one]);
       }
       if (others.length === 0) return;
       chosen = Object.fromEntries(others);
     }
-    const reason = row(draft, chosen, key);
-    if (reason === undefined) draft.agree(key);
+    const reason = rule(draft, chosen, key);
+    if (reason === undefined) draft.markConverted(key);
     else draft.refuse(key, reason);
   };
   const visit = (value: unknown, path: readonly string[], off?: string): void => {
     const key = path.join('.');
-    const row = Object.hasOwn(format.table, key) ? format.table[key] : undefined;
+    const rule = Object.hasOwn(format.table, key) ? format.table[key] : undefined;
     if (isEmpty(value)) return;
     const isOn = off === undefined;
     if (isOn && isDefault(value, key)) {
-      draft.refuse(key, NO_CHOICE);
+      draft.refuse(key, CHART_DEFAULT);
       leaves.push(key);
-    } else if (isOn && row !== undefined) {
-      convert(row, value, key);
-    } else if (!isMapping(value) || (isOn && !structure.has(key) && path.length > 0)) {
-      draft.refuse(key, off ?? applyRule(path, format));
+    } else if (isOn && rule !== undefined) {
+      convert(rule, value, key);
+    } else if (!isMapping(value) || (isOn && !parents.has(key) && path.length > 0)) {
+      draft.refuse(key, off ?? unknownKeyReason(path, format));
       leaves.push(...leavesOf(value, key));
     } else {
       visitEntries(value, path, off);
@@ -94,21 +94,21 @@ function parentPaths(paths: readonly string[]): Set<string> {
   return parts;
 }
 
-function applyRule(path: readonly string[], { table }: SourceFormat): string {
-  const known = FOREIGN_KEYS.advice(path) ?? FOREIGN_KEYS.answerAnywhere(path);
-  if (known !== undefined) return known;
-  const above = path.slice(0, -1);
-  const beside = Object.keys(table).flatMap((key) => {
+function unknownKeyReason(path: readonly string[], { table }: SourceFormat): string {
+  const advice = FOREIGN_KEYS.advice(path) ?? FOREIGN_KEYS.adviceAnywhere(path);
+  if (advice !== undefined) return advice;
+  const parent = path.slice(0, -1);
+  const siblings = Object.keys(table).flatMap((key) => {
     const parts = key.split('.');
-    return above.every((part, depth) => parts[depth] === part) ? [parts[above.length] ?? ''] : [];
+    return parent.every((part, depth) => parts[depth] === part) ? [parts[parent.length] ?? ''] : [];
   });
-  const meant = nearest(
+  const suggestion = nearest(
     path.at(-1) ?? '',
-    [...new Set(beside)].filter((key) => key !== ''),
+    [...new Set(siblings)].filter((key) => key !== ''),
   );
-  return meant === undefined
+  return suggestion === undefined
     ? UNKNOWN
-    : `did you mean '${meant}'? If so, the misspelled key had no effect; correct it and convert again`;
+    : `did you mean '${suggestion}'? If so, the misspelled key had no effect; correct it and convert again`;
 }
 
 /** Whether a value is null, an empty string, or a collection of only empty values. */

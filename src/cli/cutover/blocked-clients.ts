@@ -47,7 +47,7 @@ export async function checkClients(
     switched.some(({ spec }) => spec.selector && matches({ matchLabels: spec.selector }, metadata.labels));
   const isAdmitted = (pod: Pod) =>
     rules.some(({ from = [] }) => from.some((peer) => admits(peer, pod, namespace, namespaces)));
-  const blocked = clients.filter((pod) => !isOurs(pod) && !isReplaced(pod) && !isAdmitted(pod));
+  const blocked = clients.filter((pod) => !isTopologyPod(pod) && !isReplaced(pod) && !isAdmitted(pod));
 
   const unknown = addresses.filter((address) => !clients.some((pod) => ipsOf(pod).includes(address)));
   const warnings = [
@@ -71,20 +71,25 @@ function describeBlocked(pods: readonly Pod[], { topology, namespace }: MoverPod
 }
 
 /** Whether a pod is part of a topology, such as a migration, backup or proxy pod, instead of an application. */
-function isOurs({ metadata }: Pod): boolean {
+function isTopologyPod({ metadata }: Pod): boolean {
   const { labels = {} } = metadata;
   return COMPONENT in labels && labels['app.kubernetes.io/managed-by'] === 'cdk8s-redis-sentinel';
 }
 
-function admits(peer: NetworkPolicyPeer, pod: Pod, home: string, namespaces: readonly KubeObject[]): boolean {
+function admits(
+  peer: NetworkPolicyPeer,
+  pod: Pod,
+  topologyNamespace: string,
+  namespaces: readonly KubeObject[],
+): boolean {
   const { ipBlock, namespaceSelector, podSelector } = peer;
-  const { namespace = home, labels } = pod.metadata;
+  const { namespace = topologyNamespace, labels } = pod.metadata;
   if (ipBlock)
     return ipsOf(pod).some((ip) => isInside(ip, ipBlock.cidr) && !ipBlock.except?.some((cidr) => isInside(ip, cidr)));
   const namespaceLabels = namespaces.find(({ metadata }) => metadata.name === namespace)?.metadata.labels;
   const isInNamespace = namespaceSelector
     ? matches(namespaceSelector, { ...namespaceLabels, 'kubernetes.io/metadata.name': namespace })
-    : namespace === home;
+    : namespace === topologyNamespace;
   return isInNamespace && matches(podSelector, labels);
 }
 

@@ -58,7 +58,7 @@ export class MoverPod {
     // A comparison has no timeout, because its duration depends on the data. A cutover may first wait for the receiving
     // side to catch up.
     const timeout = command.command === 'check' ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
-    const undisturbed = isCutover || command.command === 'disconnect-clients';
-    await this.pod.send(command, onEvent, { timeout, undisturbed });
+    const uninterruptible = isCutover || command.command === 'disconnect-clients';
+    await this.pod.send(command, onEvent, { timeout, uninterruptible });
   }
 }

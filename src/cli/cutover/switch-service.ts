@@ -92,7 +92,7 @@ export async function applySwitch(
   const object = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name } });
   const stdin = moved.then((isMoved) => (isMoved ? object : ''));
   const args = ['patch', '-f', '-', '--type=json', '-p', JSON.stringify(patch)];
-  const failure = await kubectl.run(args, { undisturbed: true, timeout: PATCH_TIMEOUT_MS, stdin }).then(
+  const failure = await kubectl.run(args, { uninterruptible: true, timeout: PATCH_TIMEOUT_MS, stdin }).then(
     () => undefined,
     (error: Error) => error,
   );

@@ -39,11 +39,11 @@ export const CLIENTS: readonly DiffRule[] = [
   },
   variableRule('REDIS_USERS_JSON', (to, from) => {
     const [now, before] = [usersIn(to), usersIn(from)];
-    const gone = before.filter((name) => !now.includes(name));
-    const come = now.filter((name) => !before.includes(name));
-    if (gone.length > 0) return `Applications can no longer log in as ${gone.join(', ')}`;
-    return come.length > 0
-      ? `Applications can log in as ${come.join(', ')}`
+    const removed = before.filter((name) => !now.includes(name));
+    const added = now.filter((name) => !before.includes(name));
+    if (removed.length > 0) return `Applications can no longer log in as ${removed.join(', ')}`;
+    return added.length > 0
+      ? `Applications can log in as ${added.join(', ')}`
       : 'The passwords of the ACL users come from different Secrets or keys';
   }),
   variableRule('REDIS_MASTER', (to, from) => {

@@ -38,7 +38,7 @@ export interface TopologyPair {
   /** The objects after the change. @default - the topology was removed */
   readonly after?: readonly KubeObject[];
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
-  readonly given: string;
+  readonly operand: string;
   /**
    * Whether `before` was read from the cluster. The API server returns more objects and fields than were applied, so in
    * that case only the diff rules run, and whole objects are not compared.
@@ -63,12 +63,19 @@ export const RULES: readonly DiffRule[] = [
 const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
-export function compare({ topology, before = [], after = [], given, isLive = false, place }: TopologyPair): Comparison {
+export function compare({
+  topology,
+  before = [],
+  after = [],
+  operand,
+  isLive = false,
+  place,
+}: TopologyPair): Comparison {
   const name = posix.basename(topology);
   const sides = {
     before: new TopologyManifest(name, before),
     after: new TopologyManifest(name, after),
-    given,
+    operand,
     id: topology,
   };
   const objects = isLive ? NO_OBJECTS : differences(before, after);
@@ -79,22 +86,22 @@ export function compare({ topology, before = [], after = [], given, isLive = fal
   const old = byName(before);
   const findings = [
     ...[...byName(after)].flatMap(([name, object]) => immutableFieldFindings(old.get(name), object)),
-    ...RULES.flatMap((rule) => applyRules(rule, sides)),
+    ...RULES.flatMap((rule) => applyRule(rule, sides)),
   ].sort(
     (one, other) =>
       ORDER.indexOf(one.kind) - ORDER.indexOf(other.kind) || AREAS.indexOf(one.area) - AREAS.indexOf(other.area),
   );
   const isSame = findings.length === 0 && Object.values(objects).every((names) => names.length === 0);
-  const where = place ?? { namespace: sides.after.workload('server')?.metadata.namespace };
-  const aimed = findings.map((finding) =>
+  const targetFlags = place ?? { namespace: sides.after.workload('server')?.metadata.namespace };
+  const withFlags = findings.map((finding) =>
     finding.commands
-      ? { ...finding, commands: finding.commands.map((command) => withTargetFlags(where, command)) }
+      ? { ...finding, commands: finding.commands.map((command) => withTargetFlags(targetFlags, command)) }
       : finding,
   );
-  return { topology, change: isSame ? 'none' : 'changed', findings: aimed, objects };
+  return { topology, change: isSame ? 'none' : 'changed', findings: withFlags, objects };
 }
 
-function applyRules(
+function applyRule(
   { area, field, read, describe }: DiffRule,
   sides: Parameters<DiffRule['describe']>[2],
 ): DiffFinding[] {

@@ -1,7 +1,7 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import type { Workload } from '../shared/kubernetes.js';
 import type { DiffRule } from './finding.js';
-import { roughly } from './phrases.js';
+import { roundedSize } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 /** The rules for changes to the total CPU, memory and storage requests. */
@@ -17,14 +17,15 @@ export const COST: readonly DiffRule[] = [
     field: 'resources.requests.memory',
     read: (topology) => String(sum(topology, (workload) => requested(workload, 'memory'))),
     describe: (to, from) =>
-      `All pods together request ${roughly(Number(to))} of memory instead of ${roughly(Number(from))}`,
+      `All pods together request ${roundedSize(Number(to))} of memory instead of ${roundedSize(Number(from))}`,
   },
   {
     area: 'cost',
     field: 'StatefulSet spec.volumeClaimTemplates',
     read: (topology) =>
       String(sum(topology, (workload) => [...claimsOf(workload).values()].map(storageOf).reduce(add, 0))),
-    describe: (to, from) => `The total volume size is ${roughly(Number(to))} instead of ${roughly(Number(from))}`,
+    describe: (to, from) =>
+      `The total volume size is ${roundedSize(Number(to))} instead of ${roundedSize(Number(from))}`,
   },
 ];
 

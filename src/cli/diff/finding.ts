@@ -33,7 +33,7 @@ export interface DiffSides {
   /** The topology's ID, such as `prod/shop`. It is also the path of the output folder in dist/. */
   readonly id: string;
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
-  readonly given: string;
+  readonly operand: string;
 }
 
 /** Reads one value from both versions of a topology, and describes the effect if it differs. */

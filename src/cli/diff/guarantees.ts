@@ -1,5 +1,5 @@
 import { type DiffRule, ifBoth } from './finding.js';
-import { roughly } from './phrases.js';
+import { roundedSize } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** Creates a rule that applies only if the value exists both before and after the change. */
@@ -14,8 +14,12 @@ function settingRule(name: string, describe: (to: string, from: string) => strin
 
 /** The rules for changes to durability and availability guarantees. */
 export const GUARANTEES: readonly DiffRule[] = [
-  rule('agent MIN_REPLICAS, MAX_LAG', isolation, (to, from) => `An isolated master may lose ${to}, instead of ${from}`),
-  rule('agent MIN_REPLICAS', refuses, (to, from) => `The master ${to} (before: ${from})`),
+  rule(
+    'agent MIN_REPLICAS, MAX_LAG',
+    isolationLoss,
+    (to, from) => `An isolated master may lose ${to}, instead of ${from}`,
+  ),
+  rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
     to === 'yes'
       ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
@@ -28,20 +32,20 @@ export const GUARANTEES: readonly DiffRule[] = [
   ),
   rule(
     'redis.conf appendonly, appendfsync, save',
-    powerFailure,
+    powerFailureLoss,
     (to, from) => `A power failure of all nodes loses ${to}, instead of ${from}`,
   ),
   rule(
     'redis.conf maxmemory-policy',
     (topology) => topology.directive('maxmemory-policy'),
-    (to, from) => `${full(to)}, instead of ${from} (\`maxmemory-policy\`)`,
+    (to, from) => `${evictionText(to)}, instead of ${from} (\`maxmemory-policy\`)`,
   ),
   {
     area: 'guarantees',
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
     describe: ifBoth((to, from, { after }) => {
-      const message = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
+      const message = `A server holds ${roundedSize(Number(to))} at most, instead of ${roundedSize(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return message;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it evicts keys';
       return {
@@ -76,21 +80,21 @@ export const GUARANTEES: readonly DiffRule[] = [
  */
 const LAG_MARGIN_SECONDS = 2;
 
-function isolation(topology: TopologyManifest): string | undefined {
+function isolationLoss(topology: TopologyManifest): string | undefined {
   const replicas = topology.setting('MIN_REPLICAS');
   if (replicas === undefined) return undefined;
   if (replicas === '0') return 'every write that it accepts until the partition heals';
   return `${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
 }
 
-function refuses(topology: TopologyManifest): string | undefined {
+function writeCondition(topology: TopologyManifest): string | undefined {
   const replicas = topology.setting('MIN_REPLICAS');
   if (replicas === undefined) return undefined;
   if (replicas === '0') return 'accepts writes without any replica';
   return `refuses writes unless ${replicas === '1' ? '1 replica has' : `${replicas} replicas have`} acknowledged within ${topology.setting('MAX_LAG')} s`;
 }
 
-function powerFailure(topology: TopologyManifest): string | undefined {
+function powerFailureLoss(topology: TopologyManifest): string | undefined {
   const appendOnly = topology.directive('appendonly');
   if (appendOnly === undefined) return undefined;
   if (topology.setting('PERSISTENT') === 'no') return 'all data';
@@ -98,7 +102,7 @@ function powerFailure(topology: TopologyManifest): string | undefined {
   return topology.directive('appendfsync') === 'always' ? 'nothing' : 'the last second';
 }
 
-function full(policy: string): string {
+function evictionText(policy: string): string {
   return policy === 'noeviction' ? 'A full server refuses writes' : `A full server evicts keys with \`${policy}\``;
 }
 

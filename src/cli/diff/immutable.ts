@@ -12,11 +12,11 @@ export interface ImmutableField {
 }
 
 const KEEP_PODS = 'Delete the StatefulSet without its pods, and apply. The new StatefulSet adopts the pods';
-const withoutPods = (name: string) => ({
+const deleteKeepingPods = (name: string) => ({
   advice: KEEP_PODS,
   commands: [`kubectl delete statefulset ${name} --cascade=orphan`],
 });
-const again = (kind: string, meanwhile: string) => (name: string) => ({
+const recreate = (kind: string, meanwhile: string) => (name: string) => ({
   advice: `Delete it, and apply: ${meanwhile}`,
   commands: [`kubectl delete ${kind} ${name}`],
 });
@@ -27,8 +27,8 @@ const again = (kind: string, meanwhile: string) => (name: string) => ({
  * `volumeClaimTemplates` is handled in volumes.ts, because the remedy depends on which part changes.
  */
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
-  { kind: 'StatefulSet', field: 'spec.serviceName', remedy: withoutPods },
-  { kind: 'StatefulSet', field: 'spec.podManagementPolicy', remedy: withoutPods },
+  { kind: 'StatefulSet', field: 'spec.serviceName', remedy: deleteKeepingPods },
+  { kind: 'StatefulSet', field: 'spec.podManagementPolicy', remedy: deleteKeepingPods },
   {
     kind: 'StatefulSet',
     field: 'spec.selector',
@@ -36,30 +36,30 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
       advice: 'Keep the old selector. A StatefulSet does not adopt pods that do not match its selector',
     }),
   },
-  { kind: 'Deployment', field: 'spec.selector', remedy: again('deployment', 'its pods are gone until then') },
-  { kind: 'Job', field: 'spec.template', remedy: again('job', 'it runs again') },
-  { kind: 'Job', field: 'spec.selector', remedy: again('job', 'it runs again') },
+  { kind: 'Deployment', field: 'spec.selector', remedy: recreate('deployment', 'its pods are gone until then') },
+  { kind: 'Job', field: 'spec.template', remedy: recreate('job', 'it runs again') },
+  { kind: 'Job', field: 'spec.selector', remedy: recreate('job', 'it runs again') },
   {
     kind: 'Service',
     field: 'spec.clusterIP',
     // If the new manifest omits the address, the Service keeps its current one.
     when: (_, after) => fieldOf(after, 'spec.clusterIP') !== undefined,
-    remedy: again('service', 'it gets a new IP address, which clients and peers must resolve again'),
+    remedy: recreate('service', 'it gets a new IP address, which clients and peers must resolve again'),
   },
   {
     kind: 'Service',
     field: 'spec.loadBalancerClass',
     when: (before, after) => [before, after].every((service) => fieldOf(service, 'spec.type') === 'LoadBalancer'),
-    remedy: again('service', 'it gets a new IP address'),
+    remedy: recreate('service', 'it gets a new IP address'),
   },
   {
     kind: 'ConfigMap',
     field: 'data',
     when: (before) => before.immutable === true,
-    remedy: again('configmap', 'pods that start meanwhile wait for it'),
+    remedy: recreate('configmap', 'pods that start meanwhile wait for it'),
   },
-  { kind: 'Secret', field: 'type', remedy: again('secret', 'pods that start meanwhile wait for it') },
-  { kind: 'RoleBinding', field: 'roleRef', remedy: again('rolebinding', 'its permissions are missing until then') },
+  { kind: 'Secret', field: 'type', remedy: recreate('secret', 'pods that start meanwhile wait for it') },
+  { kind: 'RoleBinding', field: 'roleRef', remedy: recreate('rolebinding', 'its permissions are missing until then') },
 ];
 
 /** Returns a finding for each immutable field that differs between two versions of an object. */

@@ -14,15 +14,15 @@ export type DiffSide = ReadonlyMap<string, readonly KubeObject[]>;
  */
 export function topologiesIn(objects: readonly KubeObject[]): DiffSide {
   const sets = objects.filter(isServerSet).map(({ metadata }) => metadata);
-  const namesakesOf = (name: string | undefined) => sets.filter((set) => set.name === name);
+  const setsNamed = (name: string | undefined) => sets.filter((set) => set.name === name);
   const ownerOf = ({ metadata }: KubeObject) => {
-    const namesakes = namesakesOf(topologyOf(metadata.labels));
-    return namesakes.find(({ namespace }) => namespace === metadata.namespace) ?? namesakes[0] ?? sets[0];
+    const sameName = setsNamed(topologyOf(metadata.labels));
+    return sameName.find(({ namespace }) => namespace === metadata.namespace) ?? sameName[0] ?? sets[0];
   };
   const side = new Map(sets.map((set) => [set, [] as KubeObject[]]));
   for (const object of objects) side.get(ownerOf(object) as KubeObject['metadata'])?.push(object);
   const keyOf = ({ name, namespace = 'default' }: KubeObject['metadata']) =>
-    namesakesOf(name).length > 1 ? `${namespace}/${name}` : name;
+    setsNamed(name).length > 1 ? `${namespace}/${name}` : name;
   return new Map([...side].filter(([, own]) => own.length > 0).map(([set, own]) => [keyOf(set), own]));
 }
 

@@ -16,7 +16,7 @@ export function counted(number: number, what: string): string {
 }
 
 /** Formats a size, rounded to whole KiB, MiB or GiB. */
-export function roughly(bytes: number): string {
+export function roundedSize(bytes: number): string {
   if (bytes === 0) return '0';
   const unit = bytes >= 10 * GIB ? GIB : bytes >= 10 * MIB ? MIB : KIB;
   return bytes % unit === 0 ? sizeText(bytes) : sizeText(Math.round(bytes / unit) * unit);

@@ -47,8 +47,8 @@ function replaced(component: Component, sides: DiffSides): string {
     return `The proxies are replaced one at a time, and their clients reconnect. ${why}`;
   }
   const name = after.metadata.name;
-  const staying = Math.min(before.spec.replicas ?? 0, after.spec.replicas ?? 0);
-  const pods = Array.from({ length: staying }, (_, i) => `${name}-${staying - 1 - i}`);
+  const remaining = Math.min(before.spec.replicas ?? 0, after.spec.replicas ?? 0);
+  const pods = Array.from({ length: remaining }, (_, i) => `${name}-${remaining - 1 - i}`);
   const pause = after.spec.minReadySeconds ?? 0;
   const order = `${listed(pods)} are replaced in this order, each after the previous pod has been ready for ${pause} s`;
   return [order, ...(component === 'server' ? [switchovers(sides, `${name}-0`)] : []), why].join('. ');
@@ -64,8 +64,8 @@ function replaced(component: Component, sides: DiffSides): string {
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
   const times = `${inSeconds(gap)} (median; longest ${inSeconds(maxGap)}, of ${runs} runs${after.setting('TLS_DIR') ? ' without TLS' : ''})`;
-  const copies = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
-  return `There is one switchover if the master is ${first}, otherwise usually two. Writes pause for ${times}, and none is lost${copies}`;
+  const fullSyncNote = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
+  return `There is one switchover if the master is ${first}, otherwise usually two. Writes pause for ${times}, and none is lost${fullSyncNote}`;
 }
 
 function resized(before: TopologyManifest, after: TopologyManifest): string {

@@ -8,7 +8,7 @@ import { namesIn } from '../shared/charts.js';
  *
  * The files are returned as text, because parsing is slower than synthesis and most files are unchanged.
  */
-export function reviewed(folder: string): string[] {
+export function readManifestTexts(folder: string): string[] {
   const names = namesIn(folder).filter((name) => name.endsWith('.yaml') && !name.includes('.programs.'));
   return names.includes('Chart.yaml') ? [] : names.map((name) => readFileSync(join(folder, name), 'utf8'));
 }

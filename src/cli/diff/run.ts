@@ -9,7 +9,7 @@ import type { KubeObject } from '../shared/kubernetes.js';
 import { manifests } from '../synth/run.js';
 import { type Comparison, compare } from './compare.js';
 import { type DiffSide, withoutNamespace } from './objects.js';
-import { running, sideOf, written } from './sides.js';
+import { fetchRunning, readWritten, sideOf } from './sides.js';
 
 /** Loads the old and new versions that the arguments of `diff` select, and compares them for each topology. */
 export async function comparisons(call: Call, signal: AbortSignal): Promise<Comparison[]> {
@@ -28,8 +28,10 @@ export async function comparisons(call: Call, signal: AbortSignal): Promise<Comp
   if (folder !== undefined) {
     const built = manifests(first === undefined ? [] : [first]);
     const after = new Map(built.map(({ id, objects }) => [id, objects]));
-    const given = (id: string) => built.find((each) => each.id === id)?.source ?? id;
-    return isLive ? live(after, given, call, signal) : compared(written(writtenIds(DIST, folder)), after, given);
+    const operand = (id: string) => built.find((each) => each.id === id)?.source ?? id;
+    return isLive
+      ? live(after, operand, call, signal)
+      : compared(readWritten(writtenIds(DIST, folder)), after, operand);
   }
   return comparedOperand(first as string, call, signal);
 }
@@ -40,7 +42,7 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
   const file = pathOf(operand);
   const after = new Map([...side].map(([name, objects]) => [idOf({ file, name }), objects]));
   if (call.has('--cluster')) return live(after, () => operand, call, signal);
-  const before = withKeysOf(after, written(after.size === 1 ? [...after.keys()] : undefined));
+  const before = withKeysOf(after, readWritten(after.size === 1 ? [...after.keys()] : undefined));
   return compared(new Map([...before].filter(([id]) => after.has(id))), after, () => operand);
 }
 
@@ -61,16 +63,16 @@ function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   return renamed.size === side.size ? renamed : side;
 }
 
-function compared(before: DiffSide, after: DiffSide, given: (id: string) => string): Comparison[] {
+function compared(before: DiffSide, after: DiffSide, operand: (id: string) => string): Comparison[] {
   return [...new Set([...after.keys(), ...before.keys()])].map((id) => {
-    const pair = { before: before.get(id), after: after.get(id), given: nameable(given(id), id) };
+    const pair = { before: before.get(id), after: after.get(id), operand: commandOperand(operand(id), id) };
     return compare({ ...pair, topology: id });
   });
 }
 
 async function live(
   after: DiffSide,
-  given: (topology: string) => string,
+  operand: (topology: string) => string,
   { value }: Call,
   signal: AbortSignal,
 ): Promise<Comparison[]> {
@@ -78,23 +80,23 @@ async function live(
   for (const [id, objects] of after) {
     const topology = basename(id);
     const place = { namespace: namespaceOf(objects, value('--namespace')), context: value('--context') };
-    const before = (await running(topology, new Kubectl(place), signal)).map(withoutNamespace);
-    const pair = { before, after: objects.map(withoutNamespace), given: nameable(given(id), id) };
+    const before = (await fetchRunning(topology, new Kubectl(place), signal)).map(withoutNamespace);
+    const pair = { before, after: objects.map(withoutNamespace), operand: commandOperand(operand(id), id) };
     found.push(compare({ ...pair, topology: id, isLive: true, place }));
   }
   return found;
 }
 
 /** Returns the topology's namespace, from `--namespace` or the manifests. Throws a `UsageError` if the two conflict. */
-export function namespaceOf(objects: readonly KubeObject[], given?: string): string | undefined {
-  const named = objects.find(({ kind }) => kind === 'StatefulSet')?.metadata.namespace;
-  if (given === undefined || named === undefined || given === named) return given ?? named;
-  throw new UsageError(`--namespace is '${given}', but the topology sets '${named}'. Remove --namespace.`);
+export function namespaceOf(objects: readonly KubeObject[], operand?: string): string | undefined {
+  const configured = objects.find(({ kind }) => kind === 'StatefulSet')?.metadata.namespace;
+  if (operand === undefined || configured === undefined || operand === configured) return operand ?? configured;
+  throw new UsageError(`--namespace is '${operand}', but the topology sets '${configured}'. Remove --namespace.`);
 }
 
-/** Returns the argument to use in suggested commands: `given`, or the topology's name if `given` is `-` (stdin). */
-function nameable(given: string, topology: string): string {
-  return given === '-' ? topology : given;
+/** Returns the argument to use in suggested commands: `operand`, or the topology's name if `operand` is `-` (stdin). */
+function commandOperand(operand: string, topology: string): string {
+  return operand === '-' ? topology : operand;
 }
 
 /**

@@ -13,16 +13,16 @@ import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 
 /**
  * Loads the old or new version of the topologies to compare.
- * @param given a topology's name or file, a file or folder of manifests, or `-` for standard input
+ * @param operand a topology's name or file, a file or folder of manifests, or `-` for standard input
  * @param as the topology's name if its file does not set `name`. This allows comparing files with different names.
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
-export function sideOf(given: string, as?: string): DiffSide {
-  const stats = statSync(given, { throwIfNoEntry: false });
-  const path = isName(given) && !stats ? fileOfTopology(given) : given;
+export function sideOf(operand: string, as?: string): DiffSide {
+  const stats = statSync(operand, { throwIfNoEntry: false });
+  const path = isName(operand) && !stats ? fileOfTopology(operand) : operand;
   const side = stats?.isDirectory() ? topologiesBelow(path) : topologiesIn(objectsOf(path, as));
   if (side.size > 0) return side;
-  throw new UsageError(`${given} contains no topology. Pass a topology file, or the folder of its manifests.`);
+  throw new UsageError(`${operand} contains no topology. Pass a topology file, or the folder of its manifests.`);
 }
 
 function objectsOf(path: string, as: string | undefined): readonly KubeObject[] {
@@ -43,7 +43,7 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
  * Reads the manifests that `synth` wrote to dist/, keyed by topology ID, such as `prod/shop`.
  * @param ids the topologies to read @default - all, except those of TypeScript charts
  */
-export function written(ids: readonly string[] = writtenIds(DIST), root = DIST): DiffSide {
+export function readWritten(ids: readonly string[] = writtenIds(DIST), root = DIST): DiffSide {
   const inFolder = (id: string) => [...topologiesIn(objectsBelow(join(root, id)))];
   return new Map(
     ids.flatMap((id) => inFolder(id).map(([name, objects]) => [posix.join(id, '..', name), objects] as const)),
@@ -53,8 +53,8 @@ export function written(ids: readonly string[] = writtenIds(DIST), root = DIST):
 /** Reads the topologies in a folder of manifests. If names repeat, the keys include the subfolder: `prod/shop`. */
 function topologiesBelow(folder: string): DiffSide {
   const ids = writtenIds(folder);
-  const hasNamesakes = new Set(ids.map((id) => basename(id))).size < ids.length;
-  return hasNamesakes ? written(ids, folder) : topologiesIn(objectsBelow(folder));
+  const hasDuplicateNames = new Set(ids.map((id) => basename(id))).size < ids.length;
+  return hasDuplicateNames ? readWritten(ids, folder) : topologiesIn(objectsBelow(folder));
 }
 
 /**
@@ -64,7 +64,11 @@ function topologiesBelow(folder: string): DiffSide {
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies'];
 
 /** Fetches a topology's objects from the cluster. Returns an empty array if the topology is not deployed. */
-export async function running(name: string, kubectl: Kubectl, signal?: AbortSignal): Promise<readonly KubeObject[]> {
+export async function fetchRunning(
+  name: string,
+  kubectl: Kubectl,
+  signal?: AbortSignal,
+): Promise<readonly KubeObject[]> {
   const items = await kubectl.listTopology(KINDS.join(','), name, { signal });
   // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
   return topologiesIn(items).get(name) ?? [];

@@ -22,7 +22,7 @@ export const TOPOLOGY: readonly DiffRule[] = [
     area: 'topology',
     field: 'image of redis',
     read: engineOf,
-    describe: ifBoth(otherEngine),
+    describe: ifBoth(describeEngineChange),
   },
   stages(
     'agent TLS_DIR, TLS_TRANSITION',
@@ -109,13 +109,13 @@ function engineOf(topology: TopologyManifest): string | undefined {
  * Describes a change of the Redis or Valkey version, or a switch between the two. The change is reported as dangerous
  * if the new server cannot read the existing data files. See "Upgrade Redis or Valkey" in docs/day-2.md.
  */
-function otherEngine(to: string, from: string): string | RuleFinding {
+function describeEngineChange(to: string, from: string): string | RuleFinding {
   const [kind = '', version = ''] = to.split(' ');
   const [oldKind = '', old = ''] = from.split(' ');
   const message = `The engine becomes ${to} instead of ${from}`;
   const isOlder = kind === oldKind && !isAtLeast(lineOf(version), lineOf(old));
-  const isForeign = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, FIRST_INCOMPATIBLE_REDIS));
-  if (!isOlder && !isForeign) return message;
+  const isIncompatible = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, FIRST_INCOMPATIBLE_REDIS));
+  if (!isOlder && !isIncompatible) return message;
   return {
     kind: 'danger',
     message: `${message}. The new engine cannot read the existing data files, so the rolling update stalls at the first pod`,

@@ -2,13 +2,13 @@ import type { Component } from '../../contract/labels.js';
 import type { Pvc } from '../shared/kubernetes.js';
 import type { DiffFinding, DiffRule, DiffSides } from './finding.js';
 import { textOf } from './normalize.js';
-import { roughly } from './phrases.js';
+import { roundedSize } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 
 const OWNER_NAMES = { server: 'server', sentinel: 'Sentinel' } as const;
-type Kept = keyof typeof OWNER_NAMES;
+type VolumeOwner = keyof typeof OWNER_NAMES;
 
 /** Returns the PVC template of the servers or the Sentinels, if any. Each has at most one template. */
 function claimOf(topology: TopologyManifest, component: Component): Pvc | undefined {
@@ -18,7 +18,7 @@ function claimOf(topology: TopologyManifest, component: Component): Pvc | undefi
 
 /** Creates a rule for one field of a PVC template that exists both before and after the change. */
 function claimRule(
-  component: Kept,
+  component: VolumeOwner,
   field: string,
   read: (claim: Pvc) => string | undefined,
   describe: DiffRule['describe'],
@@ -35,20 +35,20 @@ function claimRule(
   };
 }
 
-function rulesOf(component: Kept): DiffRule[] {
-  const whose = `of each ${OWNER_NAMES[component]}`;
+function rulesOf(component: VolumeOwner): DiffRule[] {
+  const owner = `of each ${OWNER_NAMES[component]}`;
   return [
     claimRule(
       component,
       'spec.resources.requests.storage',
       (claim) => String(storageOf(claim)),
       (to, from, sides) => {
-        const [size, oldSize] = [roughly(Number(to)), roughly(Number(from))];
+        const [size, oldSize] = [roundedSize(Number(to)), roundedSize(Number(from))];
         const grows = Number(to) > Number(from);
         const why = grows ? 'Kubernetes refuses that in an existing StatefulSet' : 'Volumes cannot shrink';
         return {
           kind: 'refused',
-          message: `The volume ${whose} becomes ${size} instead of ${oldSize}. ${why}`,
+          message: `The volume ${owner} becomes ${size} instead of ${oldSize}. ${why}`,
           advice: grows
             ? 'Expand the volumes first, without downtime; then apply'
             : `Set \`persistence.size\` to ${oldSize}, or replace the volumes one at a time with the commands that \`resize\` prints`,
@@ -62,7 +62,7 @@ function rulesOf(component: Kept): DiffRule[] {
       ({ spec }) => spec.storageClassName,
       (to, from, sides) => ({
         kind: 'refused',
-        message: `The volume ${whose} uses ${className(to)} instead of ${className(from)}. The storage class of a volume cannot change`,
+        message: `The volume ${owner} uses ${className(to)} instead of ${className(from)}. The storage class of a volume cannot change`,
         advice: 'Keep the storage class, or replace the volumes one at a time with the commands that `resize` prints',
         commands: [resize(sides)],
       }),
@@ -73,7 +73,7 @@ function rulesOf(component: Kept): DiffRule[] {
       ({ metadata: { labels, annotations } }) => textOf({ labels, annotations }),
       (_, __, sides) => ({
         kind: 'refused',
-        message: `The PVCs ${whose} get different labels or annotations. Kubernetes refuses that in an existing StatefulSet`,
+        message: `The PVCs ${owner} get different labels or annotations. Kubernetes refuses that in an existing StatefulSet`,
         advice: 'Update the PVCs first, without downtime; then apply',
         commands: [resize(sides)],
       }),
@@ -83,17 +83,21 @@ function rulesOf(component: Kept): DiffRule[] {
       field: FIELD,
       read: (topology) =>
         topology.workload(component) ? String(claimsOf(topology.workload(component)).size) : undefined,
-      describe: (to, from, sides) => (to && from ? appearance(to !== '0', component, sides) : undefined),
+      describe: (to, from, sides) => (to && from ? persistenceChange(to !== '0', component, sides) : undefined),
     },
   ];
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function appearance(isKept: boolean, component: Kept, { after, id }: DiffSides): Omit<DiffFinding, 'area' | 'field'> {
+function persistenceChange(
+  hasVolume: boolean,
+  component: VolumeOwner,
+  { after, id }: DiffSides,
+): Omit<DiffFinding, 'area' | 'field'> {
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
   const apply = `kubectl apply -f dist/${id}`;
-  if (!isKept) {
+  if (!hasVolume) {
     return {
       kind: 'refused',
       message: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
@@ -115,8 +119,8 @@ function className(name: string | undefined): string {
   return name === undefined ? "the cluster's default class" : `the class ${name}`;
 }
 
-function resize({ given }: DiffSides): string {
-  return `cdk8s-redis-sentinel resize ${given}`;
+function resize({ operand }: DiffSides): string {
+  return `cdk8s-redis-sentinel resize ${operand}`;
 }
 
 export const VOLUMES: readonly DiffRule[] = [

@@ -11,7 +11,7 @@ export function warnings(before: readonly string[], { id, source, objects }: Man
   const old = topologiesIn(objectsTogether(before));
   return [...topologiesIn(objects)].flatMap(([topology, after]) => {
     if (!old.has(topology)) return [];
-    const { findings } = compare({ topology: id, before: old.get(topology), after, given: source });
+    const { findings } = compare({ topology: id, before: old.get(topology), after, operand: source });
     return findings
       .filter(({ kind }) => kind !== 'change')
       .map(({ message, advice, commands = [] }) => {

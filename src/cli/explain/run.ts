@@ -34,8 +34,8 @@ export function explain(key: string): Explanation {
   const steps: Step[] = [];
   for (const [depth, name] of path.entries()) {
     found = Object.hasOwn(entries, name) ? entries[name] : undefined;
-    if (!found) throw unknown(path.slice(0, depth), name, Object.keys(entries), path);
-    steps.push({ name, beside: companion(name, above), inList: above !== undefined && 'isList' in above });
+    if (!found) throw unknownKeyError(path.slice(0, depth), name, Object.keys(entries), path);
+    steps.push({ name, siblings: requiredSiblings(name, above), inList: above !== undefined && 'isList' in above });
     above = found;
     entries = entriesOf(found);
   }
@@ -90,24 +90,24 @@ export function groupsText(): string {
     .join('\n\n');
 }
 
-function unknown(
+function unknownKeyError(
   above: readonly string[],
   name: string,
   known: readonly string[],
   path: readonly string[],
 ): UsageError {
-  const there = [...above, name].join('.');
+  const dottedPath = [...above, name].join('.');
   const foreign = FOREIGN_KEYS.advice([...above, name]);
-  if (foreign !== undefined) return new UsageError(`'${there}' is unknown here: ${foreign}`);
+  if (foreign !== undefined) return new UsageError(`'${dottedPath}' is unknown here: ${foreign}`);
   const near = nearest(name, known);
   // Look for the key under other parents, unless the given parent has no nested keys at all.
   const elsewhere =
     above.length > 0 && known.length === 0 ? undefined : correctPathOf(topologyKeys.entries, path)?.join('.');
-  const meant = near === undefined ? elsewhere : [...above, near].join('.');
-  if (meant) return new UsageError(`'${there}' is unknown; did you mean '${meant}'?`);
+  const suggestion = near === undefined ? elsewhere : [...above, near].join('.');
+  if (suggestion) return new UsageError(`'${dottedPath}' is unknown; did you mean '${suggestion}'?`);
   return new UsageError(
     known.length > 0
-      ? `'${there}' is unknown. Valid keys: ${known.join(', ')}`
+      ? `'${dottedPath}' is unknown. Valid keys: ${known.join(', ')}`
       : `'${above.join('.')}' has no nested keys, got '${name}'`,
   );
 }
@@ -115,7 +115,7 @@ function unknown(
 interface Step {
   readonly name: string;
   /** The sibling keys that the example needs to be valid. */
-  readonly beside?: string;
+  readonly siblings?: string;
   /** Whether the key belongs to an item of a list. */
   readonly inList: boolean;
 }
@@ -124,13 +124,13 @@ interface Step {
  * Formats the sibling keys that an example of `key` needs to be valid. These are the parent's required keys, plus its
  * first alternative if the parent requires one of several alternatives and `key` is not among them.
  */
-function companion(key: string, above: ValueKind<unknown> | undefined): string | undefined {
+function requiredSiblings(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;
   const entries = entriesOf(above);
   const names = 'alternatives' in above ? (above.alternatives as readonly string[]) : [];
-  const beside = names.includes(key) ? [] : names.slice(0, 1);
+  const siblings = names.includes(key) ? [] : names.slice(0, 1);
   const needed = Object.keys(entries).filter((name) => name !== key && entries[name]?.required);
-  const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.example ?? '')}`);
+  const texts = [...siblings, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.example ?? '')}`);
   return texts.length > 0 ? texts.join(', ') : undefined;
 }
 
@@ -138,8 +138,8 @@ function companion(key: string, above: ValueKind<unknown> | undefined): string |
 function exampleLine(steps: readonly Step[], example: string): string {
   const last = steps.at(-1)?.name ?? '';
   return steps.reduceRight(
-    (inner, { name, beside, inList }, depth) => {
-      const line = `${beside ? `${beside}, ` : ''}${name}: ${inner}`;
+    (inner, { name, siblings, inList }, depth) => {
+      const line = `${siblings ? `${siblings}, ` : ''}${name}: ${inner}`;
       if (depth === 0) return line;
       return inList ? `[{ ${line} }]` : `{ ${line} }`;
     },
@@ -148,12 +148,12 @@ function exampleLine(steps: readonly Step[], example: string): string {
 }
 
 function valueText(name: string, example: string): string {
-  const given = example.startsWith(`${name}: `) ? example.slice(name.length + 2) : example;
+  const value = example.startsWith(`${name}: `) ? example.slice(name.length + 2) : example;
   // Quote a string that would be misread in YAML flow style.
-  return /^[^[{"'].*(, |: |[{}[\]#])/.test(given) ? JSON.stringify(given) : given;
+  return /^[^[{"'].*(, |: |[{}[\]#])/.test(value) ? JSON.stringify(value) : value;
 }
 
-const FURTHER = 'nested keys';
+const NESTED_KEYS = 'nested keys';
 
 function typeText(schema: JsonSchema): string {
   const { type, pattern, enum: choices, anyOf, oneOf, items, properties, additionalProperties } = schema;
@@ -165,10 +165,10 @@ function typeText(schema: JsonSchema): string {
   }
   if (type === 'array') {
     const each = typeText(items as JsonSchema);
-    return each === FURTHER ? `a list, each with ${FURTHER}` : `a list, each ${each}`;
+    return each === NESTED_KEYS ? `a list, each with ${NESTED_KEYS}` : `a list, each ${each}`;
   }
   if (type === 'object') {
-    if (properties) return FURTHER;
+    if (properties) return NESTED_KEYS;
     return additionalProperties ? 'a map of strings' : 'an object in Kubernetes format';
   }
   if (type === 'integer') return 'a whole number';

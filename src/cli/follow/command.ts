@@ -1,4 +1,4 @@
-import { confirmable } from '../promote/command.js';
+import { requireConfirmation } from '../promote/command.js';
 import type { Command } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { IN_CLUSTER, YES } from '../shared/in-cluster.js';
@@ -16,7 +16,7 @@ export const follow: Command = {
   examples: [{ command: 'follow cache --context east', meaning: 'east has returned after a forced promotion of west' }],
   async run(call) {
     const { runOnSite } = await import('../promote/run.js');
-    await runOnSite(confirmable(call), { do: 'follow', skipDump: call.has('--skip-dump') });
+    await runOnSite(requireConfirmation(call), { do: 'follow', skipDump: call.has('--skip-dump') });
     return EXIT.ok;
   },
 };

@@ -25,7 +25,7 @@ export function helpCommand(commands: () => readonly Command[]): Command {
       const command = all.find((each) => each.name === name);
       if (json) {
         const exit = EXIT_MEANINGS.map(([status, meaning]) => ({ status, meaning }));
-        const described = (command ? [command] : all).map(({ run: _, failure: __, ...said }) => said);
+        const described = (command ? [command] : all).map(({ run: _, failure: __, ...definition }) => definition);
         printJson({ commands: described, commonOptions: COMMON_OPTIONS, exit });
       } else {
         print(command ? helpOf(command) : overviewHelp(all));

@@ -14,9 +14,9 @@ export const init: Command = {
   options: [{ name: '--force', meaning: 'overwrite the file if it exists' }],
   examples: [{ command: 'init shop', meaning: "a topology called 'shop', in shop.yaml or charts/shop.yaml" }],
   async run({ operands: [file], json, has }) {
-    const { initialize: initialise } = await import('./run.js');
+    const { initialize } = await import('./run.js');
     const { PACKAGE_DIR } = await import('../shared/package-dir.js');
-    const { path, text } = initialise({ file, force: has('--force'), home: PACKAGE_DIR });
+    const { path, text } = initialize({ file, force: has('--force'), home: PACKAGE_DIR });
     if (json) printJson({ file: path, text });
     else if (path === undefined) print(text.trimEnd());
     else print(`${path} new\nNext: ${asInvoked(`cdk8s-redis-sentinel synth ${path}`)}`);

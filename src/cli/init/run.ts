@@ -19,12 +19,12 @@ export interface InitOptions {
   readonly home: string;
 }
 
-/** The settings in a new topology file. A setting is commented out unless its `stands` is true. */
-const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly stands?: true }[] = [
-  { key: 'profile', line: 'profile: default', stands: true },
-  { key: 'memory', line: 'memory: 1Gi', stands: true },
-  { key: 'auth', line: 'auth: { generated: {} }', stands: true },
-  { key: 'verification', line: 'verification: true', stands: true },
+/** The settings in a new topology file. A setting is commented out unless its `isEnabled` is true. */
+const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly isEnabled?: true }[] = [
+  { key: 'profile', line: 'profile: default', isEnabled: true },
+  { key: 'memory', line: 'memory: 1Gi', isEnabled: true },
+  { key: 'auth', line: 'auth: { generated: {} }', isEnabled: true },
+  { key: 'verification', line: 'verification: true', isEnabled: true },
   { key: 'name', line: 'name: cache' },
   { key: 'namespace', line: 'namespace: caches' },
   { key: 'auth.secret', line: 'auth: { secret: { name: cache-auth } }' },
@@ -44,9 +44,12 @@ const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string;
  * Writes a new topology file.
  * @throws if the file exists and `force` is false, or its name is invalid
  */
-export function initialize({ file: given = 'topology', force, home }: InitOptions): { path?: string; text: string } {
-  if (given === STDIN) return { text: topologyText(STDIN, home) };
-  const file = newFileOf(given);
+export function initialize({ file: nameOrPath = 'topology', force, home }: InitOptions): {
+  path?: string;
+  text: string;
+} {
+  if (nameOrPath === STDIN) return { text: topologyText(STDIN, home) };
+  const file = newFileOf(nameOrPath);
   const text = topologyText(file, home);
   // Validate before writing, because the file name must be a valid topology name.
   parseTopology(file, text);
@@ -72,27 +75,27 @@ export function writeNew(file: string, text: string, force: boolean): void {
  * Turns a topology name into `charts/NAME.yaml`, or into `NAME.yaml` if there is no charts/ folder. A path is returned
  * unchanged.
  */
-export function fileOf(given: string): string {
-  if (/[./\\]/.test(given)) return given;
-  return existsSync(CHARTS) ? join(CHARTS, `${given}.yaml`) : `${given}.yaml`;
+export function fileOf(nameOrPath: string): string {
+  if (/[./\\]/.test(nameOrPath)) return nameOrPath;
+  return existsSync(CHARTS) ? join(CHARTS, `${nameOrPath}.yaml`) : `${nameOrPath}.yaml`;
 }
 
 /**
  * Turns a topology name or a path into the path of a new topology file.
  * @throws Error if the path has no YAML extension
  */
-export function newFileOf(given: string): string {
-  const file = fileOf(given);
+export function newFileOf(nameOrPath: string): string {
+  const file = fileOf(nameOrPath);
   if (/\.ya?ml$/.test(file)) return file;
   throw new Error(`${file} has no YAML extension. Name it ${file}.yaml, so that editors recognize it.`);
 }
 
 /** The text of a new topology file, with a comment for each setting. */
 export function topologyText(file: string, home: string): string {
-  const block = (choice: (typeof TEMPLATE_SETTINGS)[number]) => {
-    const { summary, default: byDefault = 'none' } = keyDocs(choice.key.split('.'));
-    const about = `${choice.key}: ${summary} Default: ${byDefault}`;
-    return [...wrapped(`# ${about}`, 120, '# '), choice.stands ? choice.line : `#${choice.line}`, ''];
+  const block = (setting: (typeof TEMPLATE_SETTINGS)[number]) => {
+    const { summary, default: byDefault = 'none' } = keyDocs(setting.key.split('.'));
+    const about = `${setting.key}: ${summary} Default: ${byDefault}`;
+    return [...wrapped(`# ${about}`, 120, '# '), setting.isEnabled ? setting.line : `#${setting.line}`, ''];
   };
   return [
     schemaLine(schemaPath(file, home)),

@@ -47,10 +47,10 @@ export const verifyPrograms: Command = {
   operands: { kind: 'topology', min: 1, max: 1 },
   options: IN_CLUSTER,
   examples: [{ command: 'verify-programs production -n caches', meaning: 'for an audit' }],
-  async run({ operands: [given = ''], value, json }) {
+  async run({ operands: [operand = ''], value, json }) {
     const { targetOf } = await import('../shared/target.js');
     const { checkPrograms } = await import('./verify.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     const checks = await checkPrograms(target);
     const problems = checks.flatMap(({ source, problem }) => (problem === undefined ? [] : [`${source}: ${problem}`]));
     if (json) printJson({ topology: target.name, version: VERSION, verified: problems.length === 0, checks });

@@ -28,8 +28,8 @@ console.log(JSON.stringify(process.argv.slice(1).flatMap(files)));`;
  * that new pods of its workloads would mount.
  * @throws Error if the topology does not exist
  */
-export async function checkPrograms({ name, kubectl: place }: Target): Promise<ProgramCheck[]> {
-  const kubectl = new Kubectl(place);
+export async function checkPrograms({ name, kubectl: kubectlProps }: Target): Promise<ProgramCheck[]> {
+  const kubectl = new Kubectl(kubectlProps);
   const objects = await kubectl.listTopology('pods,statefulsets,deployments,cronjobs', name);
   if (!objects.some(({ kind }) => kind === 'StatefulSet')) {
     throw new Error(`The topology '${name}' does not exist in this namespace. Choose another one with --namespace.`);
@@ -47,13 +47,15 @@ export async function checkPrograms({ name, kubectl: place }: Target): Promise<P
   const checks = current.flatMap(checkInstallers);
   for (const configMap of new Set(current.flatMap(podSpecsIn).flatMap(configMapsOf))) {
     const source = `ConfigMap ${configMap}`;
-    checks.push(...(await hashConfigMap(kubectl, configMap).then((hashes) => compare(source, hashes), unread(source))));
+    checks.push(
+      ...(await hashConfigMap(kubectl, configMap).then((hashes) => compare(source, hashes), unreadable(source))),
+    );
   }
   for (const { metadata, spec } of current.filter((object) => phaseOf(object) === 'Running') as Pod[]) {
     for (const container of containersOf(spec).filter((one) => programDirsOf(one).length > 0)) {
       const source = `Pod ${metadata.name}, container ${container.name}:`;
       const hashing = hashInContainer(kubectl, metadata.name, container);
-      checks.push(...(await hashing.then((hashes) => compare(source, hashes), unread(source.slice(0, -1)))));
+      checks.push(...(await hashing.then((hashes) => compare(source, hashes), unreadable(source.slice(0, -1)))));
     }
   }
   return checks.length > 0 ? checks : [{ source: name, problem: 'no programs were found' }];
@@ -99,7 +101,7 @@ async function hashInContainer(kubectl: Kubectl, pod: string, container: Contain
   return JSON.parse(await kubectl.run(['exec', pod, '-c', container.name, '--', ...command]));
 }
 
-function unread(source: string): (error: Error) => ProgramCheck[] {
+function unreadable(source: string): (error: Error) => ProgramCheck[] {
   return ({ message }) => [{ source, problem: `it cannot be read (${message})` }];
 }
 

@@ -43,7 +43,7 @@ export const promote: Command = {
     }
     const { runOnSite } = await import('./run.js');
     const from = { context: value('--from-context'), namespace: value('--from-namespace'), name: value('--from-name') };
-    await runOnSite(confirmable(call), isPlanned ? { do: 'switch', from } : { do: 'force' });
+    await runOnSite(requireConfirmation(call), isPlanned ? { do: 'switch', from } : { do: 'force' });
     return EXIT.ok;
   },
 };
@@ -52,7 +52,7 @@ export const promote: Command = {
  * Checks that the user can confirm the command, on a terminal or with `--yes`. Returns `call` unchanged.
  * @throws UsageError if confirmation is not possible
  */
-export function confirmable(call: Call): Call {
+export function requireConfirmation(call: Call): Call {
   if (call.has('--yes') || (process.stdin.isTTY && !call.json)) return call;
   throw new UsageError('This command asks for confirmation on a terminal. In a script, or with --json, add --yes.');
 }

@@ -29,30 +29,30 @@ const MAX_ATTEMPTS = 30;
  * avoids 127.0.0.1 and Debian's 127.0.1.1.
  */
 export async function claimAddresses(hosts: readonly number[], ports: readonly number[]): Promise<AddressBlock> {
-  let refusal = '';
+  let lastError = '';
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const prefix = `127.${randomInt(64, 128)}.${randomInt(256)}`;
     const claim = await listen(`${prefix}.254`, CLAIM_PORT).catch((error: Error) => {
-      refusal = error.message;
+      lastError = error.message;
     });
     if (!claim) continue;
     try {
-      for (const host of hosts) for (const port of ports) await isFree(`${prefix}.${host}`, port);
+      for (const host of hosts) for (const port of ports) await assertFree(`${prefix}.${host}`, port);
       claim.unref();
       return { address: (host) => `${prefix}.${host}`, release: () => claim.close() };
     } catch (error) {
-      refusal = (error as Error).message;
+      lastError = (error as Error).message;
       claim.close();
     }
   }
   throw new Error(
-    `No free block of loopback addresses was found in ${MAX_ATTEMPTS} tries (last error: ${refusal}). ` +
+    `No free block of loopback addresses was found in ${MAX_ATTEMPTS} tries (last error: ${lastError}). ` +
       `Stop any server that listens on 0.0.0.0 on ports ${ports.join(' and ')}, or bind it to 127.0.0.1. ` +
       'A rehearsal also needs Linux, which treats all of 127.0.0.0/8 as local.',
   );
 }
 
-async function isFree(host: string, port: number): Promise<void> {
+async function assertFree(host: string, port: number): Promise<void> {
   const probe = await listen(host, port);
   await new Promise((resolve) => probe.close(resolve));
 }

@@ -14,7 +14,7 @@ import { Modules } from './modules.js';
 import type { RehearsalOptions } from './options.js';
 import { LocalPod } from './pod.js';
 import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
-import { FOLDER_PREFIX, own, sweep } from './sweep.js';
+import { FOLDER_PREFIX, own, removeAbandonedRuns } from './sweep.js';
 import type { RehearsalEndpoints } from './view.js';
 
 /** The last octet of the loopback address of the first dedicated Sentinel pod. Server pods start at 1. */
@@ -26,7 +26,7 @@ const VERIFICATION_HOST = 201;
  * without starting them. On failure, the folder and the addresses are released.
  */
 export async function assemble(objects: readonly KubeObject[], options: RehearsalOptions): Promise<Assembly> {
-  sweep();
+  removeAbandonedRuns();
   const manifest = new RehearsedManifest(objects);
   const folder = mkdtempSync(join(tmpdir(), FOLDER_PREFIX));
   let block: AddressBlock | undefined;
@@ -48,8 +48,8 @@ export class Assembly {
   readonly notes: string[];
   /** The server and Sentinel pods, by name. */
   readonly pods = new Map<string, LocalPod>();
-  readonly sites: RehearsalEndpoints;
-  readonly secret: SecretValue = { standIn: randomBytes(18).toString('base64url'), changed: new Map() };
+  readonly endpoints: RehearsalEndpoints;
+  readonly secret: SecretValue = { passwordSeed: randomBytes(18).toString('base64url'), changed: new Map() };
   /** The pod of the verification Job, if the manifest has one. */
   verification?: LocalPod;
   /** The temporary CA that signs the pods' certificate. Undefined if TLS is off or the manifest has the TLS Secret. */
@@ -71,9 +71,9 @@ export class Assembly {
     this.modules = new Modules(options.modulePath);
     this.applied = manifest;
     this.provideCertificate();
-    for (const name of this.hosts.keys()) this.remake(name);
+    for (const name of this.hosts.keys()) this.recreatePod(name);
     this.verification = manifest.verification && this.podOf(manifest.verification);
-    this.sites = this.sitesOfPods();
+    this.endpoints = this.podEndpoints();
     this.notes = [...notesOn(manifest), ...this.modules.notesOn(manifest.serverConfiguration)];
   }
 
@@ -95,7 +95,7 @@ export class Assembly {
     this.secret.certificate = { ...by.issue({ names, days }), ca };
   }
 
-  /** Replaces the manifest. Existing pods keep their spec until they are recreated with `remake`. */
+  /** Replaces the manifest. Existing pods keep their spec until they are recreated with `recreatePod`. */
   apply(objects: readonly KubeObject[]): void {
     this.applied = new RehearsedManifest(objects);
     this.provideCertificate();
@@ -103,7 +103,7 @@ export class Assembly {
   }
 
   /** Recreates a pod from the current manifest, without starting it. */
-  remake(name: string): void {
+  recreatePod(name: string): void {
     const plan = [...this.applied.servers, ...this.applied.separateSentinels].find((one) => one.name === name);
     if (plan) this.pods.set(name, this.podOf(plan));
   }
@@ -128,12 +128,12 @@ export class Assembly {
   }
 
   /** Builds the pods' connection details. Credentials are read on each access, because they can be rotated. */
-  private sitesOfPods(): RehearsalEndpoints {
+  private podEndpoints(): RehearsalEndpoints {
     const { manifest, pods, hosts, secret, addressOf } = this;
     const userOf = (pod = '') =>
       hasUsers(pods.get(pod)?.context.manifest ?? this.applied) ? REHEARSAL_USER : undefined;
     const passwordIn = (part: 'server' | 'sentinel', first = '') =>
-      userOf(first) ? secret.standIn : passwordOf([pods.get(first), ...pods.values()], part);
+      userOf(first) ? secret.passwordSeed : passwordOf([pods.get(first), ...pods.values()], part);
     return {
       masterName: manifest.declared('MASTER_NAME', 'mymaster'),
       ...portsOf(manifest),

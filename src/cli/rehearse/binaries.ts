@@ -55,6 +55,6 @@ export function findInPath(program: string, searchPath: string): string | undefi
 }
 
 function missing(engine: EngineName, searchPath: string): string {
-  const way = engine === 'redis' ? "Install it with 'sh tools/prerequisites.sh'" : 'Install Valkey';
-  return `The manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}. ${way}.`;
+  const fix = engine === 'redis' ? "Install it with 'sh tools/prerequisites.sh'" : 'Install Valkey';
+  return `The manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}. ${fix}.`;
 }

@@ -79,7 +79,7 @@ export class LocalContainer {
    * `graceMs`.
    */
   async terminate(graceMs: number): Promise<void> {
-    this.giveUp();
+    this.stopRestarting();
     const { leader } = this;
     if (leader === undefined) return;
     const stopped = sessionMembers(leader).filter(({ pid }) => pid === leader);
@@ -92,7 +92,7 @@ export class LocalContainer {
 
   /** Kills all processes and waits for the container to exit. It is not restarted. */
   async kill(): Promise<void> {
-    this.giveUp();
+    this.stopRestarting();
     if (this.leader === undefined) return;
     this.killNow();
     await this.exited;
@@ -100,7 +100,7 @@ export class LocalContainer {
 
   /** Kills all processes synchronously, so it can be called from an exit handler. */
   killNow(): void {
-    this.giveUp();
+    this.stopRestarting();
     for (const session of [this.leader, ...this.executing]) if (session !== undefined) killSession(session);
   }
 
@@ -147,7 +147,7 @@ export class LocalContainer {
     this.timer = setTimeout(() => this.spawn(), pause);
   }
 
-  private giveUp(): void {
+  private stopRestarting(): void {
     this.wanted = false;
     clearTimeout(this.timer);
   }

@@ -100,9 +100,9 @@ export class RehearsedManifest {
     return [...this.servers, ...this.separateSentinels].filter(({ labels }) => matches(labels, selected));
   }
 
-  private missing(isMeant: (volume: string) => boolean): string[] {
+  private missing(isSelected: (volume: string) => boolean): string[] {
     const pods = [...this.servers, ...this.separateSentinels];
-    const volumes = pods.flatMap(({ spec }) => spec.volumes ?? []).filter(({ name }) => isMeant(name));
+    const volumes = pods.flatMap(({ spec }) => spec.volumes ?? []).filter(({ name }) => isSelected(name));
     const mounted = volumes.flatMap(secretsIn);
     return [...new Set(mounted)].filter((name) => !this.find('Secret', name));
   }

@@ -17,7 +17,7 @@ export class Modules {
   }
 
   /** Rewrites `loadmodule` lines to use local files, and removes those whose module is not installed. */
-  here(configuration: string): string {
+  localize(configuration: string): string {
     return configuration.replace(LINE, (_, module: string, words: string) => {
       const file = this.find(module);
       return file === undefined ? '' : `loadmodule ${file}${words}\n`;

@@ -11,7 +11,7 @@ type MountedFile = [name: string, content: string | Buffer];
 /** The current contents of the Secrets in a local run of a topology. All pods share this object. */
 export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
-  readonly standIn: string;
+  readonly passwordSeed: string;
   /** The passwords that were changed during the run, by Secret key. The entry for `''` applies to all unlisted keys. */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
@@ -100,7 +100,7 @@ export class PodFiles {
       const files = (volume.projected.sources ?? []).flatMap(({ secret }) =>
         secret ? this.secretFiles(secret.name ?? '', secret.items, secret.optional) : [],
       );
-      return [...files, [REHEARSAL_USER, this.secret.standIn]];
+      return [...files, [REHEARSAL_USER, this.secret.passwordSeed]];
     }
     throw new Error(
       `volume '${volume.name}' of pod '${this.plan.name}' has a type that a rehearsal does not support. Use ` +
@@ -113,25 +113,26 @@ export class PodFiles {
     if (!content) throw new Error(`volume '${volume}' refers to ConfigMap '${name}', which is not in the manifest`);
     return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => {
       if (USER_FILES.includes(file)) return [file, `${text}user ${REHEARSAL_USER} ~* &* +@all\n`];
-      return [file, file === SERVER_CONFIGURATION ? this.modules.here(String(text)) : text];
+      return [file, file === SERVER_CONFIGURATION ? this.modules.localize(String(text)) : text];
     });
   }
 
   private certificateFiles({ secretName = '', items = [], optional }: NonNullable<Volume['secret']>): MountedFile[] {
     const { certificate } = this.secret;
-    const given = this.manifest.content('Secret', secretName);
-    if (given || !certificate) return given ? select(given, items, `Secret '${secretName}'`, optional) : [];
-    const made = contentOf(certificate);
-    return items.map(({ path }) => [path, made[path] ?? '']);
+    const fromManifest = this.manifest.content('Secret', secretName);
+    if (fromManifest || !certificate)
+      return fromManifest ? select(fromManifest, items, `Secret '${secretName}'`, optional) : [];
+    const original = contentOf(certificate);
+    return items.map(({ path }) => [path, original[path] ?? '']);
   }
 
   private secretFiles(name: string, items: KeyToPath[] | undefined, optional?: boolean): MountedFile[] {
     const keys = items?.map(({ key }) => key) ?? ['password'];
-    const { standIn, changed } = this.secret;
-    const standIns = Object.fromEntries(keys.map((key) => [key, `${standIn}.${name}.${key}`]));
-    const made = this.manifest.content('Secret', name) ?? standIns;
+    const { passwordSeed, changed } = this.secret;
+    const generated = Object.fromEntries(keys.map((key) => [key, `${passwordSeed}.${name}.${key}`]));
+    const original = this.manifest.content('Secret', name) ?? generated;
     const now = Object.fromEntries(
-      Object.entries(made).map(([key, value]) => [key, changed.get(key) ?? changed.get('') ?? value]),
+      Object.entries(original).map(([key, value]) => [key, changed.get(key) ?? changed.get('') ?? value]),
     );
     return select(now, items, `Secret '${name}'`, optional);
   }

@@ -40,13 +40,13 @@ export class LocalPod {
     mkdirSync(join(folder, 'logs'), { recursive: true, mode: 0o700 });
     this.files = new PodFiles(join(folder, 'volumes'), plan, manifest, settings.secret, settings.modules);
     const build = (spec: ContainerSpec) => new LocalContainer(this.planOf(spec), settings.backoffMs);
-    const early = plan.spec.initContainers ?? [];
-    const once = early.find(({ restartPolicy }) => restartPolicy !== 'Always');
-    if (once)
+    const initContainers = plan.spec.initContainers ?? [];
+    const nonSidecar = initContainers.find(({ restartPolicy }) => restartPolicy !== 'Always');
+    if (nonSidecar)
       throw new Error(
-        `init container '${once.name}' of pod '${plan.name}' cannot be rehearsed, because it is not a sidecar`,
+        `init container '${nonSidecar.name}' of pod '${plan.name}' cannot be rehearsed, because it is not a sidecar`,
       );
-    this.sidecars = early.map(build);
+    this.sidecars = initContainers.map(build);
     this.mains = plan.spec.containers.map(build);
     this.containers = [...this.sidecars, ...this.mains];
   }
@@ -133,19 +133,19 @@ export class LocalPod {
   private planOf(spec: ContainerSpec): ContainerPlan {
     const mapPaths = this.files.mapPaths(spec);
     const programs: Record<string, string> = { '/bin/sh': this.settings.shell, node: process.execPath };
-    const here = (command: readonly string[]) => command.map((word) => programs[word] ?? mapPaths(word));
-    const probe = { address: this.context.address, command: here };
+    const localCommand = (command: readonly string[]) => command.map((word) => programs[word] ?? mapPaths(word));
+    const probe = { address: this.context.address, command: localCommand };
     const command = [...(spec.command ?? []), ...(spec.args ?? [])];
     if (command.length === 0)
       throw new Error(`container '${spec.name}' of pod '${this.name}' has no command to rehearse`);
     const preStop = spec.lifecycle?.preStop?.exec?.command;
     return {
       title: `${this.name}/${spec.name}`,
-      command: here(command),
+      command: localCommand(command),
       env: { ...environmentOf(spec, this.context, mapPaths), PATH: this.settings.path },
       folder: this.folder,
       log: join(this.folder, 'logs', `${spec.name}.log`),
-      preStop: preStop && here(preStop),
+      preStop: preStop && localCommand(preStop),
       probes: {
         startup: planProbe(spec.startupProbe, spec, probe),
         liveness: planProbe(spec.livenessProbe, spec, probe),

@@ -17,13 +17,13 @@ export interface ProbeContext {
 export function planProbe(
   probe: Probe | undefined,
   container: ContainerSpec,
-  here: ProbeContext,
+  context: ProbeContext,
 ): ProbePlan | undefined {
   const timeoutMs = (probe?.timeoutSeconds ?? 1) * 1000;
-  if (probe?.exec) return { timeoutMs, command: here.command(probe.exec.command ?? []) };
+  if (probe?.exec) return { timeoutMs, command: context.command(probe.exec.command ?? []) };
   if (!probe?.httpGet) return undefined;
   const { path = '/', port } = probe.httpGet;
-  return { timeoutMs, url: `http://${here.address}:${numberOf(port, container)}${path}` };
+  return { timeoutMs, url: `http://${context.address}:${numberOf(port, container)}${path}` };
 }
 
 /** Runs a probe once and returns whether it succeeded. */

@@ -54,7 +54,7 @@ export class Rehearsal {
   }
 
   private constructor(private readonly assembly: Assembly) {
-    this.view = new RehearsalView(assembly.sites);
+    this.view = new RehearsalView(assembly.endpoints);
     // The containers run in their own sessions, so they would otherwise outlive this process.
     this.cancelCleanup = onExit(() => {
       for (const { containers } of this.allPods()) for (const container of containers) container.killNow();
@@ -64,17 +64,17 @@ export class Rehearsal {
 
   /** The names of the server pods, in ordinal order. */
   get servers(): readonly string[] {
-    return this.assembly.sites.servers;
+    return this.assembly.endpoints.servers;
   }
 
   /** The names of the pods that run a Sentinel. */
   get sentinels(): readonly string[] {
-    return this.assembly.sites.sentinels;
+    return this.assembly.endpoints.sentinels;
   }
 
   /** The addresses, ports and credentials for connecting to the pods. */
-  get sites() {
-    return this.assembly.sites;
+  get endpoints() {
+    return this.assembly.endpoints;
   }
 
   get pods(): readonly string[] {
@@ -117,7 +117,7 @@ export class Rehearsal {
   async replacePod(name: string): Promise<void> {
     await this.deletePod(name);
     if (this.closed) return;
-    this.assembly.remake(name);
+    this.assembly.recreatePod(name);
     this.start([name]);
   }
 
@@ -217,17 +217,17 @@ export class Rehearsal {
 
   /** Runs a pod's readiness probes once. */
   ready(pod: string): Promise<boolean> {
-    return this.sites.ready(pod);
+    return this.endpoints.ready(pod);
   }
 
   /** Waits until `view.problems()` is empty, and returns the name of the master pod. */
   async healthy(timeoutMs = DEFAULT_TIMEOUT_MS): Promise<string> {
-    let faults: string[] = [];
+    let problems: string[] = [];
     const isHealthy = async () => {
-      faults = await this.view.problems();
-      return faults.length === 0;
+      problems = await this.view.problems();
+      return problems.length === 0;
     };
-    const message = () => `'${this.topology}' is not healthy:\n  ${faults.join('\n  ')}`;
+    const message = () => `'${this.topology}' is not healthy:\n  ${problems.join('\n  ')}`;
     await this.until(isHealthy, message, { timeoutMs, everyMs: 100 });
     return (await this.view.master()) ?? '';
   }
@@ -272,7 +272,7 @@ export class Rehearsal {
 
   /** Starts clients that write continuously until they are stopped or the rehearsal is closed. */
   writer(options: WriterOptions = {}): Writer {
-    const writer = new Writer(this.sites, this.view, options);
+    const writer = new Writer(this.endpoints, this.view, options);
     this.writers.push(writer);
     return writer;
   }

@@ -82,53 +82,55 @@ class Scenario {
   ) {}
 
   async run(): Promise<void> {
-    this.introduce();
+    this.printHeader();
     this.rehearsal.start();
     this.emit('started', `${this.rehearsal.pods.length} pods, all at once`);
     const master = await this.healthy();
     await this.verify();
-    const heir = await this.crash(master);
+    const newMaster = await this.crash(master);
     await this.verify();
-    await this.switchOver(heir);
+    await this.switchOver(newMaster);
     await this.verify();
   }
 
-  private introduce(): void {
-    const { topology, servers, sentinels, engine, version, sites, notes } = this.rehearsal;
+  private printHeader(): void {
+    const { topology, servers, sentinels, engine, version, endpoints, notes } = this.rehearsal;
     const own = sentinels[0] === servers[0] ? 'each with a Sentinel' : `${sentinels.length} separate Sentinels`;
     this.print(`${topology}: ${servers.length} servers, ${own}, on ${engine} ${version}; no Kubernetes`);
-    this.print(`  addresses ${[...new Set([...servers, ...sentinels])].map((pod) => sites.addressOf(pod)).join(' ')}`);
+    this.print(
+      `  addresses ${[...new Set([...servers, ...sentinels])].map((pod) => endpoints.addressOf(pod)).join(' ')}`,
+    );
     for (const note of notes) this.print(`  note: ${note}`);
   }
 
   private async crash(master: string): Promise<string> {
     const { rehearsal } = this;
     const writer = await this.write();
-    const moment = rehearsal.killServer(master);
+    const faultAt = rehearsal.killServer(master);
     this.emit('killed', `the server of ${master}, by SIGKILL`);
-    const heir = await rehearsal.masterOtherThan(master);
-    const afterMs = Math.round(performance.now() - moment);
-    this.emit('promoted', `${heir}, ${inSeconds(afterMs)} after the kill`, { master: heir, afterMs });
-    await this.resumed(writer, moment, heir);
+    const newMaster = await rehearsal.masterOtherThan(master);
+    const afterMs = Math.round(performance.now() - faultAt);
+    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the kill`, { master: newMaster, afterMs });
+    await this.resumed(writer, faultAt, newMaster);
     await this.healthy();
-    await this.account(writer);
-    return heir;
+    await this.countLostWrites(writer);
+    return newMaster;
   }
 
   private async switchOver(master: string): Promise<void> {
     const { rehearsal } = this;
     const writer = await this.write();
-    const moment = performance.now();
+    const faultAt = performance.now();
     this.emit('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
-    const heir = await rehearsal.masterOtherThan(master);
-    const afterMs = Math.round(performance.now() - moment);
-    this.emit('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
-    await this.resumed(writer, moment, heir);
+    const newMaster = await rehearsal.masterOtherThan(master);
+    const afterMs = Math.round(performance.now() - faultAt);
+    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the delete began`, { master: newMaster, afterMs });
+    await this.resumed(writer, faultAt, newMaster);
     await replaced;
     this.emit('replaced', `pod ${master} was terminated, and its replacement has started`);
     await this.healthy();
-    const lost = await this.account(writer);
+    const lost = await this.countLostWrites(writer);
     if (lost > 0) throw new Error(`the planned switchover lost ${lost} acknowledged writes, but must lose none`);
   }
 
@@ -143,18 +145,18 @@ class Scenario {
     return writer;
   }
 
-  private async resumed(writer: Writer, moment: number, heir: string): Promise<void> {
-    const first = () => writer.acks.find(({ at, server }) => at > moment && server === heir);
+  private async resumed(writer: Writer, faultAt: number, newMaster: string): Promise<void> {
+    const first = () => writer.acks.find(({ at, server }) => at > faultAt && server === newMaster);
     await this.rehearsal.until(
       () => first() !== undefined,
-      () => `${heir} acknowledged no write (${writer.lastError})`,
+      () => `${newMaster} acknowledged no write (${writer.lastError})`,
       { timeoutMs: 30_000 },
     );
-    const gap = writer.gapMs(moment - WRITE_BEFORE_FAULT_MS / 2, first()?.at);
+    const gap = writer.gapMs(faultAt - WRITE_BEFORE_FAULT_MS / 2, first()?.at);
     this.emit('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
   }
 
-  private async account(writer: Writer): Promise<number> {
+  private async countLostWrites(writer: Writer): Promise<number> {
     const { acknowledged, lost } = await writer.report();
     this.emit('writes', `${acknowledged} acknowledged, ${lost} lost`, { acknowledged, lost });
     return lost;

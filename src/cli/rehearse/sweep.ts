@@ -7,12 +7,12 @@ import { isAlive, processesInside, signalAll } from './processes.js';
 export const FOLDER_PREFIX = 'redis-sentinel-rehearsal-';
 const OWNER = 'owner';
 
-/** Writes this process's PID into a local run's folder, so that `sweep()` can detect if the folder is abandoned. */
+/** Writes this process's PID into a local run's folder, so that `removeAbandonedRuns()` can find its owner. */
 export function own(folder: string): void {
   writeFileSync(join(folder, OWNER), `${process.pid} ${processNamespace()}`);
 }
 
-/** Removes the PID file that `own()` wrote, so that `sweep()` never deletes the folder. */
+/** Removes the PID file that `own()` wrote, so that `removeAbandonedRuns()` never deletes the folder. */
 export function disown(folder: string): void {
   rmSync(join(folder, OWNER), { force: true });
 }
@@ -21,7 +21,7 @@ export function disown(folder: string): void {
  * Cleans up after local runs whose process died without cleaning up, for example from SIGKILL. Kills their remaining
  * processes and deletes their folders. Folders without the PID file from `own()` are kept.
  */
-export function sweep(): void {
+export function removeAbandonedRuns(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(FOLDER_PREFIX))) {
     const folder = join(tmpdir(), name);
     if (!existsSync(join(folder, OWNER)) || isOwnerAlive(folder)) continue;

@@ -59,31 +59,42 @@ export interface ClientLogin {
 }
 
 /** Builds the connection settings for a client that discovers the master through the Sentinels. */
-export function discoveryOf(sites: RehearsalEndpoints, connectTimeoutMs: number, login: ClientLogin = {}): Discovery {
-  const { user = sites.user, password, tls = true } = login;
-  const { masterName, sentinels } = sites;
-  const sentinelPort = sites.frontPort ?? sites.sentinelPort;
+export function discoveryOf(
+  endpoints: RehearsalEndpoints,
+  connectTimeoutMs: number,
+  login: ClientLogin = {},
+): Discovery {
+  const { user = endpoints.user, password, tls = true } = login;
+  const { masterName, sentinels } = endpoints;
+  const sentinelPort = endpoints.frontPort ?? endpoints.sentinelPort;
   const to = (host: string, port: number): Endpoint => {
-    const configured = port === sentinelPort ? sites.sentinelPassword : sites.password;
-    return { host, port, user, password: password ?? configured, tls: tls ? sites.tls : undefined, connectTimeoutMs };
+    const configured = port === sentinelPort ? endpoints.sentinelPassword : endpoints.password;
+    return {
+      host,
+      port,
+      user,
+      password: password ?? configured,
+      tls: tls ? endpoints.tls : undefined,
+      connectTimeoutMs,
+    };
   };
   return {
     masterName,
-    sentinels: () => sentinels.map((pod) => to(sites.addressOf(pod), sentinelPort)),
+    sentinels: () => sentinels.map((pod) => to(endpoints.addressOf(pod), sentinelPort)),
     server: to,
   };
 }
 
 /** Sends commands directly to locally running servers and Sentinels, which are selected by pod name. */
 export class RehearsalView {
-  constructor(private readonly sites: RehearsalEndpoints) {}
+  constructor(private readonly endpoints: RehearsalEndpoints) {}
 
   redis(pod: string, ...command: string[]): Promise<Reply> {
-    return this.ask(pod, this.sites.redisPort, command);
+    return this.ask(pod, this.endpoints.redisPort, command);
   }
 
   sentinel(pod: string, ...command: string[]): Promise<Reply> {
-    return this.ask(pod, this.sites.sentinelPort, command);
+    return this.ask(pod, this.endpoints.sentinelPort, command);
   }
 
   /** The role that a server reports, or `down` if it does not reply within a second. */
@@ -99,22 +110,22 @@ export class RehearsalView {
   }
 
   async sentinelView(pod: string): Promise<SentinelReport> {
-    const reply = await this.sentinel(pod, 'SENTINEL', 'MASTER', this.sites.masterName).catch(() => undefined);
+    const reply = await this.sentinel(pod, 'SENTINEL', 'MASTER', this.endpoints.masterName).catch(() => undefined);
     if (reply === undefined) return { configEpoch: -1 };
     const view = viewOf(reply);
     const { host } = view.master;
-    const master = this.sites.podAt(host) ?? host;
+    const master = this.endpoints.podAt(host) ?? host;
     return { master, configEpoch: view.configEpoch, view };
   }
 
   /** The replicas that a pod's Sentinel has discovered. */
   async replicasSeenBy(pod: string): Promise<ReplicaPeer[]> {
-    return replicaPeers(await this.sentinel(pod, 'SENTINEL', 'REPLICAS', this.sites.masterName));
+    return replicaPeers(await this.sentinel(pod, 'SENTINEL', 'REPLICAS', this.endpoints.masterName));
   }
 
   /** The pod whose server reports the master role. Undefined unless there is exactly one. */
   async master(): Promise<string | undefined> {
-    const { servers } = this.sites;
+    const { servers } = this.endpoints;
     const roles = await Promise.all(servers.map((pod) => this.role(pod)));
     const masters = servers.filter((_, index) => roles[index] === 'master');
     return masters.length === 1 ? masters[0] : undefined;
@@ -129,7 +140,7 @@ export class RehearsalView {
    * - All pods are ready.
    */
   async problems(): Promise<string[]> {
-    const { servers, sentinels } = this.sites;
+    const { servers, sentinels } = this.endpoints;
     const master = await this.master();
     if (!master) {
       const roles = await Promise.all(servers.map(async (pod) => `${pod} ${await this.role(pod)}`));
@@ -142,12 +153,12 @@ export class RehearsalView {
     ]);
     if (found.flat().length > 0) return found.flat();
     const pods = [...new Set([...servers, ...sentinels])];
-    const ready = await Promise.all(pods.map((pod) => this.sites.ready(pod)));
+    const ready = await Promise.all(pods.map((pod) => this.endpoints.ready(pod)));
     return pods.filter((_, index) => !ready[index]).map((pod) => `${pod} is not ready`);
   }
 
   private async sentinelProblem(pod: string, master: string): Promise<string[]> {
-    const { servers, sentinels } = this.sites;
+    const { servers, sentinels } = this.endpoints;
     const { master: named = 'no server', view } = await this.sentinelView(pod);
     if (!view) return [`the Sentinel of ${pod} does not reply`];
     const flags = view.master.flags.join(',');
@@ -156,28 +167,28 @@ export class RehearsalView {
       const known = `${view.otherSentinelCount} other Sentinels and ${view.replicaCount} replicas`;
       return [`the Sentinel of ${pod} reports ${named} as master (${flags}), and lists ${known}`];
     }
-    const unfit = (await this.replicasSeenBy(pod)).filter(
+    const ineligible = (await this.replicasSeenBy(pod)).filter(
       (one) => one.flags.join(',') !== 'slave' || one.priority === 0,
     );
-    return unfit.map(
+    return ineligible.map(
       (one) => `the Sentinel of ${pod} would not promote ${one.host}: ${one.flags.join(',')}, priority ${one.priority}`,
     );
   }
 
   private async replicaProblem(pod: string, master: string): Promise<string[]> {
     const info = await this.info(pod, 'replication').catch(() => ({}) as Record<string, string>);
-    if (this.sites.podAt(info.master_host ?? '') === master && info.master_link_status === 'up') return [];
+    if (this.endpoints.podAt(info.master_host ?? '') === master && info.master_link_status === 'up') return [];
     return [
       `${pod} is not a connected replica of ${master}: its link to ${info.master_host} is ${info.master_link_status ?? 'unknown'}`,
     ];
   }
 
   private async ask(pod: string, port: number, command: string[]): Promise<Reply> {
-    const part = port === this.sites.sentinelPort ? 'sentinel' : 'server';
-    const password = this.sites.passwordOf(pod, part);
-    const tls = this.sites.tlsOf(pod);
+    const part = port === this.endpoints.sentinelPort ? 'sentinel' : 'server';
+    const password = this.endpoints.passwordOf(pod, part);
+    const tls = this.endpoints.tlsOf(pod);
     const outcome = await ask(
-      { host: this.sites.addressOf(pod), port, user: this.sites.userOf(pod), password, tls },
+      { host: this.endpoints.addressOf(pod), port, user: this.endpoints.userOf(pod), password, tls },
       command,
     );
     if (outcome.kind === 'reply') return outcome.reply;

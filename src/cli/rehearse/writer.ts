@@ -66,13 +66,13 @@ export class Writer {
 
   /** Starts writing immediately. */
   constructor(
-    private readonly sites: RehearsalEndpoints,
+    private readonly endpoints: RehearsalEndpoints,
     private readonly view: RehearsalView,
     private readonly options: WriterOptions = {},
   ) {
     const { writers = 4, timeoutMs = 1000, user, password, tls, keys = 'rehearsal:' } = options;
     this.prefix = `${keys}${process.pid}:${rounds++}`;
-    const discovery = discoveryOf(sites, timeoutMs, { user, password, tls });
+    const discovery = discoveryOf(endpoints, timeoutMs, { user, password, tls });
     this.watch = new MasterWatch(discovery);
     this.clients = Array.from({ length: writers }, (_, first) =>
       ReconnectingConnection.toMaster(discovery, this.watch, { first }),
@@ -141,7 +141,7 @@ export class Writer {
     const replicas = await wait;
     const confirmed = replicas?.kind === 'reply' && Number(replicas.reply) > 0;
     const { host } = connection.endpoint;
-    this.acks.push({ key, at: performance.now(), server: this.sites.podAt(host) ?? host, confirmed });
+    this.acks.push({ key, at: performance.now(), server: this.endpoints.podAt(host) ?? host, confirmed });
     return undefined;
   }
 

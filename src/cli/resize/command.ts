@@ -4,7 +4,7 @@ import { IN_CLUSTER, YES } from '../shared/in-cluster.js';
 import { print, printJson } from '../shared/print.js';
 import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 
-function movedText(status: string, commands: readonly string[]): string {
+function replacementText(status: string, commands: readonly string[]): string {
   return `
 Run the following commands yourself, one at a time. Each deletes the volume of a server, which then copies the data from the master.
 Before each one, wait until the topology is healthy: ${status}
@@ -36,7 +36,7 @@ export const resize: Command = {
     { command: 'resize charts/production.yaml --dry-run', meaning: 'preview the changes' },
     { command: 'resize production -n caches', meaning: 'then: kubectl apply -f dist/production' },
   ],
-  async run({ operands: [given = ''], json, value, has }) {
+  async run({ operands: [operand = ''], json, value, has }) {
     if (!has('--dry-run') && !has('--yes') && (!process.stdin.isTTY || json))
       throw new UsageError('resize asks for confirmation on a terminal. In a script, or with --json, add --yes.');
     const { resize } = await import('./run.js');
@@ -46,10 +46,10 @@ export const resize: Command = {
     const done = await interruptible((signal) =>
       withProgress(json, (line) =>
         resize({
-          given,
+          operand,
           ...place,
           newVolumes: has('--new-volumes'),
-          isDry: has('--dry-run'),
+          isDryRun: has('--dry-run'),
           isConfirmed: has('--yes'),
           signal,
           line,
@@ -57,8 +57,8 @@ export const resize: Command = {
       ),
     );
     if (json) printJson({ topologies: done });
-    const status = asInvoked(withTargetFlags(place, `cdk8s-redis-sentinel status ${given} --watch`));
-    for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(movedText(status, byHand));
+    const status = asInvoked(withTargetFlags(place, `cdk8s-redis-sentinel status ${operand} --watch`));
+    for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(replacementText(status, byHand));
     return EXIT.ok;
   },
 };

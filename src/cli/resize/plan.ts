@@ -1,5 +1,5 @@
 import { textOf } from '../diff/normalize.js';
-import { roughly } from '../diff/phrases.js';
+import { roundedSize } from '../diff/phrases.js';
 import { claimsOf, storageOf } from '../diff/topology-manifest.js';
 import type { Pvc, Workload } from '../shared/kubernetes.js';
 
@@ -23,7 +23,7 @@ export type ResizeStep =
 export interface FieldManager {
   readonly name: string;
   /** Whether the manager uses server-side apply. */
-  readonly isApplied: boolean;
+  readonly usesServerSideApply: boolean;
 }
 
 export interface ResizePlan {
@@ -54,24 +54,24 @@ export function planOf(
 ): ResizePlan {
   const plans = wanted.map((set) => {
     const { name } = set.metadata;
-    const there = sets.find(({ metadata }) => metadata.name === name);
-    if (!there) {
+    const existing = sets.find(({ metadata }) => metadata.name === name);
+    if (!existing) {
       throw new Error(
         `The StatefulSet ${name} does not exist. If its pods are still running, kubectl apply recreates it with the new volume settings.`,
       );
     }
-    const names = [set, there].map((each) => [...claimsOf(each).keys()].join());
+    const names = [set, existing].map((each) => [...claimsOf(each).keys()].join());
     if (names[0] !== names[1]) {
-      const [isKept, wasKept] = names.map((each) => each !== '');
+      const [hasVolumes, hadVolumes] = names.map((each) => each !== '');
       const message =
-        isKept && !wasKept
+        hasVolumes && !hadVolumes
           ? 'has no volumes yet'
-          : wasKept && !isKept
+          : hadVolumes && !hasVolumes
             ? 'would lose its volumes'
             : 'has different volumes';
       throw new Error(`The StatefulSet ${name} ${message}, so there is nothing to resize. Run diff to see what to do.`);
     }
-    return [...claimsOf(set)].map(([volume, claim]) => planOfClaim(there, volume, claim, claims, newVolumes));
+    return [...claimsOf(set)].map(([volume, claim]) => planOfClaim(existing, volume, claim, claims, newVolumes));
   });
   const all = plans.flat();
   return { steps: all.flatMap(({ steps }) => steps), byHand: all.flatMap(({ byHand }) => byHand) };
@@ -88,9 +88,9 @@ function planOfClaim(
   const own = claims.filter(({ metadata }) => new RegExp(`^${volume}-${name}-\\d+$`).test(metadata.name));
   const current = claimsOf(set).get(volume) as Pvc;
   const isSmaller = storageOf(wanted) < storageOf(current);
-  const isOfOtherClass = wanted.spec.storageClassName !== current.spec.storageClassName;
-  const isMoved = newVolumes || isSmaller || isOfOtherClass;
-  const old = isOfOtherClass ? own : own.filter((claim) => !isUpToDate(claim, wanted));
+  const isClassChanged = wanted.spec.storageClassName !== current.spec.storageClassName;
+  const needsNewVolumes = newVolumes || isSmaller || isClassChanged;
+  const old = isClassChanged ? own : own.filter((claim) => !isUpToDate(claim, wanted));
   const volumeClaimTemplates = (set.spec.volumeClaimTemplates ?? []).map((each) =>
     each.metadata.name === volume ? wanted : each,
   );
@@ -99,11 +99,11 @@ function planOfClaim(
   const replacement = { do: 'replace-set' as const, name, message, set: replaced, manager: managerOf(set) };
   return {
     steps: [
-      ...(isMoved ? [] : own.flatMap((claim) => changeOf(claim, wanted))),
+      ...(needsNewVolumes ? [] : own.flatMap((claim) => changeOf(claim, wanted))),
       ...(claimText(current) === claimText(wanted) ? [] : [replacement]),
     ],
     // Start with the highest ordinal, as a rolling update does.
-    byHand: isMoved ? old.map(({ metadata }) => newVolume(metadata.name, volume)).reverse() : [],
+    byHand: needsNewVolumes ? old.map(({ metadata }) => newVolume(metadata.name, volume)).reverse() : [],
   };
 }
 
@@ -126,7 +126,7 @@ function changeOf(claim: Pvc, wanted: Pvc): ResizeStep[] {
   };
   if (Object.keys(patch).length === 0) return [];
   const message = [
-    ...(to > from ? [`enlarge ${name} from ${roughly(from)} to ${roughly(to)}`] : []),
+    ...(to > from ? [`enlarge ${name} from ${roundedSize(from)} to ${roundedSize(to)}`] : []),
     ...(labels || annotations ? [`label ${name}`] : []),
   ].join(', and ');
   return [{ do: 'change-claim', name, message, patch: JSON.stringify(patch) }];
@@ -134,8 +134,8 @@ function changeOf(claim: Pvc, wanted: Pvc): ResizeStep[] {
 
 type Texts = Readonly<Record<string, string>>;
 
-function missing(wanted: Texts = {}, there: Texts = {}): Texts | undefined {
-  const others = Object.entries(wanted).filter(([key, value]) => there[key] !== value);
+function missing(wanted: Texts = {}, existing: Texts = {}): Texts | undefined {
+  const others = Object.entries(wanted).filter(([key, value]) => existing[key] !== value);
   return others.length > 0 ? Object.fromEntries(others) : undefined;
 }
 
@@ -156,7 +156,7 @@ function managerOf({ metadata }: Workload): FieldManager {
   const { managedFields = [] } = metadata;
   const own = managedFields.filter(({ subresource }) => !subresource);
   const found = own.find(({ operation }) => operation === 'Apply') ?? own[0];
-  return { name: found?.manager ?? 'kubectl', isApplied: found?.operation === 'Apply' };
+  return { name: found?.manager ?? 'kubectl', usesServerSideApply: found?.operation === 'Apply' };
 }
 
 /**

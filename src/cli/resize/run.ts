@@ -10,13 +10,13 @@ import { claimText, planOf, type ResizeStep } from './plan.js';
 
 export interface ResizeOptions {
   /** The topology's name or file, or the path of its manifests. */
-  readonly given: string;
+  readonly operand: string;
   readonly namespace?: string;
   readonly context?: string;
   /** Whether to replace the volumes instead of expanding them, for storage classes that do not support expansion. */
   readonly newVolumes: boolean;
   /** Whether to only validate and print the steps, without changing anything. */
-  readonly isDry: boolean;
+  readonly isDryRun: boolean;
   /** Skips the confirmation prompt. */
   readonly isConfirmed: boolean;
   readonly signal: AbortSignal;
@@ -39,7 +39,7 @@ export interface ResizeResult {
  */
 export async function resize(options: ResizeOptions): Promise<ResizeResult[]> {
   const done: ResizeResult[] = [];
-  for (const [id, objects] of sideOf(options.given)) done.push(await resizeOne(basename(id), objects, options));
+  for (const [id, objects] of sideOf(options.operand)) done.push(await resizeOne(basename(id), objects, options));
   return done;
 }
 
@@ -48,7 +48,7 @@ async function resizeOne(
   objects: readonly KubeObject[],
   options: ResizeOptions,
 ): Promise<ResizeResult> {
-  const { isDry, isConfirmed, newVolumes, signal, line, context } = options;
+  const { isDryRun, isConfirmed, newVolumes, signal, line, context } = options;
   const place = { namespace: namespaceOf(objects, options.namespace), context };
   const kubectl = new Kubectl(place);
   const wanted = (objects as readonly Workload[]).filter(
@@ -65,16 +65,16 @@ async function resizeOne(
   for (const step of steps) if (step.do === 'change-claim') await change(step, kubectl, signal, true);
   if (steps.length > 0) {
     line(`Context: ${await contextOf(kubectl)}. Namespace: ${sets[0]?.metadata.namespace}.`);
-    if (isDry || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.message}`);
-    if (!isDry && !isConfirmed) await confirm();
+    if (isDryRun || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.message}`);
+    if (!isDryRun && !isConfirmed) await confirm();
   }
-  for (const step of isDry ? [] : steps) {
+  for (const step of isDryRun ? [] : steps) {
     line(`${topology}: ${step.message}`);
     signal.throwIfAborted();
     if (step.do === 'change-claim') await change(step, kubectl, signal, false);
     else await replace(step, kubectl);
   }
-  if (steps.length > 0 && byHand.length === 0 && !isDry) {
+  if (steps.length > 0 && byHand.length === 0 && !isDryRun) {
     line(`Next, after synth: ${withTargetFlags(place, `kubectl apply -f dist/${topology}`)}`);
   }
   return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(place, command)) };
@@ -98,14 +98,14 @@ async function change(
   { name, patch }: ClaimStep,
   kubectl: Kubectl,
   signal: AbortSignal,
-  isDry: boolean,
+  isDryRun: boolean,
 ): Promise<void> {
   const words = ['patch', 'persistentvolumeclaim', name, '--type=merge', '-p', patch];
-  const ended = await kubectl.attempt([...words, ...(isDry ? ['--dry-run=server'] : [])], { signal });
+  const result = await kubectl.attempt([...words, ...(isDryRun ? ['--dry-run=server'] : [])], { signal });
   signal.throwIfAborted();
-  if (ended.code === 0) return;
-  const state = isDry ? 'Nothing was changed' : 'Earlier PVCs were changed, so run resize again to resume';
-  throw new Error(`Cannot change the PVC ${name}. ${state}. Cause: ${errorText(ended)}${remedyOf(ended)}`);
+  if (result.code === 0) return;
+  const state = isDryRun ? 'Nothing was changed' : 'Earlier PVCs were changed, so run resize again to resume';
+  throw new Error(`Cannot change the PVC ${name}. ${state}. Cause: ${errorText(result)}${remedyOf(result)}`);
 }
 
 /** Advice for the known reasons why the API server rejects a PVC expansion. */
@@ -124,22 +124,22 @@ function remedyOf({ stderr }: KubectlResult): string {
  */
 async function replace({ name, set, manager }: SetStep, kubectl: Kubectl): Promise<void> {
   const by = `--field-manager=${manager.name}`;
-  const create = manager.isApplied ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
+  const create = manager.usesServerSideApply ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
   await kubectl.run(['delete', 'statefulset', name, '--cascade=orphan'], {
-    undisturbed: true,
+    uninterruptible: true,
     timeout: DELETE_TIMEOUT_MS,
   });
-  const ended = await kubectl.attempt([...create, '-f', '-'], { stdin: JSON.stringify(set), undisturbed: true });
-  if (ended.code === 0) return;
-  const there = await kubectl.attempt(['get', 'statefulset', name, '-o', 'json'], { undisturbed: true });
-  if (there.code !== 0) {
+  const result = await kubectl.attempt([...create, '-f', '-'], { stdin: JSON.stringify(set), uninterruptible: true });
+  if (result.code === 0) return;
+  const existing = await kubectl.attempt(['get', 'statefulset', name, '-o', 'json'], { uninterruptible: true });
+  if (existing.code !== 0) {
     throw new Error(
-      `The StatefulSet ${name} was deleted and could not be recreated: ${errorText(ended)}
+      `The StatefulSet ${name} was deleted and could not be recreated: ${errorText(result)}
   Apply the manifests with kubectl apply. Until then its pods keep running, but a lost pod is not replaced.`,
     );
   }
   // A GitOps tool probably recreated the StatefulSet first. That is fine if it has the new PVC templates.
-  const { spec } = JSON.parse(there.stdout) as Workload;
+  const { spec } = JSON.parse(existing.stdout) as Workload;
   if (claimsText(spec) === claimsText(set.spec)) return;
   throw new Error(
     `The StatefulSet ${name} was recreated with its old volume settings, probably by a GitOps tool. Give that tool the new manifests, then run resize again.`,
@@ -153,7 +153,7 @@ function claimsText({ volumeClaimTemplates = [] }: Workload['spec']): string {
 /** The timeout for deleting a StatefulSet, which includes orphaning its pods. */
 const DELETE_TIMEOUT_MS = 120_000;
 
-function errorText({ stderr, late }: KubectlResult): string {
+function errorText({ stderr, timedOut }: KubectlResult): string {
   // Keep only the first line, because kubectl can follow it with a long diff.
-  return late ? 'the API server did not reply in time' : (stderr.trim().split('\n')[0] ?? '');
+  return timedOut ? 'the API server did not reply in time' : (stderr.trim().split('\n')[0] ?? '');
 }

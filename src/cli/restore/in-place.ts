@@ -52,7 +52,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   if (isActive && replace !== undefined && id !== replace) await refuseOtherIncarnation(jobs, id, replace);
   const choice = pinSelector(await jobs.catalog(), options.selector, running ?? replace);
   if (replace === undefined) return { ...choice, outcome: 'needs-confirmation', running: id, isActive };
-  if (namesPoint(choice.selector) && !namesPoint(options.selector)) {
+  if (selectsPoint(choice.selector) && !selectsPoint(options.selector)) {
     throw new Error(
       `Choose the point to restore with --backup, --time or --before-flush. The latest state of ${replace} is the data that you are replacing. Nothing was changed.`,
     );
@@ -79,7 +79,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   }
 }
 
-function namesPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
+function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
   return (backup ?? time ?? beforeFlush) !== undefined;
 }
 
@@ -146,10 +146,12 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
     );
   }
   const members = sets.reduce((sum, { replicas }) => sum + replicas, 0);
-  const answering = pods.filter(({ agent, component }) => (component === 'server' ? agent?.incarnation : agent)).length;
-  if (members === 0 || answering < members) {
+  const responding = pods.filter(({ agent, component }) =>
+    component === 'server' ? agent?.incarnation : agent,
+  ).length;
+  if (members === 0 || responding < members) {
     throw new Error(
-      `Only ${answering} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`,
+      `Only ${responding} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`,
     );
   }
   const incarnations = incarnationsOf(pods);

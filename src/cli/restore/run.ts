@@ -27,15 +27,15 @@ const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup'] as const;
 /** Runs the `restore` command and returns its exit code. */
 export async function runRestore(call: Call, signal: AbortSignal): Promise<number> {
   const { json, value, has } = call;
-  const [given = ''] = call.operands;
+  const [operand = ''] = call.operands;
   const selector = selectorOf(call);
-  const target = targetOf(given, value('--namespace'), value('--context'));
+  const target = targetOf(operand, value('--namespace'), value('--context'));
   const withJobs = <T>(work: (jobs: BackupJobs) => Promise<T>) =>
     withProgress(json, (report) => work(new BackupJobs(target.name, new Kubectl(target.kubectl), signal, report)));
   const allowFunctions = has('--allow-functions');
   const output = value('--output');
   const select = () => withJobs((jobs) => pinForCopy(jobs, selector));
-  if (output !== undefined && (target.serverSet || !existsSync(sourceFileOf(given)))) {
+  if (output !== undefined && (target.serverSet || !existsSync(sourceFileOf(operand)))) {
     const { name } = parse(output);
     checkCopyName(name, target.name);
     const restore = await restoreProp(target, allowFunctions, select);
@@ -44,7 +44,7 @@ export async function runRestore(call: Call, signal: AbortSignal): Promise<numbe
     return EXIT.ok;
   }
   if (output !== undefined) {
-    const options = { source: given, output, allowFunctions, force: has('--force') };
+    const options = { source: operand, output, allowFunctions, force: has('--force') };
     const written = await writeCopy(options, select);
     const apply = withTargetFlags(target.kubectl, 'kubectl apply -f -');
     if (json) printJson(written);
@@ -61,8 +61,8 @@ export async function runRestore(call: Call, signal: AbortSignal): Promise<numbe
 }
 
 function selectorOf({ value, has }: Call): RestoreSelector {
-  const given = Object.entries(SELECTOR_OPTIONS).filter(([, option]) => value(option) !== undefined);
-  const [first, second] = given.map(([, option]) => option).filter((option) => option !== '--incarnation');
+  const operand = Object.entries(SELECTOR_OPTIONS).filter(([, option]) => value(option) !== undefined);
+  const [first, second] = operand.map(([, option]) => option).filter((option) => option !== '--incarnation');
   if (second) throw new UsageError(`${first} and ${second} both choose the point to restore. Give only one of them.`);
   if (first && first !== '--backup' && !isUtcSecond(value(first) ?? '')) {
     throw new UsageError(`${first} must be a second in UTC, such as 2026-12-22T14:03:07Z.`);
@@ -70,7 +70,7 @@ function selectorOf({ value, has }: Call): RestoreSelector {
   if (value('--incarnation') === '') throw new UsageError("--incarnation must be an ID, as listed by 'backups'.");
   const inPlace = value('--replace') === undefined ? IN_PLACE_SWITCHES.find(has) : '--replace';
   if (inPlace && value('--output') !== undefined) throw new UsageError(`${inPlace} cannot be used with --output.`);
-  return Object.fromEntries(given.map(([field, option]) => [field, value(option)]));
+  return Object.fromEntries(operand.map(([field, option]) => [field, value(option)]));
 }
 
 /**

@@ -26,7 +26,7 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
     data: { receive: 'yes', replaces },
   };
   // Ctrl-C does not interrupt these three steps. A volume is only deleted once its pod is gone.
-  await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), undisturbed: true });
+  await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), uninterruptible: true });
   await remove(jobs, 'PersistentVolumeClaim', old);
   // All pods must stop at once. A new pod that still found an old master would copy its data instead of waiting.
   await remove(jobs, 'Pod', old, '--grace-period=1');
@@ -35,7 +35,7 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
 
 /** Deletes the temporary ConfigMap of an in-place restore, so that empty pods no longer wait for a backup. */
 export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): Promise<void> {
-  await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { undisturbed: true });
+  await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { uninterruptible: true });
 }
 
 /**
@@ -84,5 +84,5 @@ async function remove({ kubectl }: BackupJobs, kind: string, objects: readonly K
   const names = objects.filter((object) => object.kind === kind).map(({ metadata }) => metadata.name);
   if (names.length === 0) return;
   const command = ['delete', kind.toLowerCase(), ...names, '--ignore-not-found', '--wait=false', ...flags];
-  await kubectl.run(command, { undisturbed: true });
+  await kubectl.run(command, { uninterruptible: true });
 }

@@ -40,9 +40,10 @@ export function findMaster(pods: readonly ObservedPod[], advice: string): { pod:
  * Finds a pod by its name or its ordinal.
  * @throws UsageError if there is no such pod
  */
-export function findPod(pods: readonly ObservedPod[], given: string): ObservedPod {
-  const pod = pods.find(({ name }) => name === given || String(ordinalOf(name)) === given);
-  if (!pod) throw new UsageError(`There is no pod '${given}'. Use one of: ${pods.map(({ name }) => name).join(', ')}.`);
+export function findPod(pods: readonly ObservedPod[], nameOrOrdinal: string): ObservedPod {
+  const pod = pods.find(({ name }) => name === nameOrOrdinal || String(ordinalOf(name)) === nameOrOrdinal);
+  if (!pod)
+    throw new UsageError(`There is no pod '${nameOrOrdinal}'. Use one of: ${pods.map(({ name }) => name).join(', ')}.`);
   return pod;
 }
 
@@ -62,7 +63,7 @@ export async function runInAgent<T>(
   timeout?: number,
 ): Promise<T> {
   const exec = ['exec', pod, '-c', 'agent', '--', ...AGENT, ...args];
-  const { code, stdout, stderr, late } = await kubectl.attempt(exec, { timeout });
+  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout });
   if (code === 0) return JSON.parse(stdout);
   if (stdout.includes('usage: agent.cjs [')) {
     throw new Error(
@@ -70,5 +71,5 @@ export async function runInAgent<T>(
     );
   }
   const [message] = stderr.trim().split('\n');
-  throw new Error(`${pod}: ${late ? 'the agent did not reply in time' : message || `exit status ${code}`}`);
+  throw new Error(`${pod}: ${timedOut ? 'the agent did not reply in time' : message || `exit status ${code}`}`);
 }

@@ -86,27 +86,27 @@ function optionValue(
 
 function checkOperands(
   { name, usage, operands: { kind, min, max, choices } }: Command,
-  given: readonly string[],
+  provided: readonly string[],
 ): void {
   const how = `usage: ${name}${usage === '' ? '' : ` ${usage}`}`;
-  if (given.length > max) {
+  if (provided.length > max) {
     const takes = max === 0 ? 'takes no arguments' : max === 1 ? `takes one ${kind}` : `takes at most ${max}`;
-    throw new UsageError(`${name} ${takes}, got ${given.join(' ')}; ${how}`);
+    throw new UsageError(`${name} ${takes}, got ${provided.join(' ')}; ${how}`);
   }
-  if (given.length < min) throw new UsageError(`${name} needs a ${kind}; ${how}`);
-  const wrong = choices && given.find((word) => !choices.includes(word));
+  if (provided.length < min) throw new UsageError(`${name} needs a ${kind}; ${how}`);
+  const wrong = choices && provided.find((word) => !choices.includes(word));
   if (wrong !== undefined && choices) {
     throw new UsageError(`${name} accepts ${choices.join(', ')}, got '${wrong}'${suggest(wrong, choices)}`);
   }
 }
 
-function callOf(operands: readonly string[], given: ReadonlyMap<string, readonly string[]>, json: boolean): Call {
+function callOf(operands: readonly string[], provided: ReadonlyMap<string, readonly string[]>, json: boolean): Call {
   return {
     operands,
     json,
-    value: (name) => given.get(name)?.at(-1),
-    values: (name) => given.get(name) ?? [],
-    has: (name) => given.has(name),
+    value: (name) => provided.get(name)?.at(-1),
+    values: (name) => provided.get(name) ?? [],
+    has: (name) => provided.has(name),
   };
 }
 
@@ -117,15 +117,15 @@ function unknownOption(
   commands: readonly Command[],
 ): string {
   const names = options.flatMap(({ short, name }) => (short ? [short, name] : [name]));
-  const meant = suggest(typed, [...names, ...Object.keys(COMMAND_OPTIONS)]);
+  const suggestion = suggest(typed, [...names, ...Object.keys(COMMAND_OPTIONS)]);
   const others = commands.filter((each) => each.options.some(({ name, short }) => typed === name || typed === short));
   const elsewhere =
-    meant === '' && others.length > 0 ? ` It belongs to ${others.map(({ name }) => name).join(', ')}.` : '';
-  return `Unknown option '${typed}'${meant || '.'}${elsewhere} Options of ${command}: ${names.join(', ')}.`;
+    suggestion === '' && others.length > 0 ? ` It belongs to ${others.map(({ name }) => name).join(', ')}.` : '';
+  return `Unknown option '${typed}'${suggestion || '.'}${elsewhere} Options of ${command}: ${names.join(', ')}.`;
 }
 
 /** Returns `, did you mean '…'?` if a known word is close to the typed one, and otherwise an empty string. */
 export function suggest(typed: string, known: readonly string[]): string {
-  const meant = nearest(typed, known);
-  return meant ? `, did you mean '${meant}'?` : '';
+  const suggestion = nearest(typed, known);
+  return suggestion ? `, did you mean '${suggestion}'?` : '';
 }

@@ -6,7 +6,7 @@ import type { BackupEvent } from '../../contract/backup.js';
 import { CATALOG_VERSION, type Catalog } from '../../contract/backups/catalog.js';
 import { checkVersion, parseLog } from '../../contract/log.js';
 import { Names } from '../../contract/names.js';
-import { described, podProblem } from '../status/pod-problem.js';
+import { describePodProblem, podProblem } from '../status/pod-problem.js';
 import { RUN_LABEL } from '../verify/job.js';
 import type { Kubectl } from './kubectl.js';
 import type { KubeObject, Pod, Resource } from './kubernetes.js';
@@ -73,14 +73,14 @@ export class BackupJobs {
     const job = jobFrom(await this.cronJob(request.cronJob), request);
     const { name } = job.metadata;
     this.signal.throwIfAborted();
-    await this.kubectl.run(['create', '-f', '-'], { stdin: JSON.stringify(job), undisturbed: true });
+    await this.kubectl.run(['create', '-f', '-'], { stdin: JSON.stringify(job), uninterruptible: true });
     try {
       const last = await this.follow(name);
       if (last?.event === expected) return last as BackupEvent & { readonly event: Name };
       throw new Error(`The Job ${name} did not report '${expected}'. ${last?.message ?? 'Its log is empty.'}`);
     } finally {
       const remove = ['delete', 'job', name, '--ignore-not-found', '--wait=false'];
-      if (!request.isOwned) await this.kubectl.attempt(remove, { undisturbed: true });
+      if (!request.isOwned) await this.kubectl.attempt(remove, { uninterruptible: true });
     }
   }
 
@@ -194,5 +194,7 @@ export function finalEventOf({ status }: Pod): BackupEvent | undefined {
 export function stuckReason(pod: Pod): string | undefined {
   const { name } = pod.metadata;
   const problem = podProblem(pod, true);
-  return problem && problem.kind !== 'stopping' ? `Pod ${name} ${described(name, problem).message}` : undefined;
+  return problem && problem.kind !== 'stopping'
+    ? `Pod ${name} ${describePodProblem(name, problem).message}`
+    : undefined;
 }

@@ -67,25 +67,25 @@ function topologyFilesIn(folder: string): string[] {
 }
 
 /** Whether a command-line argument is a topology's name (`shop`) or ID (`prod/shop`) instead of a path. */
-export function isName(given: string): boolean {
-  if (/[.:]/.test(given) || given === '-') return false;
-  return !given.includes('/') || (isFolder(join(CHARTS, dirname(given))) && !existsSync(given));
+export function isName(operand: string): boolean {
+  if (/[.:]/.test(operand) || operand === '-') return false;
+  return !operand.includes('/') || (isFolder(join(CHARTS, dirname(operand))) && !existsSync(operand));
 }
 
-/** Returns the topologies in charts/ whose ID is `given`. If no ID matches, searches by name instead. */
-function findTopologies(given: string) {
+/** Returns the topologies in charts/ whose ID is `operand`. If no ID matches, searches by name instead. */
+function findTopologies(operand: string) {
   const all = topologiesInCharts();
-  const exact = all.filter((topology) => idOf(topology) === given);
-  return exact.length > 0 ? exact : all.filter(({ name }) => name === given);
+  const exact = all.filter((topology) => idOf(topology) === operand);
+  return exact.length > 0 ? exact : all.filter(({ name }) => name === operand);
 }
 
 /**
- * Returns the namespace that a topology's file in charts/ sets, if any. `given` is the topology's name or ID.
+ * Returns the namespace that a topology's file in charts/ sets, if any. `operand` is the topology's name or ID.
  * @throws UsageError if topologies of that name are in different namespaces
  */
-export function namespaceOfTopology(given: string): string | undefined {
-  const found = findTopologies(given);
-  if (new Set(found.map(({ namespace }) => namespace)).size > 1) throw ambiguous(given, found);
+export function namespaceOfTopology(operand: string): string | undefined {
+  const found = findTopologies(operand);
+  if (new Set(found.map(({ namespace }) => namespace)).size > 1) throw ambiguous(operand, found);
   return found[0]?.namespace;
 }
 
@@ -93,14 +93,14 @@ export function namespaceOfTopology(given: string): string | undefined {
  * Returns the file in charts/ that defines the topology with this name or ID, if any.
  * @throws UsageError if several topologies have that name
  */
-export function findFile(given: string): string | undefined {
-  const found = findTopologies(given);
-  if (found.length > 1) throw ambiguous(given, found);
+export function findFile(operand: string): string | undefined {
+  const found = findTopologies(operand);
+  if (found.length > 1) throw ambiguous(operand, found);
   return found[0]?.file;
 }
 
-function ambiguous(given: string, found: readonly { file: string; name: string }[]): UsageError {
-  return new UsageError(`Several topologies are called '${given}'. Use one of: ${found.map(idOf).join(', ')}.`);
+function ambiguous(operand: string, found: readonly { file: string; name: string }[]): UsageError {
+  return new UsageError(`Several topologies are called '${operand}'. Use one of: ${found.map(idOf).join(', ')}.`);
 }
 
 /**
@@ -111,9 +111,8 @@ export function fileOfTopology(name: string): string {
   const found = findFile(name);
   if (found) return found;
   const names = topologiesInCharts().map(idOf);
-  const there =
-    names.length > 0 ? ` or one of: ${names.join(', ')}` : `, because there are no topologies in ${CHARTS}/`;
-  throw new UsageError(`Unknown topology '${name}'. Pass a file${there}.`);
+  const hint = names.length > 0 ? ` or one of: ${names.join(', ')}` : `, because there are no topologies in ${CHARTS}/`;
+  throw new UsageError(`Unknown topology '${name}'. Pass a file${hint}.`);
 }
 
 /**
@@ -131,13 +130,13 @@ function topologiesInCharts(): { file: string; name: string; namespace?: string 
 }
 
 /** Resolves a topology name to its file in charts/. An existing path or an unknown name is returned unchanged. */
-export function pathOf(given: string): string {
-  return isName(given) && !existsSync(given) ? (findFile(given) ?? given) : given;
+export function pathOf(operand: string): string {
+  return isName(operand) && !existsSync(operand) ? (findFile(operand) ?? operand) : operand;
 }
 
 /** Resolves command-line arguments (files, folders or topology names) to the paths of topology files. */
-export function filesOf(given: readonly string[]): string[] {
-  return given.flatMap((path) => (isFolder(path) ? findSources(path) : [pathOf(path)]));
+export function filesOf(operand: readonly string[]): string[] {
+  return operand.flatMap((path) => (isFolder(path) ? findSources(path) : [pathOf(path)]));
 }
 
 /** The names in a folder, in byte order. Empty if the folder does not exist. */

@@ -41,17 +41,17 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
  * After the cleanup, the signal is raised again, unless another handler is installed.
  * @returns a function that unregisters the cleanup
  */
-export function onExit(end: () => void): () => void {
+export function onExit(cleanUp: () => void): () => void {
   const onSignal = (signal: NodeJS.Signals) => {
-    takeBack();
-    end();
+    unregister();
+    cleanUp();
     if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
   };
-  const takeBack = () => {
-    process.off('exit', end);
+  const unregister = () => {
+    process.off('exit', cleanUp);
     for (const signal of SIGNALS) process.off(signal, onSignal);
   };
-  process.on('exit', end);
+  process.on('exit', cleanUp);
   for (const signal of SIGNALS) process.on(signal, onSignal);
-  return takeBack;
+  return unregister;
 }

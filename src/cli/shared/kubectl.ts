@@ -18,7 +18,7 @@ export interface RunOptions {
   /** The timeout in milliseconds, or `Infinity` for none. @default 30 s */
   readonly timeout?: number;
   /** Whether to run kubectl in its own process group, so that Ctrl-C does not reach it. @default false */
-  readonly undisturbed?: boolean;
+  readonly uninterruptible?: boolean;
   /** Receives each line of standard output as it arrives. @default - the output is collected and returned */
   readonly onLine?: (line: string) => void;
 }
@@ -29,7 +29,7 @@ export interface KubectlResult {
   readonly stdout: string;
   readonly stderr: string;
   /** Whether kubectl timed out. */
-  readonly late: boolean;
+  readonly timedOut: boolean;
 }
 
 const KUBECTL_TIMEOUT_MS = 30_000;
@@ -45,9 +45,9 @@ export class Kubectl {
    * @throws if kubectl fails or times out
    */
   async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
-    const { code, stdout, stderr, late } = await this.attempt(args, options);
+    const { code, stdout, stderr, timedOut } = await this.attempt(args, options);
     if (code === 0) return stdout;
-    const problem = late
+    const problem = timedOut
       ? `no answer in ${(options.timeout ?? KUBECTL_TIMEOUT_MS) / 1000} s`
       : withoutKlog(stderr) || `status ${code}`;
     throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${problem}`);
@@ -76,22 +76,22 @@ export class Kubectl {
 
   /** Runs kubectl and returns its result, even if the exit code is not 0. */
   attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
-    const { stdin, signal, timeout = KUBECTL_TIMEOUT_MS, undisturbed = false, onLine } = options;
+    const { stdin, signal, timeout = KUBECTL_TIMEOUT_MS, uninterruptible = false, onLine } = options;
     return new Promise((resolve, reject) => {
-      const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: undisturbed });
+      const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: uninterruptible });
       const stdout: string[] = [];
       const stderr: string[] = [];
-      let late = false;
+      let timedOut = false;
       let rest = '';
-      const end = () => child.kill('SIGTERM');
+      const terminate = () => child.kill('SIGTERM');
       const timer = Number.isFinite(timeout)
         ? setTimeout(() => {
-            late = true;
+            timedOut = true;
             child.kill('SIGKILL');
           }, timeout)
         : undefined;
-      if (signal?.aborted) end();
-      signal?.addEventListener('abort', end, { once: true });
+      if (signal?.aborted) terminate();
+      signal?.addEventListener('abort', terminate, { once: true });
       child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
         if (!onLine) {
           stdout.push(chunk);
@@ -102,20 +102,20 @@ export class Kubectl {
         for (const line of lines) onLine(line);
       });
       child.stderr.setEncoding('utf8').on('data', (chunk: string) => stderr.push(chunk));
-      const over = () => {
+      const cleanUp = () => {
         clearTimeout(timer);
-        signal?.removeEventListener('abort', end);
+        signal?.removeEventListener('abort', terminate);
       };
       child.on('error', (error: NodeJS.ErrnoException) => {
-        over();
+        cleanUp();
         reject(error.code === 'ENOENT' ? this.missing() : error);
       });
       // kubectl may exit without reading its input. The exit code reports any failure.
       child.stdin.on('error', () => {});
       child.on('close', (code) => {
-        over();
+        cleanUp();
         if (rest !== '') onLine?.(rest);
-        resolve({ code, stdout: stdout.join(''), stderr: stderr.join(''), late });
+        resolve({ code, stdout: stdout.join(''), stderr: stderr.join(''), timedOut });
       });
       void Promise.resolve(stdin).then((text) => child.stdin.end(text ?? ''));
     });

@@ -76,8 +76,8 @@ function qualified({ metadata: { name, namespace } }: KubeObject): string {
 export function objectsBelow(folder: string): KubeObject[] {
   const entries = namesIn(folder);
   if (entries.includes('Chart.yaml')) {
-    const filled = `helm template ${folder} > before.yaml`;
-    throw new UsageError(`${folder} is a Helm chart. Render it first, and pass the result: ${filled}`);
+    const renderCommand = `helm template ${folder} > before.yaml`;
+    throw new UsageError(`${folder} is a Helm chart. Render it first, and pass the result: ${renderCommand}`);
   }
   const folders = entries.map((name) => join(folder, name)).filter(isFolder);
   const texts = yamlFilesIn(folder).map((file) => readFileSync(file, 'utf8'));

@@ -48,8 +48,8 @@ export function wrapped(text: string, width: number, indent = ''): string[] {
 
 /** Pads the cells so that the columns line up, and returns one line per row. */
 export function alignColumns(rows: readonly (readonly string[])[]): string[] {
-  const [heads = []] = rows;
-  const widths = heads.map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
+  const [header = []] = rows;
+  const widths = header.map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
   return rows.map((row) =>
     row
       .map((cell, column) => cell.padEnd(widths[column] ?? 0))

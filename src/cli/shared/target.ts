@@ -22,19 +22,19 @@ export interface Target {
 
 /**
  * Resolves an operand to a topology's name, namespace and context.
- * @param given a topology file, a path of manifests, a name, or an ID such as `prod/shop`
+ * @param operand a topology file, a path of manifests, a name, or an ID such as `prod/shop`
  * @throws TopologyFileError if the file is invalid, or UsageError if the name is ambiguous or `--namespace` conflicts
  *   with the operand
  */
-export function targetOf(given: string, namespace: string | undefined, context: string | undefined): Target {
-  if (isName(given)) {
-    return { name: basename(given), kubectl: { namespace: namespace ?? namespaceOfTopology(given), context } };
+export function targetOf(operand: string, namespace: string | undefined, context: string | undefined): Target {
+  if (isName(operand)) {
+    return { name: basename(operand), kubectl: { namespace: namespace ?? namespaceOfTopology(operand), context } };
   }
-  const serverSet = serverSetAt(given);
-  const props = serverSet ? undefined : loadTopology(given).props;
+  const serverSet = serverSetAt(operand);
+  const props = serverSet ? undefined : loadTopology(operand).props;
   const own = serverSet?.metadata ?? (props as NamedProps);
   if (namespace !== undefined && own.namespace !== undefined && namespace !== own.namespace) {
-    throw new UsageError(`--namespace is '${namespace}', but ${given} sets '${own.namespace}'. Remove --namespace.`);
+    throw new UsageError(`--namespace is '${namespace}', but ${operand} sets '${own.namespace}'. Remove --namespace.`);
   }
   return { name: own.name, kubectl: { namespace: namespace ?? own.namespace, context }, props, serverSet };
 }

@@ -116,18 +116,18 @@ function readJob(
 ): SimulationJob {
   const clusterSize = { nodes: atLeastOne(call, '--nodes'), zones: atLeastOne(call, '--zones') };
   const shapes = topologies.map(({ settings }) => shapeOf(settings, clusterSize));
-  const given = call.values('--fault').flatMap((value) => list(value));
-  const faults = (given.length > 0 ? given : DEFAULT_FAULTS).flatMap(faultsNamed);
-  const without = shapes.find(({ fsync }) => fsync === 'none');
-  const pointless = without ? faults.filter(({ persistent }) => persistent) : [];
-  if (pointless[0] && !given.includes('all')) {
+  const requested = call.values('--fault').flatMap((value) => list(value));
+  const faults = (requested.length > 0 ? requested : DEFAULT_FAULTS).flatMap(faultsNamed);
+  const withoutAof = shapes.find(({ fsync }) => fsync === 'none');
+  const inapplicable = withoutAof ? faults.filter(({ persistent }) => persistent) : [];
+  if (inapplicable[0] && !requested.includes('all')) {
     throw new UsageError(
-      `--fault '${pointless[0].name}' needs an append-only file, and ${without?.name} has none. Choose another fault or topology.`,
+      `--fault '${inapplicable[0].name}' needs an append-only file, and ${withoutAof?.name} has none. Choose another fault or topology.`,
     );
   }
   return {
     shapes,
-    faults: [...new Set(faults.filter((fault) => !pointless.includes(fault)).map(({ name }) => name))],
+    faults: [...new Set(faults.filter((fault) => !inapplicable.includes(fault)).map(({ name }) => name))],
     seeds: readSeeds(call.value('--seeds')),
     load: { rate: readRate(call.value('--load')), confirmed: call.has('--write-confirmed') },
   };

@@ -95,7 +95,7 @@ function observedSchedule(
     isSuspended,
     successAge: lastSuccess && ageText(lastSuccess, now),
     success: successfulPod && finalEventOf(successfulPod),
-    isOverdue: !isSuspended && seconds > (Schedule.parse(spec.schedule)?.lateAfter ?? Number.POSITIVE_INFINITY),
+    isOverdue: !isSuspended && seconds > (Schedule.parse(spec.schedule)?.overdueAfter ?? Number.POSITIVE_INFINITY),
     problem: problemOf(jobs, pods, now),
   };
 }
@@ -105,12 +105,12 @@ function observedSchedule(
  * Otherwise the result of the last finished Job is used.
  */
 function problemOf(jobs: readonly BackupJob[], pods: readonly Pod[], now: number): string | undefined {
-  const troubleOf = (job: BackupJob) => ownedBy(job, pods).flatMap((pod) => podFailure(pod, now) ?? [])[0];
-  const [blocked] = jobs.filter((job) => !outcomeOf(job)).flatMap((job) => troubleOf(job) ?? []);
+  const failureOf = (job: BackupJob) => ownedBy(job, pods).flatMap((pod) => podFailure(pod, now) ?? [])[0];
+  const [blocked] = jobs.filter((job) => !outcomeOf(job)).flatMap((job) => failureOf(job) ?? []);
   if (blocked !== undefined) return blocked;
   const last = jobs.find(outcomeOf);
   const outcome = last && outcomeOf(last);
-  return last && outcome?.type === 'Failed' ? failureText(outcome, troubleOf(last)) : undefined;
+  return last && outcome?.type === 'Failed' ? failureText(outcome, failureOf(last)) : undefined;
 }
 
 function podFailure(pod: Pod, now: number): string | undefined {
@@ -127,8 +127,8 @@ async function queryArchiver(pods: readonly Pod[], kubectl: Kubectl, options: Ru
   if (!pod) return { problem: 'The archiver has no pod.' };
   const { name } = pod.metadata;
   const command = ['exec', name, '-c', BACKUP_CONTAINER, '--', 'node', BACKUP_PROGRAM, 'archive-status'];
-  const { stdout, late } = await kubectl.attempt(command, options);
-  if (late) return { isSilent: true };
+  const { stdout, timedOut } = await kubectl.attempt(command, options);
+  if (timedOut) return { isSilent: true };
   const last = parseLog<BackupEvent>(stdout).at(-1);
   if (last?.event === 'archive-status') return last.status;
   return { problem: stuckReason(pod) ?? `Pod ${name} does not reply. A Secret or volume may be missing.` };

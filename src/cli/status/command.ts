@@ -34,20 +34,21 @@ export const status: Command = {
     { command: 'status production -n caches --json', meaning: 'for scripts' },
   ],
   failure: EXIT.unknown,
-  async run({ operands: [given], json, value, has }) {
+  async run({ operands: [operand], json, value, has }) {
     const { interruptible } = await import('../shared/interrupt.js');
     const timeout = parseTimeout(value('--timeout'));
     if (has('--all-namespaces')) {
-      if (given !== undefined || has('--watch') || value('--namespace') !== undefined) {
+      if (operand !== undefined || has('--watch') || value('--namespace') !== undefined) {
         throw new UsageError('-A lists all topologies once. It cannot be used with a name, --namespace or --watch.');
       }
       const { showAll } = await import('./all.js');
       return interruptible((signal) => showAll(value('--context'), { json, signal, timeout }));
     }
-    if (given === undefined) throw new UsageError("status needs a topology's file or name, or -A for all topologies.");
+    if (operand === undefined)
+      throw new UsageError("status needs a topology's file or name, or -A for all topologies.");
     const { targetOf } = await import('../shared/target.js');
     const { showStatus, watchStatus } = await import('./show.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     const show = has('--watch') ? watchStatus : showStatus;
     return interruptible((signal) => show(target, { json, signal, timeout }));
   },

@@ -60,8 +60,8 @@ export function evaluate(observation: Observation): Evaluation {
     ...sentinelFindings(sentinels, views, servers),
     ...(plan ? replicaFindings(servers, infos, master, plan, podOf) : []),
   ];
-  const named = servers.filter(({ role }) => role === 'master');
-  const masterPod = named.length === 1 ? named[0]?.pod : undefined;
+  const masters = servers.filter(({ role }) => role === 'master');
+  const masterPod = masters.length === 1 ? masters[0]?.pod : undefined;
   // Causes come before their symptoms.
   const findings = rootCauses([
     ...(objects ? objectFindings(topology, objects) : []),
@@ -125,8 +125,8 @@ function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
   const all = ({ servers, sentinels }: TopologyStatus['plan']) => [...servers, ...sentinels];
   return agents.map(({ pod, known }) => {
     if (!first || all(known.plan).join() === all(first).join()) return { pod, known };
-    const ours = new Map(all(known.plan).map((address, place) => [address, all(first)[place] ?? address]));
-    return { pod, known: renamed(known, ours) };
+    const translations = new Map(all(known.plan).map((address, place) => [address, all(first)[place] ?? address]));
+    return { pod, known: renamed(known, translations) };
   });
 }
 
@@ -200,11 +200,11 @@ function waitsOf({ name, agent }: ObservedPod): Wait[] {
   return Object.entries(waiting).flatMap(([part, wait]): Wait[] => {
     // The agent reports all waits of its decision logic under the key `server`. In a pod without a server, those waits
     // concern the Sentinel.
-    const decided = part === 'server';
-    const waiter = decided && known?.plan.hasServer === false ? 'sentinel' : part;
+    const isDecisionWait = part === 'server';
+    const waiter = isDecisionWait && known?.plan.hasServer === false ? 'sentinel' : part;
     if (!known) return [{ pod: name, process: waiter, reason: wait.reason }];
     // Decisions are timed with a clock that pauses while the agent is stalled. All other waits use real time.
-    const since = (decided ? known.now : known.realNow) - wait.since;
+    const since = (isDecisionWait ? known.now : known.realNow) - wait.since;
     return [{ pod: name, process: waiter, reason: wait.reason, seconds: Math.max(0, Math.round(since / 1000)) }];
   });
 }

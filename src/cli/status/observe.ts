@@ -186,8 +186,8 @@ async function runAgent<T>(
   options: RequestOptions,
 ): Promise<{ readonly value?: T; readonly error?: string }> {
   const command = ['exec', pod, '-c', 'agent', '--', ...AGENT, ...words];
-  const { code, stdout, stderr, late } = await kubectl.attempt(command, options);
-  if (late) return { error: `no reply in ${options.timeout / 1000} s` };
+  const { code, stdout, stderr, timedOut } = await kubectl.attempt(command, options);
+  if (timedOut) return { error: `no reply in ${options.timeout / 1000} s` };
   if (code !== 0) return { error: stderr.trim().split('\n').at(-1) || `exec exited with status ${code}` };
   try {
     return { value: parse(stdout) };

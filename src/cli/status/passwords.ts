@@ -15,7 +15,7 @@ export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
 }
 
 /** The passwords that are not stable on all pods, for example during a rotation. */
-export function changing(rows: readonly PasswordRow[]): PasswordRow[] {
+export function unstablePasswords(rows: readonly PasswordRow[]): PasswordRow[] {
   return rows.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
 }
 

@@ -1,6 +1,6 @@
 import type { Finding, Wait } from './evaluation.js';
 import type { ObservedPod, ObservedStatefulSet } from './observe.js';
-import { described } from './pod-problem.js';
+import { describePodProblem } from './pod-problem.js';
 import { componentSubject } from './root-causes.js';
 
 /** Reports why pods of servers and Sentinels are missing or cannot start. */
@@ -20,7 +20,7 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
     };
   }
   const broken = pods.flatMap(({ name, problem }) =>
-    problem && problem.kind !== 'not-ready' ? [{ pod: name, ...described(name, problem) }] : [],
+    problem && problem.kind !== 'not-ready' ? [{ pod: name, ...describePodProblem(name, problem) }] : [],
   );
   for (const { pods: names, first } of groupBy(broken, ({ message }) => message)) {
     yield {
@@ -53,7 +53,7 @@ export function* unexplainedPodFindings(pods: readonly ObservedPod[], waiting: r
   for (const { name, problem, silence, agent } of pods) {
     const about = [name];
     if (problem?.kind === 'not-ready') {
-      const { message, fix } = described(name, problem);
+      const { message, fix } = describePodProblem(name, problem);
       yield { kind: 'error', message: `Pod ${name} ${message}.`, fix, about, explains: about };
     }
     if (agent && !agent.known && !waiting.some(({ pod }) => pod === name)) {

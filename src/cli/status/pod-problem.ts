@@ -31,7 +31,10 @@ export function podProblem({ metadata, status }: Pod, ready: boolean): PodProble
 }
 
 /** Describes a pod's problem and its fix. `message` is the rest of a sentence that starts with `Pod NAME`. */
-export function described(name: string, problem: PodProblem): { readonly message: string; readonly fix: string } {
+export function describePodProblem(
+  name: string,
+  problem: PodProblem,
+): { readonly message: string; readonly fix: string } {
   const describe = `kubectl describe pod ${name}`;
   switch (problem.kind) {
     case 'stopping':

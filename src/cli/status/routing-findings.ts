@@ -6,7 +6,7 @@ import type { Service } from '../shared/switched-service.js';
 import type { Finding } from './evaluation.js';
 import { applyAgain, componentOf, severityOf } from './object-findings.js';
 import type { ObservedObjects } from './objects.js';
-import { described, isReady, podProblem } from './pod-problem.js';
+import { describePodProblem, isReady, podProblem } from './pod-problem.js';
 import { componentSubject, MISSING_WORKLOAD, NO_MASTER } from './root-causes.js';
 
 /** The results of one pod's test connections through the Services, or the reason why the tests could not run. */
@@ -29,7 +29,7 @@ export function* deploymentFindings({ found, pods }: ObservedObjects): Generator
     const isRunning = pod?.status?.phase === 'Running' && problem?.kind === 'not-ready';
     // The archiver reports why it is not ready, and the findings about backups include that reason.
     if (component === 'archive' && isRunning) continue;
-    const cause = problem && described(pod.metadata.name, problem);
+    const cause = problem && describePodProblem(pod.metadata.name, problem);
     const subject = [componentSubject(component)];
     yield {
       kind: severityOf([component]),
@@ -83,8 +83,8 @@ export function* connectionFindings(
   for (const { service, port, problem } of failed.filter((test) => test.master === undefined)) {
     const object = objects?.found.find(({ kind, metadata }) => kind === 'Service' && metadata.name === service);
     const component = (object as Service | undefined)?.spec.selector?.[COMPONENT];
-    const isOfOnePod = /-\d+$/.test(service);
-    if (isOfOnePod && port === RELAY_READ_PORT) {
+    const isPodService = /-\d+$/.test(service);
+    if (isPodService && port === RELAY_READ_PORT) {
       yield relayFinding(service, `${problem}`);
       continue;
     }
@@ -92,7 +92,7 @@ export function* connectionFindings(
       kind: 'error',
       message: `A new connection from ${seen.pod} to Service ${service}, port ${port}, failed: ${problem}.`,
       fix: `Check its ports and endpoints, and the NetworkPolicies: kubectl describe service/${service} && kubectl get networkpolicy`,
-      about: [service, ...(isOfOnePod ? [] : [componentSubject(component), master ?? NO_MASTER])],
+      about: [service, ...(isPodService ? [] : [componentSubject(component), master ?? NO_MASTER])],
       explains: [service],
     };
   }

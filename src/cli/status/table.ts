@@ -1,7 +1,7 @@
 import { alignColumns } from '../shared/print.js';
 import { colored } from '../shared/terminal.js';
 import type { Evaluation, Finding, PasswordRow, SentinelRow, ServerRow, StatusVerdict } from './evaluation.js';
-import { changing } from './passwords.js';
+import { unstablePasswords } from './passwords.js';
 import { isReceiving } from './receiving.js';
 
 const VERDICT_COLORS = {
@@ -17,7 +17,7 @@ const LABELS: Readonly<Record<StatusVerdict, string>> = {
   unknown: 'health unknown',
 };
 
-const MARKS: Readonly<Record<Finding['kind'], string>> = {
+const FINDING_LABELS: Readonly<Record<Finding['kind'], string>> = {
   error: 'error',
   degraded: 'degraded',
   unknown: 'unknown',
@@ -27,10 +27,10 @@ const MARKS: Readonly<Record<Finding['kind'], string>> = {
 /** Formats the status for a terminal. */
 export function evaluationText(evaluation: Evaluation): string {
   const { topology, verdict, certificateExpires, transfer, backups, servers, sentinels, findings } = evaluation;
-  const passwords = changing(evaluation.passwords);
-  const who = roleText(evaluation);
+  const passwords = unstablePasswords(evaluation.passwords);
+  const roleSummary = roleText(evaluation);
   return [
-    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], LABELS[verdict])}; ${who}`,
+    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], LABELS[verdict])}; ${roleSummary}`,
     ...(certificateExpires === undefined ? [] : [`the certificate expires on ${certificateExpires.slice(0, 10)}`]),
     ...(transfer === undefined ? [] : [transfer]),
     ...(evaluation.site ? [evaluation.site.text] : []),
@@ -40,7 +40,7 @@ export function evaluationText(evaluation: Evaluation): string {
     ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADERS, ...passwords.flatMap(passwordCells)])] : []),
     ...findings.flatMap(({ kind, message, fix }) => [
       '',
-      `${colored(kind === 'error' ? 'red' : 'yellow', MARKS[kind])}  ${message}`,
+      `${colored(kind === 'error' ? 'red' : 'yellow', FINDING_LABELS[kind])}  ${message}`,
       `  to fix: ${fix}`,
     ]),
   ].join('\n');

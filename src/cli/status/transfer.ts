@@ -26,7 +26,7 @@ export async function observeTransfer(
   kubectl: Kubectl,
   options: RunOptions,
 ): Promise<ObservedTransfer | undefined> {
-  const ask: Query = async (...command) => {
+  const query: Query = async (...command) => {
     const { code, stdout, stderr } = await kubectl.attempt(command, options);
     if (code === 0) return { isReply: true, line: stdout.split('\n')[0] ?? '' };
     return { isReply: false, line: stderr.trim().split('\n').at(-1) || 'no reply' };
@@ -34,9 +34,9 @@ export async function observeTransfer(
   const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
   const newestFirst = items.toSorted((a, b) => created(b).localeCompare(created(a)));
   const restore = newestFirst.find(({ spec }) => spec.containers?.some(({ command }) => command?.includes('restore')));
-  if (restore && restore.status?.phase !== 'Succeeded') return queryRestore(restore, ask);
+  if (restore && restore.status?.phase !== 'Succeeded') return queryRestore(restore, query);
   const mover = newestFirst.find(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover');
-  return mover && queryMover(mover.metadata.name, ask);
+  return mover && queryMover(mover.metadata.name, query);
 }
 
 /** Reports a stalled migration or restore. It is only a warning, because the topology's servers are not affected. */
@@ -49,19 +49,19 @@ export function* transferFindings(seen: ObservedTransfer | undefined): Generator
   };
 }
 
-async function queryMover(pod: string, ask: Query): Promise<ObservedTransfer> {
-  const { line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(STATUS));
+async function queryMover(pod: string, query: Query): Promise<ObservedTransfer> {
+  const { line } = await query('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(STATUS));
   const event = parseLogLine<MoverEvent>(line);
   if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod };
   return { pod, phase: 'waiting', text: line };
 }
 
 /** Reads the progress of a restore from the last event in its pod's log, because a Job has no status endpoint. */
-async function queryRestore({ metadata: { name: pod }, status }: Pod, ask: Query): Promise<ObservedTransfer> {
-  const { isReply: isAnswer, line } = await ask('logs', pod, '-c', 'backup', '--tail=1');
+async function queryRestore({ metadata: { name: pod }, status }: Pod, query: Query): Promise<ObservedTransfer> {
+  const { isReply, line } = await query('logs', pod, '-c', 'backup', '--tail=1');
   const last = parseLogLine<BackupEvent>(line);
   const message = last?.message ?? line;
-  const isHeldUp = !isAnswer || status?.phase === 'Failed' || last?.event === 'waiting';
+  const isStalled = !isReply || status?.phase === 'Failed' || last?.event === 'waiting';
   const text = `the backup is not restored yet, so clients cannot write${message === '' ? '' : `; last message: ${message}`}`;
-  return { pod, phase: isHeldUp ? 'waiting' : 'copying', text };
+  return { pod, phase: isStalled ? 'waiting' : 'copying', text };
 }

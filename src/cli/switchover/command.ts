@@ -24,12 +24,12 @@ export const switchover: Command = {
     { command: 'switchover production', meaning: "before maintenance on the master's node" },
     { command: 'switchover production --to production-2', meaning: 'to a specific pod; safe to repeat' },
   ],
-  async run({ operands: [given = ''], json, value }) {
+  async run({ operands: [operand = ''], json, value }) {
     const { targetOf } = await import('../shared/target.js');
     const { print, printJson } = await import('../shared/print.js');
     const { runSwitchover } = await import('./run.js');
     const { withProgress } = await import('../shared/progress.js');
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     const result = await withProgress(json, () => runSwitchover(target, value('--to')));
     const { from, master, writesPausedMs } = result;
     if (json) printJson(result);

@@ -19,10 +19,10 @@ export interface SwitchoverSummary {
  * @throws Error if the switchover was refused or aborted, or if its result is unknown
  */
 export async function runSwitchover(
-  { name, kubectl: place }: Target,
+  { name, kubectl: kubectlProps }: Target,
   to: string | undefined,
 ): Promise<SwitchoverSummary> {
-  const kubectl = new Kubectl(place);
+  const kubectl = new Kubectl(kubectlProps);
   const pods = await observeRunning(name, kubectl);
   const servers = pods.filter(({ component }) => component === 'server');
   const target = to === undefined ? undefined : findPod(servers, to).name;

@@ -77,8 +77,8 @@ export const synth: Command = {
       if (json) printJson({ apiVersion: 'v1', kind: 'List', items });
       else printBytes(encode(items));
     } else {
-      const { outputFormatOf: formOf } = await import('./forms/index.js');
-      await write(built, { files, output, form: formOf(format, split, VERSION), json });
+      const { outputFormatOf } = await import('./forms/index.js');
+      await write(built, { files, output, outputFormat: outputFormatOf(format, split, VERSION), json });
     }
     printWarnings(built);
     for (const warning of imageWarnings(built, today())) process.stderr.write(`${warning}\n`);
@@ -89,20 +89,23 @@ export const synth: Command = {
 interface WriteRequest {
   readonly files: readonly string[];
   readonly output: string | undefined;
-  readonly form: OutputFormat;
+  readonly outputFormat: OutputFormat;
   readonly json: boolean;
 }
 
 /** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
-async function write(built: readonly ManifestFile[], { files, output, form, json }: WriteRequest): Promise<void> {
+async function write(
+  built: readonly ManifestFile[],
+  { files, output, outputFormat, json }: WriteRequest,
+): Promise<void> {
   const { CHARTS, DIST } = await import('../shared/charts.js');
-  const { reviewed } = await import('../diff/reviewed.js');
+  const { readManifestTexts } = await import('../diff/reviewed.js');
   const { writeFolders } = await import('./write.js');
-  const before = built.map(({ id }) => reviewed(join(output ?? DIST, id)));
+  const before = built.map(({ id }) => readManifestTexts(join(output ?? DIST, id)));
   const folders = built.map((manifest) => ({
     name: manifest.id,
     source: manifest.source,
-    files: form(manifest).map(({ path, bytes }) => ({ path: join(dirname(manifest.id), path), bytes })),
+    files: outputFormat(manifest).map(({ path, bytes }) => ({ path: join(dirname(manifest.id), path), bytes })),
   }));
   const written = writeFolders(folders, { output, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
   if (json) printJson({ files: written });

@@ -20,7 +20,7 @@ export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';
 /** The age at which a staging folder is deleted as the leftover of a killed `synth`. No run takes this long. */
-const HOUR_MS = 3_600_000;
+const STAGING_MAX_AGE_MS = 3_600_000;
 
 /**
  * Updates the files of an output folder as a transaction.
@@ -124,17 +124,17 @@ export class Output {
 
   /** Backs up a file and returns a function that restores its previous state. */
   private backUp(file: string): () => void {
-    const place = join(this.folder, file);
+    const target = join(this.folder, file);
     const backup = join(this.staging, `${file}.before`);
-    if (!statSync(place, { throwIfNoEntry: false })) return () => rmSync(place, { force: true });
+    if (!statSync(target, { throwIfNoEntry: false })) return () => rmSync(target, { force: true });
     mkdirSync(dirname(backup), { recursive: true });
     try {
-      linkSync(place, backup);
+      linkSync(target, backup);
     } catch {
       // Some file systems do not support hard links.
-      copyFileSync(place, backup);
+      copyFileSync(target, backup);
     }
-    return () => renameSync(backup, place);
+    return () => renameSync(backup, target);
   }
 }
 
@@ -182,7 +182,8 @@ function removeLeftovers(folder: string): void {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (!stats) continue;
     const owner = Number.parseInt(name.slice(STAGING.length), 10);
-    if (!isAlive(owner) || Date.now() - stats.mtimeMs > HOUR_MS) rmSync(path, { recursive: true, force: true });
+    if (!isAlive(owner) || Date.now() - stats.mtimeMs > STAGING_MAX_AGE_MS)
+      rmSync(path, { recursive: true, force: true });
   }
 }
 

@@ -40,17 +40,17 @@ export interface WrittenFolder {
  * @throws Error if a file cannot be written, or if a topology with volumes appears to have been renamed
  */
 export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
-  const [shown = DIST, ...further] = targets(output);
+  const [shown = DIST, ...others] = targets(output);
   const outputs: Output[] = [];
   // Install a signal handler, so that Ctrl-C cannot leave partial output. It runs only after this synchronous work.
   const release = onExit(() => {});
   try {
-    for (const folder of [shown, ...further]) outputs.push(openOutput(folder));
+    for (const folder of [shown, ...others]) outputs.push(openOutput(folder));
     const written = folders.map(({ name, files }): WrittenFolder => {
       const changes = files.map(({ path, bytes }) => outputs.map((each) => each.add(path, bytes))[0] ?? 'new');
       return { name, path: join(shown, name), change: changeOfAll(changes) };
     });
-    const begun = folders.filter((_, index) => written[index]?.change === 'new').map(({ source }) => source);
+    const newSources = folders.filter((_, index) => written[index]?.change === 'new').map(({ source }) => source);
     const names = folders.map(({ name }) => name);
     const [removed = []] = outputs.map((each) =>
       each.removeOthers([...names, ...(prune ? writtenIds(each.folder) : [])]),
@@ -59,7 +59,7 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
     for (const name of removed) {
       const gone = { name, path: join(shown, name), change: 'removed' } as const;
       const hadVolumes = withVolumes.some((file) => file.startsWith(join(name, '/')));
-      if (hadVolumes && begun.length > 0) throw new Error(renamed(gone, begun));
+      if (hadVolumes && newSources.length > 0) throw new Error(renamed(gone, newSources));
       written.push(hadVolumes ? { ...gone, hadVolumes } : gone);
     }
     // dist/ is committed last, so that it is unchanged if another folder fails.
@@ -77,9 +77,9 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
  * Returns the error message for a likely rename: a topology with volumes is removed while another is added. The new
  * topology would start empty, and GitOps pruning would delete the old topology.
  */
-function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, begun: readonly string[]): string {
-  return `${path} would be removed while ${begun.join(', ')} is new. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.
-  To keep '${name}' and its data, set 'name: ${basename(name)}' in ${begun.length === 1 ? begun[0] : 'the file that was renamed'}
+function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSources: readonly string[]): string {
+  return `${path} would be removed while ${newSources.join(', ')} is new. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.
+  To keep '${name}' and its data, set 'name: ${basename(name)}' in ${newSources.length === 1 ? newSources[0] : 'the file that was renamed'}
   If its file only moved to another folder, move ${path} too, and update the path in your GitOps tool
   To remove '${name}', delete ${path} and run synth again`;
 }

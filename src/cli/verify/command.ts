@@ -28,14 +28,14 @@ export const verify: Command = {
     { command: 'verify production -n caches --json', meaning: 'print only the report' },
   ],
   failure: EXIT.unknown,
-  async run({ operands: [given = ''], json, value, has }) {
+  async run({ operands: [operand = ''], json, value, has }) {
     const { targetOf } = await import('../shared/target.js');
     const { verifyInCluster } = await import('./run.js');
     const { interruptible } = await import('../shared/interrupt.js');
-    const { colored: coloured } = await import('../shared/terminal.js');
+    const { colored } = await import('../shared/terminal.js');
     const { Progress } = await import('../shared/progress.js');
     const timeout = parseTimeout(value('--timeout'));
-    const target = targetOf(given, value('--namespace'), value('--context'));
+    const target = targetOf(operand, value('--namespace'), value('--context'));
     const progress = new Progress({ live: json ? false : undefined });
     const line = json ? () => {} : progress.print;
     const { exitCode, report, why, job } = await interruptible((signal) =>
@@ -48,7 +48,7 @@ export const verify: Command = {
       const { topology, verdict, checks, milliseconds } = report;
       const seconds = (milliseconds / 1000).toFixed(1);
       print(
-        `${topology}: ${coloured(color[verdict], verdict)}, ${checks.length} check${checks.length === 1 ? '' : 's'} in ${seconds} s`,
+        `${topology}: ${colored(color[verdict], verdict)}, ${checks.length} check${checks.length === 1 ? '' : 's'} in ${seconds} s`,
       );
     } else {
       print(`${target.name}: health unknown: ${why}`);

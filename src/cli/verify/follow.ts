@@ -4,7 +4,7 @@ import { checkVersion, parseLogLine } from '../../contract/log.js';
 import type { VerificationEvent, VerificationReport } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
-import { described, podProblem } from '../status/pod-problem.js';
+import { describePodProblem, podProblem } from '../status/pod-problem.js';
 import { RUN_LABEL } from './job.js';
 
 const JOB_POLL_MS = 1000;
@@ -93,7 +93,7 @@ export class JobLogFollower {
     const problem = podProblem(found, true);
     return {
       phase: 'waiting',
-      why: `The pod ${problem ? described(found.metadata.name, problem).message : 'is starting'}.`,
+      why: `The pod ${problem ? describePodProblem(found.metadata.name, problem).message : 'is starting'}.`,
     };
   }
 }

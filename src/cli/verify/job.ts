@@ -72,7 +72,7 @@ export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4
   const { apiVersion, kind, metadata } = job;
   const { selector: _, manualSelector: __, ...spec } = job.spec as JobSpec;
   const name = `${new Names(topology).verification}-${id}`;
-  const ofRun = { [RUN_LABEL]: name };
+  const runLabel = { [RUN_LABEL]: name };
   const kept = withoutController(spec.template.metadata?.labels);
   return {
     apiVersion,
@@ -80,9 +80,9 @@ export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4
     metadata: {
       name,
       namespace: metadata.namespace,
-      labels: { ...withoutController(metadata.labels), ...ofRun },
+      labels: { ...withoutController(metadata.labels), ...runLabel },
     },
-    spec: { ...spec, template: { ...spec.template, metadata: { labels: { ...kept, ...ofRun } } } },
+    spec: { ...spec, template: { ...spec.template, metadata: { labels: { ...kept, ...runLabel } } } },
   };
 }
 

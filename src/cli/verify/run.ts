@@ -42,19 +42,19 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
   if (failed.length > 0) return reportOf(target.name, startedAt, failed);
   const run = anotherRun(options.timeout === undefined ? job : withReadyTimeout(job, timeout), target.name);
   const missing = await missingOf(needs, kubectl, options.signal);
-  const made = [run, ...missing];
+  const created = [run, ...missing];
   const name = run.metadata.name;
   try {
     options.signal.throwIfAborted();
     const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...missing, run] });
     // Ctrl-C must not interrupt this, or it would be unknown whether the objects were created.
-    await kubectl.run(['create', '-f', '-'], { stdin: list, undisturbed: true });
+    await kubectl.run(['create', '-f', '-'], { stdin: list, uninterruptible: true });
     options.line(`created job/${name}`);
     const { report, why } = await new JobLogFollower(kubectl, name, options).follow();
-    if (options.keep) made.length = 0;
+    if (options.keep) created.length = 0;
     return { job: name, exitCode: report?.exitCode ?? EXIT.unknown, report, why };
   } finally {
-    if (made.length > 0) await remove(made, kubectl);
+    if (created.length > 0) await remove(created, kubectl);
   }
 }
 
@@ -93,8 +93,8 @@ async function missingOf(needs: readonly KubeObject[], kubectl: Kubectl, signal:
   if (needs.length === 0) return [];
   const found = await kubectl.run(['get', ...needs.map(reference), '--ignore-not-found', '-o', 'name'], { signal });
   // Strip the API group, as in `networkpolicy.networking.k8s.io/NAME`.
-  const there = found.split('\n').map((line) => line.replace(/^([^./]+)[^/]*\//, '$1/'));
-  return needs.filter((object) => !there.includes(reference(object)));
+  const existing = found.split('\n').map((line) => line.replace(/^([^./]+)[^/]*\//, '$1/'));
+  return needs.filter((object) => !existing.includes(reference(object)));
 }
 
 function reference({ kind, metadata }: KubeObject): string {
@@ -102,5 +102,7 @@ function reference({ kind, metadata }: KubeObject): string {
 }
 
 async function remove(objects: readonly KubeObject[], kubectl: Kubectl): Promise<void> {
-  await kubectl.run(['delete', ...objects.map(reference), '--ignore-not-found', '--wait=false'], { undisturbed: true });
+  await kubectl.run(['delete', ...objects.map(reference), '--ignore-not-found', '--wait=false'], {
+    uninterruptible: true,
+  });
 }

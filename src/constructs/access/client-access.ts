@@ -67,20 +67,21 @@ export class ClientAccess {
 
   /** Adds the proxy sidecar, unless the workload already has it. */
   private addSidecar(workload: BindableWorkload, { sidecar, caSecret }: BindOptions): void {
-    const choices = { caSecret, ...(sidecar === true ? {} : sidecar) };
-    const spec = this.sidecar.container(choices);
+    const sidecarOptions = { caSecret, ...(sidecar === true ? {} : sidecar) };
+    const spec = this.sidecar.container(sidecarOptions);
     if (workload.initContainers.some(({ name }) => name === spec.name)) return;
     this.copyConfig(workload);
-    const place = `${podPathOf(workload)}/initContainers/${workload.initContainers.length}`;
+    const pointer = `${podPathOf(workload)}/initContainers/${workload.initContainers.length}`;
     const container = workload.addInitContainer({ name: spec.name, image: spec.image });
-    for (const { mount, volume } of this.sidecar.mounts(choices)) {
+    for (const { mount, volume } of this.sidecar.mounts(sidecarOptions)) {
       container.mount(mount.mountPath, this.volumeOf(volume), { readOnly: true });
     }
     // Versions of cdk8s-plus that predate native sidecars drop `restartPolicy`, even from JSON patches. The placeholder
     // container is therefore replaced after rendering.
     const object = objectOf(workload);
-    const made = object.toJson.bind(object);
-    object.toJson = () => JsonPatch.apply(made(), JsonPatch.replace(place, JSON.parse(JSON.stringify(spec))));
+    const originalToJson = object.toJson.bind(object);
+    object.toJson = () =>
+      JsonPatch.apply(originalToJson(), JsonPatch.replace(pointer, JSON.parse(JSON.stringify(spec))));
     for (const [key, value] of Object.entries(this.sidecar.annotations)) workload.podMetadata.addAnnotation(key, value);
   }
 

@@ -137,7 +137,7 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
     ...(hasUsers && { users: users.map((user) => ({ name: user.name, password: user.secret })) }),
     password: hasUsers ? undefined : keyOf(servers),
     sentinelPassword: hasUsers ? undefined : keyOf(sentinels),
-    tls: settings.tls?.isSpoken ? tlsFacts(name, settings.tls) : undefined,
+    tls: settings.tls?.isInUse ? tlsFacts(name, settings.tls) : undefined,
     waitReplicas: settings.profile?.values.holdsReplies ? 0 : settings.minReplicasToWrite,
   };
 }

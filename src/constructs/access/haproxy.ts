@@ -44,6 +44,6 @@ export function resolvers(...more: readonly string[]): string[] {
     'parse-resolv-conf',
     ...more,
     'hold valid 30s',
-    ...['nx', 'timeout', 'refused', 'other'].map((answer) => `hold ${answer} ${MAX_TIMEOUT}`),
+    ...['nx', 'timeout', 'refused', 'other'].map((status) => `hold ${status} ${MAX_TIMEOUT}`),
   ];
 }

@@ -151,7 +151,7 @@ function containerOf(props: ProxiesProps): ContainerSpec {
     httpGet: { path, port: 'status' },
     ...times,
   });
-  const leave = props.grace - PRE_STOP_SECONDS - Math.ceil(EXIT_RESERVE_SECONDS / 2);
+  const drainSeconds = props.grace - PRE_STOP_SECONDS - Math.ceil(EXIT_RESERVE_SECONDS / 2);
   return {
     name: 'haproxy',
     image: props.image,
@@ -171,7 +171,9 @@ function containerOf(props: ProxiesProps): ContainerSpec {
     ],
     resources: resourcesSpec(props.resources),
     lifecycle: {
-      preStop: { exec: { command: ['/bin/sh', `${PROXY_DIR}/drain.sh`, String(PRE_STOP_SECONDS), String(leave)] } },
+      preStop: {
+        exec: { command: ['/bin/sh', `${PROXY_DIR}/drain.sh`, String(PRE_STOP_SECONDS), String(drainSeconds)] },
+      },
     },
     // A new proxy gets no clients until it has found a server. After that, it stays ready even without a master,
     // because the kubelet would notice a new master later than the proxy does.

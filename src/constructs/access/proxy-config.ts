@@ -199,10 +199,10 @@ export class ProxyConfig {
    * ensures that an agent restart does not mark its server as down.
    */
   private get failures(): number {
-    const further = Math.round(
+    const extraChecks = Math.round(
       (this.props.downAfterMs - CHECK_TIMEOUT_MS) / (FAST_CHECK_INTERVAL_MS + CHECK_INTERVAL_MS),
     );
-    return Math.min(Math.max(1 + further, MIN_FAILURES), MAX_FAILURES);
+    return Math.min(Math.max(1 + extraChecks, MIN_FAILURES), MAX_FAILURES);
   }
 
   private status(): string[] {

@@ -35,8 +35,8 @@ const PORTS = {
 /** Returns the ports of each server's Service. */
 export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof PORTS)[] {
   const { fence, holdsReplies } = profile.values;
-  const ofRelay = holdsReplies ? (['read', 'drain'] as const) : [];
-  if (fence) return ['server', 'role', 'front', 'agent', 'master', 'members', ...ofRelay];
+  const relayPorts = holdsReplies ? (['read', 'drain'] as const) : [];
+  if (fence) return ['server', 'role', 'front', 'agent', 'master', 'members', ...relayPorts];
   return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent'];
 }
 
@@ -133,7 +133,7 @@ export function addService(
   component: Component,
   pods: Component,
 ): void {
-  const { annotations, nodePort, ...choices } = props.service;
+  const { annotations, nodePort, ...options } = props.service;
   const own = metadata(props, props.name, component);
   addObject(
     scope,
@@ -142,7 +142,7 @@ export function addService(
     annotations ? { ...own, annotations: { ...own.annotations, ...annotations } } : own,
     {
       spec: {
-        ...choices,
+        ...options,
         selector: selector(props.topology, pods),
         ports: [nodePort === undefined ? port : { ...port, nodePort }],
       },

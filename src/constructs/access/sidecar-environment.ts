@@ -15,14 +15,14 @@ export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}
     prefix,
     user,
   );
-  const ofSentinels = [`${prefix}_SENTINELS`, `${prefix}_MASTER_NAME`];
+  const sentinelVariables = [`${prefix}_SENTINELS`, `${prefix}_MASTER_NAME`];
   return {
     secrets,
     variables: {
       [`${prefix}_HOST`]: '127.0.0.1',
       [`${prefix}_PORT`]: String(port),
       [`${prefix}_READ_PORT`]: String(readPort),
-      ...Object.fromEntries(Object.entries(variables).filter(([name]) => !ofSentinels.includes(name))),
+      ...Object.fromEntries(Object.entries(variables).filter(([name]) => !sentinelVariables.includes(name))),
     },
   };
 }
@@ -34,7 +34,7 @@ export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}
 export function sidecarUrl(facts: ClientFacts, options: BindOptions): [string, { value: string }] {
   const { prefix = 'REDIS', passwordInEnvironment } = options;
   const user = userOf(facts, options.user);
-  const isKnown = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
-  const login = isKnown ? `${user?.name ?? ''}:$(${prefix}_PASSWORD)@` : '';
+  const hasPassword = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
+  const login = hasPassword ? `${user?.name ?? ''}:$(${prefix}_PASSWORD)@` : '';
   return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(optionsOf(options.sidecar) ?? {}).port}` }];
 }

@@ -106,7 +106,7 @@ export class Sidecar {
       READ_PORT: String(readPort),
       CLIENTS: String(maxClientsOf(memory)),
     };
-    const where: EnvVar =
+    const namespaceVariable: EnvVar =
       namespace === undefined
         ? { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } }
         : { name: 'NAMESPACE', value: namespace };
@@ -115,7 +115,7 @@ export class Sidecar {
       image: images.haproxy,
       restartPolicy: 'Always' as const,
       command: ['haproxy', '-db', '-f', `${PROXY_DIR}/sidecar.cfg`],
-      env: [where, ...variables({ ...values })],
+      env: [namespaceVariable, ...variables({ ...values })],
       resources: resourcesSpec({
         requests: { cpu: '5m', memory: Size.mebibytes(16) },
         limits: { memory },
@@ -137,7 +137,7 @@ export class Sidecar {
     const { tls } = this.facts;
     this.assertCertificate(options, tls?.clients);
     const config = { configMap: { name: this.configMapName } };
-    const ofSecret = (secretName: string, items: Readonly<Record<string, string>>) => ({
+    const secretSource = (secretName: string, items: Readonly<Record<string, string>>) => ({
       secret: { secretName, items: Object.entries(items).map(([key, path]) => ({ key, path })) },
     });
     const { ca, certificate, key } = TLS_FILES;
@@ -147,8 +147,8 @@ export class Sidecar {
         ? [
             this.mount(
               '-ca',
-              beside(SIDECAR_TLS_DIRS.ca),
-              ofSecret(nameOf(options.caSecret) ?? tls.ca.name, { [tls.ca.key]: ca }),
+              siblingDir(SIDECAR_TLS_DIRS.ca),
+              secretSource(nameOf(options.caSecret) ?? tls.ca.name, { [tls.ca.key]: ca }),
             ),
           ]
         : []),
@@ -156,8 +156,8 @@ export class Sidecar {
         ? [
             this.mount(
               '-certificate',
-              beside(SIDECAR_TLS_DIRS.certificate),
-              ofSecret(nameOf(options.certificate), { 'tls.crt': certificate, 'tls.key': key }),
+              siblingDir(SIDECAR_TLS_DIRS.certificate),
+              secretSource(nameOf(options.certificate), { 'tls.crt': certificate, 'tls.key': key }),
             ),
           ]
         : []),
@@ -209,6 +209,6 @@ function maxClientsOf(memory: Size): number {
   return Math.floor((bytes(memory) - PROGRAM_BYTES) / CLIENT_BYTES);
 }
 
-function beside(folder: string): string {
+function siblingDir(folder: string): string {
   return PROXY_DIR.replace(/[^/]+$/, folder);
 }

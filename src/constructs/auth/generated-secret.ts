@@ -18,7 +18,7 @@ export interface GeneratedSecretPartProps extends PartProps {
   readonly secretName: string;
   readonly secretKey: string;
   /** Additional keys, each of which gets its own random password. @default - none */
-  readonly furtherKeys?: readonly string[];
+  readonly additionalKeys?: readonly string[];
   /** The number of characters in each password. @default 43 - 258 bits */
   readonly length?: number;
   /** An image with Node.js 20 or newer. */
@@ -60,7 +60,7 @@ export class GeneratedSecret extends Construct {
 }
 
 function template(props: GeneratedSecretPartProps, account: string, config: readonly string[]) {
-  const { secretKey, furtherKeys = [] } = props;
+  const { secretKey, additionalKeys = [] } = props;
   return podTemplate({
     ...props,
     component: 'secret',
@@ -76,7 +76,7 @@ function template(props: GeneratedSecretPartProps, account: string, config: read
         env: [
           { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
           { name: 'SECRET_NAME', value: props.secretName },
-          { name: 'SECRET_KEY', value: [secretKey, ...furtherKeys].join(' ') },
+          { name: 'SECRET_KEY', value: [secretKey, ...additionalKeys].join(' ') },
           { name: 'PASSWORD_LENGTH', value: String(props.length ?? 43) },
           { name: 'ACCOUNT_DIR', value: ACCOUNT_DIR },
           { name: 'LABELS', value: JSON.stringify({ ...props.labels, ...labels(props.topology, 'secret') }) },

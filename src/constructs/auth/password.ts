@@ -32,7 +32,7 @@ export class Password extends Construct {
     if (!servers) return;
     const { source } = props.auth;
     const { name, key } = servers;
-    const further = props.listed.flatMap(({ secret }) => (secret.name === name ? secret.key : []));
+    const userKeys = props.listed.flatMap(({ secret }) => (secret.name === name ? secret.key : []));
     switch (source.kind) {
       case 'none':
       case 'secret':
@@ -40,12 +40,12 @@ export class Password extends Construct {
       case 'literal':
         addObject(this, 'Resource', 'Secret', metadata(props, name, 'secret'), {
           type: 'Opaque',
-          stringData: Object.fromEntries([key, ...further].map((each) => [each, source.password])),
+          stringData: Object.fromEntries([key, ...userKeys].map((each) => [each, source.password])),
         });
         break;
       case 'external':
         addObject(this, 'Resource', 'ExternalSecret', metadata(props, name, 'secret'), {
-          spec: externalSecret(source, name, key, further),
+          spec: externalSecret(source, name, key, userKeys),
         });
         break;
       case 'generated':
@@ -53,7 +53,7 @@ export class Password extends Construct {
           ...props,
           secretName: name,
           secretKey: key,
-          furtherKeys: further,
+          additionalKeys: userKeys,
           length: source.length,
           image: source.image ?? props.image,
         });
@@ -86,10 +86,10 @@ export function secretsOf(topology: string, { source, sentinels }: Auth): Secret
  * provides the Secret, it is mounted as optional, so that the pods can start and log that it is missing.
  */
 function secretOf(topology: string, source: AuthSource): SecretKey | undefined {
-  const ofTopology = new Names(topology).secret;
+  const defaultName = new Names(topology).secret;
   if (source.kind === 'none') return undefined;
-  if (source.kind === 'secret') return { name: source.name ?? ofTopology, key: source.key, optional: true };
-  return { name: ofTopology, key: 'password', optional: false };
+  if (source.kind === 'secret') return { name: source.name ?? defaultName, key: source.key, optional: true };
+  return { name: defaultName, key: 'password', optional: false };
 }
 
 /**
@@ -100,7 +100,7 @@ function externalSecret(
   source: Extract<AuthSource, { kind: 'external' }>,
   name: string,
   key: string,
-  further: readonly string[],
+  userKeys: readonly string[],
 ) {
   const { store, remoteKey, property, refreshInterval } = source;
   const remoteRef = (from: string | undefined) => ({
@@ -118,7 +118,7 @@ function externalSecret(
       { secretKey: key, remoteRef: remoteRef(property) },
       // Each user's password comes from the same entry in the secret store, from the property that has the name of the
       // user's Secret key.
-      ...further.map((each) => ({ secretKey: each, remoteRef: remoteRef(each) })),
+      ...userKeys.map((each) => ({ secretKey: each, remoteRef: remoteRef(each) })),
     ],
   };
 }

@@ -78,9 +78,9 @@ export class Backups extends Construct {
   }
 
   private addServiceAccount(props: BackupsProps): void {
-    const place = [props.backup, props.restore].find((one) => one && one.serviceAccount?.name === undefined);
-    if (!place) return;
-    const annotations = place.serviceAccount?.annotations;
+    const location = [props.backup, props.restore].find((one) => one && one.serviceAccount?.name === undefined);
+    if (!location) return;
+    const annotations = location.serviceAccount?.annotations;
     const annotated = annotations ? { ...props, annotations: { ...props.annotations, ...annotations } } : props;
     const account = metadata(annotated, new Names(props.topology).backup, 'backup');
     addObject(this, 'ServiceAccount', 'ServiceAccount', account, { automountServiceAccountToken: false });

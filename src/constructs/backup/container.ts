@@ -72,7 +72,7 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
 /** The container that runs one command of the backup program. */
 export function backupContainer(
   props: BackupPodProps,
-  place: BackupLocation,
+  location: BackupLocation,
   command: string,
   { env, mounts }: Omit<TopologyAccess, 'volumes'>,
 ): ContainerSpec {
@@ -82,7 +82,7 @@ export function backupContainer(
     command: ['node', '--max-old-space-size=256', BACKUP_PROGRAM, command],
     env: [
       { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-      ...variables({ FOLDER: place.folder, RCLONE_SOCKET }),
+      ...variables({ FOLDER: location.folder, RCLONE_SOCKET }),
       ...env,
     ],
     resources: resourcesSpec(props.resources),
@@ -93,14 +93,14 @@ export function backupContainer(
 }
 
 /** The parts of a pod template that all pods of the backup program share. */
-export function backupPod(props: BackupPodProps, place: BackupLocation, volumes: readonly Volume[]) {
+export function backupPod(props: BackupPodProps, location: BackupLocation, volumes: readonly Volume[]) {
   return {
     ...props,
     user: NODE_USER,
     grace: 10,
-    serviceAccount: place.serviceAccount?.name ?? new Names(props.topology).backup,
-    podLabels: { ...place.serviceAccount?.podLabels, ...props.clientLabels },
-    sidecars: [rcloneSidecar(props.images.rclone, place, props)],
-    volumes: [configMapsVolume('program', props.program), ...volumes, ...rcloneVolumes(place, props)],
+    serviceAccount: location.serviceAccount?.name ?? new Names(props.topology).backup,
+    podLabels: { ...location.serviceAccount?.podLabels, ...props.clientLabels },
+    sidecars: [rcloneSidecar(props.images.rclone, location, props)],
+    volumes: [configMapsVolume('program', props.program), ...volumes, ...rcloneVolumes(location, props)],
   } satisfies Partial<PodTemplateProps>;
 }

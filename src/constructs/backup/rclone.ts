@@ -26,7 +26,7 @@ const RESOURCES: ContainerResources = {
 };
 
 /** The rclone sidecar. It is the only container that mounts the bucket's credentials. */
-export function rcloneSidecar(image: string, place: BackupLocation, props: PartProps): ContainerSpec {
+export function rcloneSidecar(image: string, location: BackupLocation, props: PartProps): ContainerSpec {
   return {
     name: 'rclone',
     image,
@@ -37,27 +37,31 @@ export function rcloneSidecar(image: string, place: BackupLocation, props: PartP
     volumeMounts: [
       { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
       RCLONE_SOCKET_MOUNT,
-      ...(secretOf(place, props) === undefined ? [] : [{ name: 'rclone', mountPath: CONFIG_DIR, readOnly: true }]),
-      ...(place.claim === undefined ? [] : [{ name: 'backups', mountPath: CLAIM_DIR }]),
+      ...(secretOf(location, props) === undefined ? [] : [{ name: 'rclone', mountPath: CONFIG_DIR, readOnly: true }]),
+      ...(location.claim === undefined ? [] : [{ name: 'backups', mountPath: CLAIM_DIR }]),
     ],
   };
 }
 
 /** The sidecar's volumes. The whole Secret is mounted, so `rclone.conf` can refer to other keys such as a key file. */
-export function rcloneVolumes(place: BackupLocation, props: PartProps): Volume[] {
-  const secretName = secretOf(place, props);
+export function rcloneVolumes(location: BackupLocation, props: PartProps): Volume[] {
+  const secretName = secretOf(location, props);
   return [
     { name: RCLONE_SOCKET_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
     ...(secretName === undefined
       ? []
       : [{ name: 'rclone', secret: { secretName, defaultMode: secretMode(props.pod) } }]),
-    ...(place.claim === undefined ? [] : [{ name: 'backups', persistentVolumeClaim: { claimName: place.claim } }]),
+    ...(location.claim === undefined
+      ? []
+      : [{ name: 'backups', persistentVolumeClaim: { claimName: location.claim } }]),
   ];
 }
 
 /** Returns the NetworkPolicy egress targets that rclone needs to reach these backup locations. */
-export function bucketEgress(places: readonly (BackupLocation | undefined)[]): EgressTarget[] {
-  const remotes = places.flatMap((place) => (place && (place.claim === undefined || place.egress) ? [place] : []));
+export function bucketEgress(locations: readonly (BackupLocation | undefined)[]): EgressTarget[] {
+  const remotes = locations.flatMap((location) =>
+    location && (location.claim === undefined || location.egress) ? [location] : [],
+  );
   if (remotes.some(({ egress }) => egress === undefined)) return ['anything'];
   return [...new Set(remotes.flatMap(({ egress = [] }) => egress))];
 }

@@ -33,10 +33,10 @@ export interface RestoreTestProps extends BackupPodProps {
  * Returns the template of a pod that restores a backup into a disposable server. The pod has no password. It contacts
  * the topology only to ask the agents for the ID of the installation whose backups it should test.
  */
-export function restoreTestTemplate(props: RestoreTestProps, place: BackupLocation): PodTemplate {
+export function restoreTestTemplate(props: RestoreTestProps, location: BackupLocation): PodTemplate {
   const { server, servers = [] } = props;
   const env = variables({ AGENTS: servers.map((host) => `${host}:${AGENT_PORT}`).join(','), SERVER_PORT: REDIS_PORT });
-  const pod = backupPod({ ...props, clientLabels: {} }, place, [
+  const pod = backupPod({ ...props, clientLabels: {} }, location, [
     { name: 'config', configMap: { name: server.config } },
     // A dump is no larger than the data in memory.
     { name: 'dump', emptyDir: { sizeLimit: server.memory.asString() } },
@@ -47,7 +47,7 @@ export function restoreTestTemplate(props: RestoreTestProps, place: BackupLocati
     user: REDIS_USER,
     restartPolicy: 'Never',
     sidecars: [...pod.sidecars, serverContainer(server)],
-    containers: [backupContainer(props, place, 'test', { env, mounts: [] })],
+    containers: [backupContainer(props, location, 'test', { env, mounts: [] })],
   });
 }
 

@@ -117,11 +117,11 @@ function toProps(value: unknown, path: string): unknown {
 }
 
 /**
- * Copies the fields that are in `PATCHED_FIELDS` or marked by `verbatim()` from `given` to `rendered`. Throws if
- * `rendered` lacks any other field of `given`.
+ * Copies the fields that are in `PATCHED_FIELDS` or marked by `verbatim()` from `source` to `rendered`. Throws if
+ * `rendered` lacks any other field of `source`.
  */
-function patch(rendered: Record<string, unknown>, given: object, parent: string, kind: string): void {
-  for (const [key, value] of Object.entries(given)) {
+function patch(rendered: Record<string, unknown>, source: object, parent: string, kind: string): void {
+  for (const [key, value] of Object.entries(source)) {
     if (value === undefined || value === rendered[key]) continue;
     const path = `${parent}.${key}`;
     const isNested = Array.isArray(value) || isPlainObject(value);

@@ -53,14 +53,14 @@ export interface PodSetProps extends PartProps {
   /** The PVC of each pod. @default - no PVC; the `data` volume is deleted with the pod */
   readonly storage?: Storage;
   /** The size limit of the `data` volume if it is an emptyDir. */
-  readonly scratch: Size;
+  readonly emptyDirSize: Size;
   readonly container: ContainerSpec;
   /** The native sidecars. They start in this order before the main container, and stop in reverse order after it. */
   readonly sidecars: readonly ContainerSpec[];
   /** Additional regular containers. The main container starts even if they do not. @default - none */
-  readonly beside?: readonly ContainerSpec[];
-  /** The volumes that only the `beside` containers need. @default - none */
-  readonly besideVolumes?: readonly Volume[];
+  readonly extraContainers?: readonly ContainerSpec[];
+  /** The volumes that only the `extraContainers` containers need. @default - none */
+  readonly extraVolumes?: readonly Volume[];
 }
 
 /**
@@ -87,7 +87,7 @@ export class PodSet extends Construct {
           ...props,
           user: REDIS_USER,
           grace: props.pod?.terminationGracePeriod?.toSeconds() ?? GRACE_SECONDS,
-          containers: [props.container, ...(props.beside ?? [])],
+          containers: [props.container, ...(props.extraContainers ?? [])],
           volumes: volumes(props),
         }),
         volumeClaimTemplates: storage && [claim(storage, matchLabels)],
@@ -117,8 +117,8 @@ function volumes(props: PodSetProps): Volume[] {
     // The mount is optional, so that the agent can start and report a missing certificate.
     ...tlsVolume(VOLUMES.tls, props.tls, props, true),
     { name: VOLUMES.run, emptyDir: { medium: 'Memory', sizeLimit: '16Mi' } },
-    ...(props.besideVolumes ?? []),
-    ...(props.storage ? [] : [{ name: VOLUMES.data, emptyDir: { sizeLimit: props.scratch.asString() } }]),
+    ...(props.extraVolumes ?? []),
+    ...(props.storage ? [] : [{ name: VOLUMES.data, emptyDir: { sizeLimit: props.emptyDirSize.asString() } }]),
   ];
 }
 

@@ -86,7 +86,7 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
   const matchLabels = selector(topology, component);
   const term = { topologyKey: HOST, labelSelector: { matchLabels } };
   const isRequired = spread.nodes === Spread.REQUIRED && !spreadByRevision;
-  const apart = (topologyKey: string, choice: Spread) => ({
+  const spreadConstraint = (topologyKey: string, choice: Spread) => ({
     maxSkew: 1,
     topologyKey,
     // Unless spreading is required, the pods must also be schedulable in a cluster with one zone or none.
@@ -102,7 +102,10 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
         ? { requiredDuringSchedulingIgnoredDuringExecution: [term] }
         : { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: term }] },
     },
-    topologySpreadConstraints: [...(spreadByRevision ? [apart(HOST, spread.nodes)] : []), apart(ZONE, spread.zones)],
+    topologySpreadConstraints: [
+      ...(spreadByRevision ? [spreadConstraint(HOST, spread.nodes)] : []),
+      spreadConstraint(ZONE, spread.zones),
+    ],
   };
 }
 

@@ -49,7 +49,7 @@ export class Schedule {
    * The age, in seconds, at which the last successful run counts as too old. It is the longest time between two runs,
    * plus two hours for retries and for scheduling the pod.
    */
-  get lateAfter(): number {
+  get overdueAfter(): number {
     return this.longestGap + 2 * 3600;
   }
 }

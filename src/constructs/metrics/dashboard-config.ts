@@ -30,13 +30,13 @@ export const GRAFANA_LABEL = { grafana_dashboard: '1' };
 export class DashboardConfig extends Construct {
   constructor(scope: Construct, id: string, props: DashboardConfigProps) {
     super(scope, id);
-    const { topology, labels, annotations, dashboard: choices, monitored, hasAlerts } = props;
+    const { topology, labels, annotations, dashboard: options, monitored, hasAlerts } = props;
     const name = new Names(topology).dashboard;
     const own = metadata(
       {
         ...props,
-        labels: { ...labels, ...GRAFANA_LABEL, ...choices.labels },
-        annotations: annotations || choices.annotations ? { ...annotations, ...choices.annotations } : undefined,
+        labels: { ...labels, ...GRAFANA_LABEL, ...options.labels },
+        annotations: annotations || options.annotations ? { ...annotations, ...options.annotations } : undefined,
       },
       name,
     );

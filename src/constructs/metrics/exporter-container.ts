@@ -43,9 +43,9 @@ export interface ExporterProps extends Omit<ExporterContainerOptions, 'sentinels
 }
 
 /** Returns the exporter's container, and the volume in which the agent writes its passwords. */
-export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'beside' | 'besideVolumes'> {
+export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraContainers' | 'extraVolumes'> {
   const passwords: Volume = { name: VOLUMES.exporter, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } };
-  return { beside: [exporterContainer(props)], besideVolumes: props.withPassword ? [passwords] : [] };
+  return { extraContainers: [exporterContainer(props)], extraVolumes: props.withPassword ? [passwords] : [] };
 }
 
 /**

@@ -43,7 +43,7 @@ export interface MonitoredTopology {
    * The ages in seconds at which the last backup and the last restore test are overdue. Undefined if there are no
    * backups.
    */
-  readonly backup?: { readonly lateAfter: number; readonly testLateAfter?: number };
+  readonly backup?: { readonly overdueAfter: number; readonly testOverdueAfter?: number };
   /** The scrape interval, in seconds. */
   readonly interval: number;
 }
@@ -51,11 +51,11 @@ export interface MonitoredTopology {
 /** Returns the PromQL label selector for the topology's series, with any additional labels. */
 export function selectorOf(
   { topology, namespace, isShared }: MonitoredTopology,
-  further: Readonly<Record<string, string>> = {},
+  extraLabels: Readonly<Record<string, string>> = {},
 ): string {
   // The shared dashboard selects one topology by variables, and the shared rules select all.
   const isAny = isShared && namespace === undefined;
-  const labels = { ...(namespace !== undefined && { namespace }), ...(!isAny && { topology }), ...further };
+  const labels = { ...(namespace !== undefined && { namespace }), ...(!isAny && { topology }), ...extraLabels };
   const pairs = Object.entries(labels).map(([name, value]) => `${name}="${value}"`);
   return `{${[...(isAny ? ['topology!=""'] : []), ...pairs].join(', ')}}`;
 }
@@ -64,7 +64,7 @@ export function selectorOf(
 export class SeriesSelectors {
   constructor(
     private readonly monitored: MonitoredTopology,
-    private readonly further: Readonly<Record<string, string>> = {},
+    private readonly extraLabels: Readonly<Record<string, string>> = {},
   ) {}
 
   /** Selects an agent's metric. The name omits the prefix `redis_sentinel_agent_`. */
@@ -74,6 +74,6 @@ export class SeriesSelectors {
 
   /** Selects a metric by its full name. */
   other(name: string, labels: Readonly<Record<string, string>> = {}): string {
-    return `${name}${selectorOf(this.monitored, { ...this.further, ...labels })}`;
+    return `${name}${selectorOf(this.monitored, { ...this.extraLabels, ...labels })}`;
   }
 }

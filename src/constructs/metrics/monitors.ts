@@ -48,14 +48,14 @@ export class Monitors extends Construct {
     const name = new Names(topology).metrics(component);
     const matchLabels = selector(topology, component);
     const own = metadata({ ...props, labels: { ...props.labels, ...monitor.labels } }, name, component);
-    const read = endpoints.map((endpoint) => monitored(endpoint, props));
+    const monitorEndpoints = endpoints.map((endpoint) => monitored(endpoint, props));
     if (monitor.kind === 'PodMonitor') {
-      const spec = { selector: { matchLabels }, podMetricsEndpoints: read };
+      const spec = { selector: { matchLabels }, podMetricsEndpoints: monitorEndpoints };
       addObject(this, `${component}-monitor`, 'PodMonitor', own, { spec });
       return;
     }
-    const marks = { [MARK]: name };
-    const service = metadata({ ...props, labels: { ...props.labels, ...marks } }, name, component);
+    const metricsLabels = { [METRICS_LABEL]: name };
+    const service = metadata({ ...props, labels: { ...props.labels, ...metricsLabels } }, name, component);
     addObject(this, `${component}-service`, 'Service', service, {
       spec: {
         clusterIP: 'None',
@@ -66,7 +66,7 @@ export class Monitors extends Construct {
     });
     addObject(this, `${component}-monitor`, 'ServiceMonitor', own, {
       // Argo CD overwrites the instance label of the Service, so the monitor must not select by it.
-      spec: { selector: { matchLabels: { [TOPOLOGY]: topology, ...marks } }, endpoints: read },
+      spec: { selector: { matchLabels: { [TOPOLOGY]: topology, ...metricsLabels } }, endpoints: monitorEndpoints },
     });
   }
 }
@@ -75,7 +75,7 @@ export class Monitors extends Construct {
  * The label that distinguishes a metrics Service from the other Services of the same pods, so that each pod is scraped
  * once.
  */
-const MARK = 'redis-sentinel.cdk8s.io/metrics';
+const METRICS_LABEL = 'redis-sentinel.cdk8s.io/metrics';
 
 /** Returns the Service ports for these endpoints, without duplicates. */
 function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {

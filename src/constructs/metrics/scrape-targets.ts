@@ -83,15 +83,20 @@ export interface MembersProps {
 /** Returns the endpoints of the server and Sentinel pods. */
 export function memberTargets(props: MembersProps): ScrapeTarget[] {
   const { hasSeparateSentinels, exporter, hasGateway } = props;
-  const ofServer = exporter ? [SERVER_ENDPOINT] : [];
-  const ofGateway = hasGateway ? [GATEWAY_ENDPOINT] : [];
+  const serverEndpoints = exporter ? [SERVER_ENDPOINT] : [];
+  const gatewayEndpoints = hasGateway ? [GATEWAY_ENDPOINT] : [];
   if (!hasSeparateSentinels) {
-    const ofSentinel = exporter?.sentinels ? [colocatedSentinelEndpoint(props)] : [];
-    return [{ component: 'server', endpoints: [AGENT_ENDPOINT, ...ofServer, ...ofGateway, ...ofSentinel] }];
+    const sentinelEndpoints = exporter?.sentinels ? [colocatedSentinelEndpoint(props)] : [];
+    return [
+      {
+        component: 'server',
+        endpoints: [AGENT_ENDPOINT, ...serverEndpoints, ...gatewayEndpoints, ...sentinelEndpoints],
+      },
+    ];
   }
-  const ofSentinel = exporter?.sentinels ? [SENTINEL_ENDPOINT] : [];
+  const sentinelEndpoints = exporter?.sentinels ? [SENTINEL_ENDPOINT] : [];
   return [
-    { component: 'server', endpoints: [AGENT_ENDPOINT, ...ofServer] },
-    { component: 'sentinel', endpoints: [AGENT_ENDPOINT, ...ofGateway, ...ofSentinel] },
+    { component: 'server', endpoints: [AGENT_ENDPOINT, ...serverEndpoints] },
+    { component: 'sentinel', endpoints: [AGENT_ENDPOINT, ...gatewayEndpoints, ...sentinelEndpoints] },
   ];
 }

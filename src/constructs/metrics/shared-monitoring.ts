@@ -48,7 +48,7 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   masterProxies: true,
   hasMover: true,
   hasGateway: true,
-  backup: { lateAfter: 0, testLateAfter: 0 },
+  backup: { overdueAfter: 0, testOverdueAfter: 0 },
   interval: 30,
 };
 

@@ -23,8 +23,8 @@ const THRESHOLDS = {
   no_eviction: ({ evicts }) => (evicts ? undefined : 1),
   append_only: ({ appendOnly }) => (appendOnly ? 1 : undefined),
   snapshots: ({ snapshots }) => (snapshots ? 1 : undefined),
-  backup_age_seconds: ({ backup }) => backup?.lateAfter,
-  restore_test_age_seconds: ({ backup }) => backup?.testLateAfter,
+  backup_age_seconds: ({ backup }) => backup?.overdueAfter,
+  restore_test_age_seconds: ({ backup }) => backup?.testOverdueAfter,
 } satisfies Record<string, (monitored: MonitoredTopology) => number | undefined>;
 
 export type ThresholdName = keyof typeof THRESHOLDS;

@@ -92,8 +92,8 @@ function labelsFor({ server, sentinels }: ExternalRedis): Labels {
 function containerOf(props: FeederProps, kind: FeederKind): ContainerSpec {
   const { external } = props;
   const { component, statusPort, ports = [] } = kind;
-  const mount = (name: string, mountPath: string, isThere: boolean) =>
-    isThere ? [{ name, mountPath, readOnly: true }] : [];
+  const mount = (name: string, mountPath: string, isPresent: boolean) =>
+    isPresent ? [{ name, mountPath, readOnly: true }] : [];
   return {
     name: component,
     image: props.image,

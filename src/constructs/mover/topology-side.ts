@@ -64,8 +64,8 @@ export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
 }
 
 export function topologyMounts({ secrets, tls }: TopologySide): NonNullable<ContainerSpec['volumeMounts']> {
-  const mount = (name: string, mountPath: string, isThere: boolean) =>
-    isThere ? [{ name, mountPath, readOnly: true }] : [];
+  const mount = (name: string, mountPath: string, isPresent: boolean) =>
+    isPresent ? [{ name, mountPath, readOnly: true }] : [];
   return [
     ...mount('password', AUTH_DIR, secrets.servers !== undefined),
     ...mount('sentinel-password', SENTINEL_AUTH_DIR, hasSeparateSentinelSecret(secrets)),

@@ -49,8 +49,8 @@ export function mapping<P extends object>(entries: EntriesOf<P>, example: string
 
 /** Returns a hint for a value that should have been a mapping, or an empty string. */
 function hintOf(known: AnyEntries, input: unknown): string {
-  const glued = typeof input === 'string' ? withSpace(input) : undefined;
-  if (glued !== undefined) return `. ${glued}`;
+  const missingSpaceHint = typeof input === 'string' ? withSpace(input) : undefined;
+  if (missingSpaceHint !== undefined) return `. ${missingSpaceHint}`;
   const canBeEmpty = Object.values(known).every(({ required }) => !required);
   return input === null && canBeEmpty ? '. Write {} after the colon to use the defaults.' : '';
 }
@@ -66,13 +66,13 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
   const values: Record<string, unknown> = {};
   const tooShallow = keysOfEmptyMappings(entries, input);
   for (const [key, kind] of Object.entries(entries)) {
-    const there = at.at(key);
+    const child = at.at(key);
     if ([...tooShallow.values()].includes(key)) continue;
     if (Object.hasOwn(input, key)) {
-      const value = there.valid(() => kind.read(input[key], there));
+      const value = child.valid(() => kind.read(input[key], child));
       if (value !== undefined) values[key] = value;
     } else if (kind.required) {
-      there.error(`is required. Add it, as in ${example}`);
+      child.error(`is required. Add it, as in ${example}`);
     }
   }
   const known = Object.keys(entries);
@@ -105,12 +105,12 @@ function keysOfEmptyMappings(
 }
 
 function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
-  const glued = withSpace(key);
-  const exact = glued ?? at.foreign;
-  const meant = exact === undefined ? nearest(key, known) : undefined;
-  const foreign = exact ?? (meant === undefined ? (at.elsewhere ?? at.foreignAnywhere) : undefined);
+  const missingSpaceHint = withSpace(key);
+  const exact = missingSpaceHint ?? at.foreign;
+  const suggestion = exact === undefined ? nearest(key, known) : undefined;
+  const foreign = exact ?? (suggestion === undefined ? (at.elsewhere ?? at.foreignAnywhere) : undefined);
   if (foreign !== undefined) at.unknown(`is unknown here. ${foreign}`);
-  else if (meant) at.unknown(`is unknown here; did you mean '${meant}'?`);
+  else if (suggestion) at.unknown(`is unknown here; did you mean '${suggestion}'?`);
   else at.unknown(`is unknown here. The valid keys are ${known.join(', ')}.`);
 }
 
@@ -125,35 +125,35 @@ function schemaOf(entries: AnyEntries): JsonSchema {
   };
 }
 
-/** Returns a schema that accepts a keyword (a key of `bare`) or a YAML mapping that matches `further`. */
+/** Returns a schema that accepts a keyword (a key of `keywords`) or a YAML mapping that matches `nested`. */
 export function either<T>(
-  bare: Readonly<Record<string, T>>,
-  further: Mapping<T> | Alternatives<T>,
+  keywords: Readonly<Record<string, T>>,
+  nested: Mapping<T> | Alternatives<T>,
 ): Mapping<T> | Alternatives<T> {
-  const choices = Object.keys(bare);
-  const allowed = anyOf([...choices, ...shapesOf(further)]);
+  const choices = Object.keys(keywords);
+  const allowed = anyOf([...choices, ...shapesOf(nested)]);
   const isFlag = choices.includes('true');
   return {
-    ...further,
-    example: choices[0] ?? further.example,
-    schema: () => ({ anyOf: [{ enum: isFlag ? [true, false] : choices }, further.schema()] }),
+    ...nested,
+    example: choices[0] ?? nested.example,
+    schema: () => ({ anyOf: [{ enum: isFlag ? [true, false] : choices }, nested.schema()] }),
     read(input, at) {
       if (isMapping(input))
-        return 'alternatives' in further ? further.choose(input, at, choices) : further.read(input, at);
+        return 'alternatives' in nested ? nested.choose(input, at, choices) : nested.read(input, at);
       const typed = typeof input === 'string' || typeof input === 'boolean' ? String(input) : undefined;
       const matches =
-        typed !== undefined && Object.hasOwn(bare, typed) && typeof input === (isFlag ? 'boolean' : 'string');
-      if (matches) return bare[typed];
-      const meant = typed === undefined ? undefined : nearest(typed, choices);
-      const hint = meant && meant !== typed ? `; did you mean ${meant}?` : '';
+        typed !== undefined && Object.hasOwn(keywords, typed) && typeof input === (isFlag ? 'boolean' : 'string');
+      if (matches) return keywords[typed];
+      const suggestion = typed === undefined ? undefined : nearest(typed, choices);
+      const hint = suggestion && suggestion !== typed ? `; did you mean ${suggestion}?` : '';
       return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
     },
   };
 }
 
-function shapesOf(further: Mapping<unknown> | Alternatives<unknown>): string[] {
-  if ('alternatives' in further) return further.alternatives.map((way) => `{ ${way}: … }`);
-  const [first = ''] = Object.keys(further.entries);
+function shapesOf(nested: Mapping<unknown> | Alternatives<unknown>): string[] {
+  if ('alternatives' in nested) return nested.alternatives.map((alternative) => `{ ${alternative}: … }`);
+  const [first = ''] = Object.keys(nested.entries);
   return [`{ ${first}: … }`];
 }
 
@@ -172,27 +172,27 @@ export interface Alternatives<T> extends ValueKind<T> {
   readonly alternatives: readonly string[];
   readonly entries: AnyEntries;
   /**
-   * Parses the input like `read`. `bare` lists the keywords that are allowed instead of a mapping, for the error
+   * Parses the input like `read`. `keywords` lists the keywords that are allowed instead of a mapping, for the error
    * message.
    */
-  choose(input: unknown, at: ReadContext, bare: readonly string[]): T | undefined;
+  choose(input: unknown, at: ReadContext, keywords: readonly string[]): T | undefined;
 }
 
 /**
  * Returns the schema of a mapping with exactly one of several alternative keys. Unlike a union, it reports only the
  * errors of the chosen alternative.
- * @param holding the alternative keys
- * @param besides the keys that may accompany any alternative
+ * @param alternativeEntries the alternative keys
+ * @param commonEntries the keys that may accompany any alternative
  */
 export function alternatives<W extends object, B extends object, T>(
-  holding: EntriesOf<W>,
-  besides: EntriesOf<B>,
-  make: (way: Partial<W>, besides: B) => T,
+  alternativeEntries: EntriesOf<W>,
+  commonEntries: EntriesOf<B>,
+  make: (alternative: Partial<W>, commonEntries: B) => T,
 ): Alternatives<T> {
-  const each = holding as AnyEntries;
-  const further = besides as AnyEntries;
+  const each = alternativeEntries as AnyEntries;
+  const nested = commonEntries as AnyEntries;
   const names = Object.keys(each);
-  const choose = (input: unknown, at: ReadContext, bare: readonly string[]): T | undefined => {
+  const choose = (input: unknown, at: ReadContext, keywords: readonly string[]): T | undefined => {
     const keys = isMapping(input) ? Object.keys(input) : [];
     const chosen = keys.filter((key) => Object.hasOwn(each, key));
     const name = chosen[0];
@@ -203,22 +203,22 @@ export function alternatives<W extends object, B extends object, T>(
     }
     if (!isMapping(input) || name === undefined || chosen.length > 1) {
       const typed = typeof input === 'string' ? input : keys.join();
-      const meant = chosen.length > 0 ? undefined : nearest(typed, names);
-      const hint = meant && meant !== typed ? `; did you mean ${meant}?` : '';
-      const allowed = anyOf([...bare, ...names.map((way) => `{ ${way}: … }`)]);
+      const suggestion = chosen.length > 0 ? undefined : nearest(typed, names);
+      const hint = suggestion && suggestion !== typed ? `; did you mean ${suggestion}?` : '';
+      const allowed = anyOf([...keywords, ...names.map((alternative) => `{ ${alternative}: … }`)]);
       return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
     }
     return at.valid(() => {
-      const values = readEntries({ [name]: each[name] as ValueKind<unknown>, ...further }, input, at, name);
+      const values = readEntries({ [name]: each[name] as ValueKind<unknown>, ...nested }, input, at, name);
       return make(values as Partial<W>, values as B);
     });
   };
   return {
     alternatives: names,
-    entries: { ...each, ...further },
+    entries: { ...each, ...nested },
     example: `{ ${names[0]}: ${each[names[0] ?? '']?.example} }`,
     schema: () => ({
-      ...schemaOf({ ...each, ...further }),
+      ...schemaOf({ ...each, ...nested }),
       oneOf: names.map((name) => ({ required: [name] })),
     }),
     choose,

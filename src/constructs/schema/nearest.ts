@@ -6,24 +6,24 @@ export function nearest(typed: string, known: readonly string[]): string | undef
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const name of known) {
-    const distance = editDistance(plain(typed), plain(name));
+    const distance = editDistance(normalize(typed), normalize(name));
     if (distance < bestDistance) {
       best = name;
       bestDistance = distance;
     }
   }
-  const isSlip = best !== undefined && bestDistance <= Math.max(1, Math.floor(best.length / 3));
+  const isTypo = best !== undefined && bestDistance <= Math.max(1, Math.floor(best.length / 3));
   // At least one character must match, so that `-x` is not corrected to `-o`.
-  return isSlip && bestDistance < plain(typed).length ? best : undefined;
+  return isTypo && bestDistance < normalize(typed).length ? best : undefined;
 }
 
 /** Whether two keys are equal apart from case, hyphens, underscores and spaces. */
 export function sameKey(a: string, b: string): boolean {
-  return plain(a) === plain(b);
+  return normalize(a) === normalize(b);
 }
 
 /** Normalizes a name, so that `down-after`, `down_after` and `DownAfter` all match `downAfter`. */
-function plain(name: string): string {
+function normalize(name: string): string {
   return name.slice(0, 64).toLowerCase().replaceAll(/[-_ ]/g, '');
 }
 

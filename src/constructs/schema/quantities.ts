@@ -21,7 +21,7 @@ export function duration(example: string): ValueKind<Duration> {
     example,
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(ms|s|m|h)$' }),
     read(input, at) {
-      if (typeof input === 'number') return at.error(bareTime(input, example));
+      if (typeof input === 'number') return at.error(missingUnitMessage(input, example));
       const [, amount = '', unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(typeof input === 'string' ? input : '') ?? [];
       return DURATIONS[unit]?.(Number(amount)) ?? at.error(`must be ${allowed}, got ${describeValue(input)}`);
     },
@@ -29,11 +29,11 @@ export function duration(example: string): ValueKind<Duration> {
 }
 
 /** Returns the error message for a duration without a unit. */
-function bareTime(input: number, example: string): string {
+function missingUnitMessage(input: number, example: string): string {
   const must = `must have a unit, such as ${example}, got the bare number ${input}`;
   if (!Number.isSafeInteger(input) || input < MIN_MILLISECONDS) return must;
-  const meant = input % 1000 === 0 ? `${input / 1000}s` : `${input}ms`;
-  return `${must}. If you mean milliseconds, write ${meant}.`;
+  const suggestion = input % 1000 === 0 ? `${input / 1000}s` : `${input}ms`;
+  return `${must}. If you mean milliseconds, write ${suggestion}.`;
 }
 
 /** The number of bytes in each Kubernetes unit. */
@@ -101,8 +101,8 @@ export function cpu(): ValueKind<string> {
     example: '100m',
     schema: () => ({ type: ['string', 'number'], pattern: '^(\\d+m|\\d+(\\.\\d{1,3})?)$' }),
     read(input, at) {
-      const given = typeof input === 'number' ? String(input) : input;
-      if (typeof given === 'string' && /^(\d+m|\d+(\.\d{1,3})?)$/.test(given)) return given;
+      const text = typeof input === 'number' ? String(input) : input;
+      if (typeof text === 'string' && /^(\d+m|\d+(\.\d{1,3})?)$/.test(text)) return text;
       return at.error(`must be a CPU quantity such as 100m (0.1 CPU) or 2, got ${describeValue(input)}`);
     },
   };

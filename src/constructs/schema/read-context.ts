@@ -4,7 +4,7 @@ export type Path = readonly (string | number)[];
 export interface ReadError {
   readonly path: Path;
   /** Whether the error is in the key instead of its value. */
-  readonly ofKey: boolean;
+  readonly isInKey: boolean;
   /** The error text, such as `must be a list`. The key's name is put in front of it. */
   readonly message: string;
 }
@@ -26,13 +26,13 @@ export interface HintSources {
 
 /** A position in the input that is being read. All positions add their errors to one shared list. */
 export class ReadContext {
-  static begin(background: HintSources = {}): ReadContext {
-    return new ReadContext([], background);
+  static begin(hints: HintSources = {}): ReadContext {
+    return new ReadContext([], hints);
   }
 
   private constructor(
-    readonly faults: ReadError[],
-    private readonly background: HintSources,
+    readonly errors: ReadError[],
+    private readonly hints: HintSources,
     private readonly parent?: ReadContext,
     private readonly key: string | number = '',
   ) {}
@@ -43,41 +43,41 @@ export class ReadContext {
 
   /** The value at this position as it was written in the file. */
   get typed(): string | undefined {
-    return this.background.typed?.(this.path);
+    return this.hints.typed?.(this.path);
   }
 
   /** Advice for the error message, if the key at this position belongs to another Redis Helm chart or operator. */
   get foreign(): string | undefined {
-    return this.background.foreign?.(this.path);
+    return this.hints.foreign?.(this.path);
   }
 
   /** Advice for the error message, if the key at this position is valid elsewhere in a topology file. */
   get elsewhere(): string | undefined {
-    return this.background.elsewhere?.(this.path);
+    return this.hints.elsewhere?.(this.path);
   }
 
   get foreignAnywhere(): string | undefined {
-    return this.background.foreignAnywhere?.(this.path);
+    return this.hints.foreignAnywhere?.(this.path);
   }
 
   at(key: string | number): ReadContext {
-    return new ReadContext(this.faults, this.background, this, key);
+    return new ReadContext(this.errors, this.hints, this, key);
   }
 
   /** Records an error in the value. Returns undefined, so that a parser can write `return at.error(…)`. */
   error(message: string): undefined {
-    this.faults.push({ path: this.path, ofKey: false, message });
+    this.errors.push({ path: this.path, isInKey: false, message });
   }
 
   /** Records an error in the key itself, such as an unknown key. Returns undefined, like `error()`. */
   unknown(message: string): undefined {
-    this.faults.push({ path: this.path, ofKey: true, message });
+    this.errors.push({ path: this.path, isInKey: true, message });
   }
 
   /** Returns the result of `read`, or undefined if it recorded an error. */
   valid<T>(read: () => T | undefined): T | undefined {
-    const before = this.faults.length;
+    const before = this.errors.length;
     const value = read();
-    return this.faults.length > before ? undefined : value;
+    return this.errors.length > before ? undefined : value;
   }
 }

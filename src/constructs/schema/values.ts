@@ -8,9 +8,9 @@ export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
     schema: () => ({ enum: choices }),
     read(input, at) {
       if (choices.includes(input as T)) return input as T;
-      const meant = typeof input === 'string' ? nearest(input, choices) : undefined;
+      const suggestion = typeof input === 'string' ? nearest(input, choices) : undefined;
       return at.error(
-        `must be ${anyOf(choices)}, got ${describeValue(input)}${meant ? `; did you mean ${meant}?` : ''}`,
+        `must be ${anyOf(choices)}, got ${describeValue(input)}${suggestion ? `; did you mean ${suggestion}?` : ''}`,
       );
     },
   };

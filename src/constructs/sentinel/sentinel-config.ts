@@ -17,7 +17,7 @@ export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' 
    * The TLS settings. If TLS is in use, host names are announced, so that clients can verify certificates.
    * @default - addresses are announced
    */
-  readonly tls?: { readonly isSpoken: boolean };
+  readonly tls?: { readonly isInUse: boolean };
 }
 
 /**
@@ -50,7 +50,7 @@ export class SentinelConfig {
     // A certificate contains host names, not the Services' addresses. The names resolve through the container's
     // /etc/hosts.
     const { tls } = this.props;
-    if (tls?.isSpoken) return ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes'];
+    if (tls?.isInUse) return ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes'];
     // Clients do not use TLS yet, but other pods may already announce host names.
     if (tls) return ['sentinel resolve-hostnames yes'];
     // Only IP addresses are used. With host names, a DNS outage would block every failover.

@@ -29,7 +29,7 @@ export class SentinelSet extends Construct {
       name: names.sentinels,
       component: 'sentinel',
       headless: names.sentinelsHeadless,
-      scratch: Size.mebibytes(100),
+      emptyDirSize: Size.mebibytes(100),
       container: engineContainer('sentinel', props),
       sidecars: [
         agentContainer(props, { parts: 'sentinel', writesExporterPasswords: exporter !== undefined && withPassword }),

@@ -165,8 +165,8 @@ export function memoryForData(data: number, replicationBacklog?: number): number
 }
 
 /** Returns the memory of a server that is full of data, but has no replicas and does not fork. */
-export function dataMemory(memory: number, given?: number): Size {
-  const { maxmemory, process } = memoryBudget(memory, { maxmemory: given });
+export function dataMemory(memory: number, explicitMaxmemory?: number): Size {
+  const { maxmemory, process } = memoryBudget(memory, { maxmemory: explicitMaxmemory });
   return Size.mebibytes(Math.ceil((maxmemory + process) / MIB));
 }
 
@@ -220,8 +220,8 @@ export interface ClientLimits {
 
 export function clientLimits({ clients }: MemoryBudget, engine: Engine): ClientLimits {
   const isOld = engine.kind === 'redis' && !engine.isAtLeast('8.0');
-  const stays = isOld ? CLIENT_BYTES_BEFORE_8 : CLIENT_BYTES;
-  const maxClients = Math.min(DEFAULT_MAX_CLIENTS, Math.floor(clients / stays));
+  const bytesPerClient = isOld ? CLIENT_BYTES_BEFORE_8 : CLIENT_BYTES;
+  const maxClients = Math.min(DEFAULT_MAX_CLIENTS, Math.floor(clients / bytesPerClient));
   const largestReply = Math.floor(clients / 2);
   return {
     atOnce: Math.min(maxClients, Math.floor(clients / NEW_CLIENT_BYTES)),

@@ -81,10 +81,10 @@ export class RedisConfig {
       ...this.replication(),
     ];
     const { kind, version } = this.props.engine;
-    const further = this.userDirectives();
-    const own = directives.filter(([name]) => !further.some(([other]) => other === name));
-    const taken = [...own, ...further].filter(([name]) => supports(name, kind, version));
-    return taken.map(([name, value]) => `${name} ${value}\n`).join('');
+    const custom = this.userDirectives();
+    const own = directives.filter(([name]) => !custom.some(([other]) => other === name));
+    const supported = [...own, ...custom].filter(([name]) => supports(name, kind, version));
+    return supported.map(([name, value]) => `${name} ${value}\n`).join('');
   }
 
   private userDirectives(): Directive[] {
@@ -119,7 +119,7 @@ export class RedisConfig {
 
   private memory(): Directive[] {
     const { maxmemory, clients } = this.budget;
-    const { maxClients, largestReply: largestAnswer, largestValue } = clientLimits(this.budget, this.props.engine);
+    const { maxClients, largestReply, largestValue } = clientLimits(this.budget, this.props.engine);
     return [
       ['maxmemory', maxmemory],
       ['maxmemory-policy', this.props.maxmemoryPolicy],
@@ -127,7 +127,7 @@ export class RedisConfig {
       // client may use at most half of the total, so that it is disconnected before others are.
       ['maxmemory-clients', clients],
       ['maxclients', maxClients],
-      ['client-output-buffer-limit', `normal ${largestAnswer} 0 0`],
+      ['client-output-buffer-limit', `normal ${largestReply} 0 0`],
       // A value that is too large to be read back is rejected when it is written.
       ['proto-max-bulk-len', largestValue],
       // Redis' defaults, reduced on a small server.

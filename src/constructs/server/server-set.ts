@@ -36,7 +36,7 @@ export class ServerSet extends Construct {
       component: 'server',
       headless: names.serversHeadless,
       // Even without persistence, a replica writes the dump of a full sync to disk.
-      scratch: resources.redis.limits.memory,
+      emptyDirSize: resources.redis.limits.memory,
       container: engineContainer('redis', props),
       sidecars: [agent, ...gatewayContainers(props, parts), ...sentinels],
       ...(exporter && exporterParts({ ...exporter, target: 'redis', withSentinel, withPassword, withUser })),

@@ -120,7 +120,7 @@ export class Tls {
    * Whether clients and the topology's own components connect with TLS.
    * @internal
    */
-  get isSpoken(): boolean {
+  get isInUse(): boolean {
     return this.transition !== 'accept';
   }
 

@@ -20,7 +20,7 @@ export interface AclProps {
    * has all permissions on the servers.
    * @default false
    */
-  readonly isMoved?: boolean;
+  readonly hasMoverUser?: boolean;
   /** Whether the user `backup` is added. @default false */
   readonly isBackedUp?: boolean;
   /**
@@ -56,7 +56,7 @@ const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
  * and would silently drop every transaction with a command that the user may not run.
  */
 export function serverUsers(props: AclProps): string {
-  const { users, engine, verification, isMoved, isBackedUp } = props;
+  const { users, engine, verification, hasMoverUser, isBackedUp } = props;
   // The backup user reads all data through replication, and can write nothing.
   const backup = isBackedUp && { [BACKUP_USER]: commands('ping info role psync replconf') };
   if (!users) return lines({ ...backup });
@@ -87,7 +87,7 @@ export function serverUsers(props: AclProps): string {
       ),
     ],
     exporter: commands('ping info slowlog|get slowlog|len latency|latest latency|histogram client|setname'),
-    ...(isMoved && { mover: ['~*', '&*', '+@all'] }),
+    ...(hasMoverUser && { mover: ['~*', '&*', '+@all'] }),
     ...backup,
     ...(verification && {
       [VERIFICATION_USER]: [
@@ -109,15 +109,15 @@ export function serverUsers(props: AclProps): string {
  * They may not use `PUBLISH`, because a Sentinel trusts the messages that it receives that way.
  */
 export function sentinelUsers(props: AclProps): string {
-  const { users, verification, isMoved, isBackedUp } = props;
+  const { users, verification, hasMoverUser, isBackedUp } = props;
   const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
   if (!users) return lines({ ...backup });
-  const asking = commands(
+  const discoveryCommands = commands(
     'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
     'sentinel|master sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels sentinel|myid',
     'sentinel|ckquorum',
   );
-  const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...asking.slice(1)];
+  const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...discoveryCommands.slice(1)];
   return lines({
     default: [...defaultUser(props), '~*', '&*', '+@all'],
     agent: [
@@ -136,7 +136,7 @@ export function sentinelUsers(props: AclProps): string {
       'ping info client|setname sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels',
       'sentinel|ckquorum',
     ),
-    ...(isMoved && { mover: application }),
+    ...(hasMoverUser && { mover: application }),
     ...backup,
     ...(verification && {
       [VERIFICATION_USER]: [...application, ...(isSwitching(verification) ? ['+sentinel|failover'] : [])],
@@ -179,6 +179,6 @@ function commands(...names: readonly string[]): string[] {
 
 function lines(users: Readonly<Record<string, readonly string[]>>): string {
   return Object.entries(users)
-    .map(([name, rights]) => `user ${name} ${rights.join(' ')}\n`)
+    .map(([name, permissions]) => `user ${name} ${permissions.join(' ')}\n`)
     .join('');
 }

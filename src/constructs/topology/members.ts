@@ -73,11 +73,11 @@ export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
   const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
   const { users, defaultUser = 'closed' } = auth;
   // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
-  const isMoved = (migrateFrom ?? migrateTo ?? restore ?? backup ?? settings.standbyOf) !== undefined;
+  const hasMoverUser = (migrateFrom ?? migrateTo ?? restore ?? backup ?? settings.standbyOf) !== undefined;
   const isBackedUp = hasBackupUser(settings);
   if (!users && !isBackedUp) return undefined;
   const { holdsReplies } = settings.profile.values;
-  return { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp, holdsReplies };
+  return { users, defaultUser, engine: engine.kind, verification, hasMoverUser, isBackedUp, holdsReplies };
 }
 
 /**

@@ -33,14 +33,15 @@ export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopolo
     hasGateway: hasGateway(settings),
     isSite: settings.standbyOf !== undefined,
     backup: settings.backup && {
-      lateAfter: lateAfter(settings.backup.schedule),
-      testLateAfter: settings.backup.restoreTest === undefined ? undefined : lateAfter(settings.backup.restoreTest),
+      overdueAfter: overdueAfter(settings.backup.schedule),
+      testOverdueAfter:
+        settings.backup.restoreTest === undefined ? undefined : overdueAfter(settings.backup.restoreTest),
     },
     interval: metrics.monitor?.interval ? seconds(metrics.monitor.interval) : DEFAULT_INTERVAL,
   };
 }
 
 /** Returns the number of seconds after which a run of this schedule is overdue. */
-function lateAfter(schedule: string): number {
-  return Schedule.parse(schedule)?.lateAfter ?? Number.POSITIVE_INFINITY;
+function overdueAfter(schedule: string): number {
+  return Schedule.parse(schedule)?.overdueAfter ?? Number.POSITIVE_INFINITY;
 }

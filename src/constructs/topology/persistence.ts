@@ -106,7 +106,7 @@ export class Persistence {
      * Whether the servers have volumes.
      * @internal
      */
-    readonly isKept: boolean,
+    readonly hasVolumes: boolean,
   ) {}
 
   // Prevents structural typing from accepting other objects, because the published types omit the internal members.

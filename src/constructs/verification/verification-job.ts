@@ -117,8 +117,8 @@ export class VerificationJob extends Construct {
           `got ${props.sentinelAddresses.length}. List one address per Sentinel. The Job queries each Sentinel directly.`,
       );
     }
-    const [fault] = verificationViolations(props);
-    if (fault !== undefined) throw new Error(fault.message);
+    const [violation] = verificationViolations(props);
+    if (violation !== undefined) throw new Error(violation.message);
     this.readyTimeout = props.readyTimeout ?? Duration.seconds(DEFAULT_READY_TIMEOUT_SECONDS);
 
     const meta = metadata(props, `${props.topology}-verify`, 'verification');

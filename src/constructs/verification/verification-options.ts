@@ -56,11 +56,11 @@ function* wholeSeconds(
   example: string,
 ): Generator<Violation> {
   if (duration === undefined) return;
-  const given = seconds(duration);
-  if (Number.isInteger(given) && given >= min) return;
+  const value = seconds(duration);
+  if (Number.isInteger(value) && value >= min) return;
   yield {
     path: [prop],
-    message: `'${prop}' must be whole seconds, at least ${min}, got ${given} s. Use a value such as ${example}, or remove it. ${why}`,
+    message: `'${prop}' must be whole seconds, at least ${min}, got ${value} s. Use a value such as ${example}, or remove it. ${why}`,
   };
 }
 

@@ -44,6 +44,7 @@ export function supports(directive: string, engine: EngineKind, version: string)
  */
 export function withoutUnknown(configuration: string, engine: EngineKind, version: string): string {
   const lines = configuration.split('\n');
-  const isTaken = (line: string) => [line, line.split(' ', 1).join()].every((each) => supports(each, engine, version));
-  return lines.filter(isTaken).join('\n');
+  const isSupported = (line: string) =>
+    [line, line.split(' ', 1).join()].every((each) => supports(each, engine, version));
+  return lines.filter(isSupported).join('\n');
 }

@@ -20,7 +20,7 @@ export interface Maintenance {
    * The most severe vulnerabilities of the last year, newest first. A version that fixes all of these also fixes the
    * older ones.
    */
-  readonly holes: readonly Vulnerability[];
+  readonly vulnerabilities: readonly Vulnerability[];
   /** The URL of the vendor's support schedule. */
   readonly source: string;
 }
@@ -41,7 +41,7 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
       '8.8': '2027-01-29',
       '8.10': undefined,
     },
-    holes: [
+    vulnerabilities: [
       {
         ids: ['redis/redis#15673'],
         effect: 'lets a transaction access keys after its user has lost permission for them',
@@ -74,7 +74,7 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
   },
   valkey: {
     until: { '8.0': '2027-09-15', '8.1': '2030-03-31', '9.0': '2028-10-21', '9.1': undefined, '9.2': undefined },
-    holes: [
+    vulnerabilities: [
       {
         ids: [
           'CVE-2026-125939',
@@ -124,7 +124,7 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
       '25': '2026-06-01',
       '26': '2029-04-30',
     },
-    holes: [
+    vulnerabilities: [
       {
         ids: ['CVE-2026-111497', 'CVE-2026-105482', 'CVE-2026-106069'],
         effect: 'let a server bypass TLS host name verification, or allow code execution',
@@ -147,7 +147,7 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
       '3.4': '2031-06-30',
     },
     // List only vulnerabilities that clients of a TCP proxy can reach. Most of HAProxy's are in HTTP and QUIC.
-    holes: [],
+    vulnerabilities: [],
     source: 'https://www.haproxy.org/',
   },
 };

@@ -22,32 +22,35 @@ export function outdatedImages(images: readonly string[], today: string): Outdat
     const product = nameOf(image).split('/').at(-1) as Product;
     const [version] = /^v?\d+(\.\d+)*/.exec(tagOf(image)) ?? [];
     return version !== undefined && Object.hasOwn(ADVISORIES, product)
-      ? againstVersion(image, product, version, today)
+      ? checkAdvisories(image, product, version, today)
       : [];
   });
 }
 
-function againstVersion(image: string, product: Product, version: string, today: string): OutdatedImage[] {
-  const known = ADVISORIES[product];
-  const line = lineOf(known, version);
-  const end = line === undefined ? undefined : known.until[line];
-  const isOver = end !== undefined && end < today;
-  const open = version.split('.').length < 3 ? [] : known.holes.filter((hole) => isOpen(hole, known, version));
+function checkAdvisories(image: string, product: Product, version: string, today: string): OutdatedImage[] {
+  const maintenance = ADVISORIES[product];
+  const line = lineOf(maintenance, version);
+  const end = line === undefined ? undefined : maintenance.until[line];
+  const isEndOfLife = end !== undefined && end < today;
+  const open =
+    version.split('.').length < 3
+      ? []
+      : maintenance.vulnerabilities.filter((vulnerability) => affectsVersion(vulnerability, maintenance, version));
   const reasons = [
-    ...(isOver ? [`${product} ${line} has had no security fixes since ${end}`] : []),
+    ...(isEndOfLife ? [`${product} ${line} has had no security fixes since ${end}`] : []),
     ...open.map(({ ids, effect }) => `${ids.join(', ')} ${effect}`),
   ];
   if (reasons.length === 0) return [];
-  const next = upgradeTarget(product, version, isOver);
+  const next = upgradeTarget(product, version, isEndOfLife);
   const remedy =
     next === undefined ? 'update cdk8s-redis-sentinel, or choose a newer version' : `upgrade to ${next} or newer`;
   return [{ image, message: `${product} ${version} is out of date: ${reasons.join('; ')}`, remedy }];
 }
 
-function isOpen({ since, fixedIn }: Vulnerability, known: Maintenance, version: string): boolean {
+function affectsVersion({ since, fixedIn }: Vulnerability, maintenance: Maintenance, version: string): boolean {
   if (since !== undefined && !isAtLeast(version, since)) return false;
-  const line = lineOf(known, version);
-  const fix = fixedIn.find((fixed) => lineOf(known, fixed) === line);
+  const line = lineOf(maintenance, version);
+  const fix = fixedIn.find((fixed) => lineOf(maintenance, fixed) === line);
   return !isAtLeast(version, fix ?? fixedIn.at(-1) ?? version);
 }
 
@@ -55,13 +58,17 @@ function isOpen({ since, fixedIn }: Vulnerability, known: Maintenance, version: 
  * Returns the version to upgrade to, from the same release line if that is still maintained. It never suggests a
  * downgrade, because a server cannot read the files that a newer version wrote.
  */
-function upgradeTarget(product: Product, version: string, isOver: boolean): string | undefined {
-  const known = ADVISORIES[product];
-  const [ours = ''] = tagOf(IMAGES[product]).split('-', 1);
-  const newer = [...known.holes.flatMap(({ fixedIn }) => fixedIn), ours].filter((other) => !isAtLeast(version, other));
-  const ofLine = isOver ? [] : newer.filter((other) => lineOf(known, other) === lineOf(known, version));
-  if (ofLine.length === 0 && newer.includes(ours)) return ours;
-  const [newest] = (ofLine.length > 0 ? ofLine : newer).sort((one, other) => (isAtLeast(one, other) ? -1 : 1));
+function upgradeTarget(product: Product, version: string, isEndOfLife: boolean): string | undefined {
+  const maintenance = ADVISORIES[product];
+  const [defaultVersion = ''] = tagOf(IMAGES[product]).split('-', 1);
+  const newer = [...maintenance.vulnerabilities.flatMap(({ fixedIn }) => fixedIn), defaultVersion].filter(
+    (other) => !isAtLeast(version, other),
+  );
+  const sameLine = isEndOfLife
+    ? []
+    : newer.filter((other) => lineOf(maintenance, other) === lineOf(maintenance, version));
+  if (sameLine.length === 0 && newer.includes(defaultVersion)) return defaultVersion;
+  const [newest] = (sameLine.length > 0 ? sameLine : newer).sort((one, other) => (isAtLeast(one, other) ? -1 : 1));
   return newest;
 }
 

@@ -116,15 +116,15 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   // Implementation of `Transport`.
 
   toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): SimulatedConnection {
-    const line = this.connect(this.world.serverAt(address) as SimulatedServer, events);
-    if (purpose !== 'confirm') this.toServers.set(address, line);
-    return line;
+    const connection = this.connect(this.world.serverAt(address) as SimulatedServer, events);
+    if (purpose !== 'confirm') this.toServers.set(address, connection);
+    return connection;
   }
 
   toSentinel(address: MemberAddress, events: PeerConnectionEvents): SimulatedConnection {
-    const line = this.connect(this.world.sentinelAt(address) as Sentinel, events);
-    this.toSentinels.set(address, line);
-    return line;
+    const connection = this.connect(this.world.sentinelAt(address) as Sentinel, events);
+    this.toSentinels.set(address, connection);
+    return connection;
   }
 
   serverQueries(address: MemberAddress, seen: MutableServerState) {
@@ -151,9 +151,9 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   }
 
   private connect(process: Process, events: PeerConnectionEvents): SimulatedConnection {
-    const line = new SimulatedConnection(this, process, events);
-    this.connections.push(line);
-    return line;
+    const connection = new SimulatedConnection(this, process, events);
+    this.connections.push(connection);
+    return connection;
   }
 
   // Clock and timers.
@@ -221,7 +221,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   /** Handles closed connections to `process`. `life` identifies the start of the process that they belonged to. */
   closed(process: Process, life: number): void {
     this.take(() => {
-      for (const line of this.connections) line.closed(process, life);
+      for (const connection of this.connections) connection.closed(process, life);
     });
   }
 

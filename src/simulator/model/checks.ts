@@ -135,22 +135,23 @@ export class Checks {
   }
 
   /**
-   * Allows earlier writes to be lost if `chosen` is promoted while a majority of the servers is unavailable. Those writes
-   * may exist only on the unavailable servers. Applies only at severity `beyond`.
+   * Allows earlier writes to be lost if `newMaster` is promoted while a majority of the servers is unavailable. Those
+   * writes may exist only on the unavailable servers. Applies only at severity `beyond`.
    */
-  private checkPresence(chosen: SimulatedServer): void {
+  private checkPresence(newMaster: SimulatedServer): void {
     const { servers, setting } = this.world;
     if (setting.severity !== 'beyond') return;
-    const here = servers.filter(
+    const reachable = servers.filter(
       (other) =>
-        other === chosen || (other.filled && other.alive && !other.stopped && this.world.reaches(chosen, other)),
+        other === newMaster ||
+        (other.hasSynced && other.alive && !other.stopped && this.world.reaches(newMaster, other)),
     );
-    if (here.length <= servers.length / 2) this.excusedUntil = this.now;
+    if (reachable.length <= servers.length / 2) this.excusedUntil = this.now;
   }
 
   private checkEmpty(server: SimulatedServer): void {
     // With `everysec`, a power loss discards up to a second of writes, which may be all the data there was.
-    if (depthOf(server.place) > 0 || server.volume.aof?.isCut) return;
+    if (depthOf(server.dataset) > 0 || server.volume.aof?.isCut) return;
     const holders = this.world.servers.filter((other) => other !== server && hasData(other, this.world));
     if (holders.length < Math.floor(this.world.servers.length / 2) + 1) return;
     this.violated('an empty server became master', `${server.name}, though ${names(holders)} have data`);
@@ -171,7 +172,7 @@ export class Checks {
     this.stalled = true;
   }
 
-  private checkNeeded(old: SimulatedServer, chosen: SimulatedServer): void {
+  private checkNeeded(old: SimulatedServer, newMaster: SimulatedServer): void {
     const { pods, events, setting, secrets } = this.world;
     // A Sentinel that connects while a certificate is expired considers a healthy server down.
     if (setting.severity === 'beyond' || secrets.trustedForMs < FAULT_AFTERMATH_MS) return;
@@ -182,7 +183,7 @@ export class Checks {
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
     this.violated(
       'an unnecessary failover',
-      `${chosen.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
+      `${newMaster.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
     );
   }
 
@@ -198,10 +199,10 @@ export class Checks {
   }
 
   /** Handles a lost volume. If fewer than a quorum of Sentinels still have their state, epochs may be reused. */
-  forgotten(): void {
+  volumeLost(): void {
     const { pods } = this.world;
-    const remembering = pods.filter(({ sentinel, volume }) => sentinel !== undefined && volume.sentinel !== undefined);
-    if (remembering.length < this.world.engine.quorum) this.masters.clear();
+    const withState = pods.filter(({ sentinel, volume }) => sentinel !== undefined && volume.sentinel !== undefined);
+    if (withState.length < this.world.engine.quorum) this.masters.clear();
   }
 
   /** Checks that all Sentinels report the same master for an epoch. */
@@ -224,7 +225,7 @@ export class Checks {
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
     const pod = this.world.pods[server.host];
-    if (!pod?.agent || pod.agent.stopped || pod.agentBackAt >= stoppedAt) this.notPromised();
+    if (!pod?.agent || pod.agent.stopped || pod.agentBackAt >= stoppedAt) this.excuseStall();
   }
 
   /**
@@ -239,7 +240,7 @@ export class Checks {
    * Records that a whole pod has stalled, which the guarantees do not cover. From then on, split brain is not a
    * violation. For a short time, neither is the loss of confirmed writes.
    */
-  notPromised(): void {
+  excuseStall(): void {
     this.stalled = true;
     this.excusedUntil = this.now + REPLY_WITHIN_MS;
   }
@@ -258,10 +259,10 @@ export class Checks {
    * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The result
    * includes the time for two fsyncs, which the server may need before it can reply.
    */
-  private silence({ stoppedAt, stalled: stood, disk }: SimulatedServer): number {
+  private silence({ stoppedAt, stalled: lastStall, disk }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;
-    const isJustBack = stood !== undefined && this.now - stood.until <= rounds;
-    const since = stoppedAt ?? (isJustBack ? stood.since : undefined);
+    const isJustBack = lastStall !== undefined && this.now - lastStall.until <= rounds;
+    const since = stoppedAt ?? (isJustBack ? lastStall.since : undefined);
     return since === undefined ? 0 : this.now - since + rounds;
   }
 
@@ -288,19 +289,19 @@ export class Checks {
       this.violated('a confirmed write is lost', `${writes.length} of them, the first is number ${writes[0]}`);
   }
 
-  lostByPlan(writes: readonly number[]): void {
+  lostInPlannedStop(writes: readonly number[]): void {
     if (writes.length > 0)
       this.violated('a planned stop lost a write', `${writes.length} of them, the first is number ${writes[0]}`);
   }
 
   /**
    * Records a violation for each problem that remains at the end of a run. An empty argument means no problem.
-   * @param ofBefore Describes an outdated password or certificate that is still in use.
-   * @param counting The name of a Sentinel that still counts stale "master down" votes.
+   * @param outdatedCredentials Describes an outdated password or certificate that is still in use.
+   * @param staleVotes The name of a Sentinel that still counts stale "master down" votes.
    */
-  changed(ofBefore: string, counting: string): void {
-    if (ofBefore !== '') this.violated('an old password or certificate is in use', ofBefore);
-    if (counting !== '') this.violated('stale votes still count', counting);
+  changed(outdatedCredentials: string, staleVotes: string): void {
+    if (outdatedCredentials !== '') this.violated('an old password or certificate is in use', outdatedCredentials);
+    if (staleVotes !== '') this.violated('stale votes still count', staleVotes);
   }
 
   notAlive(what: string): void {
@@ -317,7 +318,7 @@ export class Checks {
  * running, the file on its volume counts.
  */
 function hasData(server: SimulatedServer, world: World): boolean {
-  if (server.alive && server.filled && depthOf(server.place) > 0) return true;
+  if (server.alive && server.hasSynced && depthOf(server.dataset) > 0) return true;
   const file = world.pods[server.host]?.volume.aof;
   return !server.alive && file !== undefined && depthOf(file.written) > 0;
 }

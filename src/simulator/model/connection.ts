@@ -16,7 +16,7 @@ const CONNECT_TIMEOUT_MS = 1000;
  */
 export type Respond = (take: (() => unknown) | false) => void;
 /** A simulated request: a function that runs in the server or Sentinel that receives it. */
-export type SimulatedQuery = (answer: Respond, askedAt: number) => void;
+export type SimulatedQuery = (respond: Respond, askedAt: number) => void;
 
 /** One TCP connection. */
 interface TcpSession {
@@ -44,11 +44,15 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   }
 
   ask(query: SimulatedQuery, askedAt: number, done: (end: RequestEnd) => void): void {
-    this.send((answer) => query(answer, askedAt), done);
+    this.send((respond) => query(respond, askedAt), done);
   }
 
   /** Sends a command. `done` is called once, with the reply or after `timeout` milliseconds. */
-  order(query: (answer: Respond) => void, timeout: number, done: (result: OrderResult, end: RequestEnd) => void): void {
+  order(
+    query: (respond: Respond) => void,
+    timeout: number,
+    done: (result: OrderResult, end: RequestEnd) => void,
+  ): void {
     let ended = false;
     const once = (end: RequestEnd) => {
       if (ended) return;
@@ -62,9 +66,9 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   /** Evaluates `read` in the other process. `done` receives the value, or undefined if no reply arrives in time. */
   query<T>(read: () => T, timeout: number, done: (value: T | undefined, end: RequestEnd) => void): void {
     let received: T | undefined;
-    const query = (answer: Respond) => {
+    const query = (respond: Respond) => {
       const value = read();
-      answer(() => {
+      respond(() => {
         received = value;
       });
     };
@@ -84,7 +88,7 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
       this.finish(this.session, 'closed');
   }
 
-  private send(query: (answer: Respond) => void, done: (end: RequestEnd) => void): void {
+  private send(query: (respond: Respond) => void, done: (end: RequestEnd) => void): void {
     this.session ??= this.connect();
     const { session, agent, process } = this;
     session.open.push(done);
@@ -94,7 +98,7 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
         () => {
           query((take) =>
             agent.answered(process, session.since, () => {
-              if (session.ended || !takeOut(session.open, done)) return;
+              if (session.ended || !remove(session.open, done)) return;
               this.authenticate(session);
               done(take === false ? 'busy' : take() === 'same' ? 'same' : 'answered');
             }),
@@ -104,13 +108,13 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
         session.process,
       );
     };
-    const { queryMs: questionMs } = agent.world.setting;
-    const go = () => {
+    const { queryMs } = agent.world.setting;
+    const transmit = () => {
       if (session.process !== 0) agent.world.network.send(agent.host, process.host, arrive, session.since);
       else agent.world.network.connect(agent.host, process.host, () => this.accepted(session, arrive));
     };
-    if (questionMs > 0) agent.world.events.after(questionMs, go);
-    else go();
+    if (queryMs > 0) agent.world.events.after(queryMs, transmit);
+    else transmit();
   }
 
   private accepted(session: TcpSession, arrive: () => void): void {
@@ -121,9 +125,9 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
       return;
     }
     if (session.process === 0) {
-      const greeting = process.handshake(agent.pod.active.passwords, process.host === agent.host);
-      if (greeting !== 'in') {
-        process.receive(() => agent.answered(process, session.since, () => this.finish(session, greeting)));
+      const handshake = process.handshake(agent.pod.active.passwords, process.host === agent.host);
+      if (handshake !== 'in') {
+        process.receive(() => agent.answered(process, session.since, () => this.finish(session, handshake)));
         return;
       }
       session.process = process.life;
@@ -158,13 +162,13 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
     if (session.ended) return;
     session.ended = true;
     if (this.session === session) this.session = undefined;
-    const stood = session.readyAt !== undefined;
+    const wasReady = session.readyAt !== undefined;
     for (const done of session.open.splice(0)) done(end);
-    if (stood && end === 'closed') this.events.onLost();
+    if (wasReady && end === 'closed') this.events.onLost();
   }
 }
 
-function takeOut<T>(all: T[], one: T): boolean {
+function remove<T>(all: T[], one: T): boolean {
   const index = all.indexOf(one);
   // Fast path for the usual case of a single element.
   if (index === 0 && all.length === 1) all.pop();

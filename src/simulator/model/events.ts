@@ -1,7 +1,7 @@
 /** A scheduled callback that can be cancelled. */
 export class ScheduledEvent {
   /** The next timer in the same slot of the `EventQueue`'s timing wheel. */
-  behind?: ScheduledEvent = undefined;
+  nextInSlot?: ScheduledEvent = undefined;
 
   constructor(
     readonly at: number,
@@ -39,7 +39,7 @@ const SLOTS = 512;
 export class EventQueue {
   /** The simulated time, in milliseconds. */
   now = 0;
-  private asked = 0;
+  private scheduledCount = 0;
   private readonly due = new Heap();
   private readonly far = new Heap();
   private readonly slots: (ScheduledEvent | undefined)[] = new Array(SLOTS).fill(undefined);
@@ -52,12 +52,12 @@ export class EventQueue {
   }
 
   at(time: number, run: () => void): ScheduledEvent {
-    const timer = new ScheduledEvent(time > this.now ? time : this.now, this.asked++, run);
+    const timer = new ScheduledEvent(time > this.now ? time : this.now, this.scheduledCount++, run);
     const slot = slotOf(timer);
     if (slot <= this.slot) this.due.add(timer);
     else if (slot < this.slot + SLOTS) {
       const place = slot % SLOTS;
-      timer.behind = this.slots[place];
+      timer.nextInSlot = this.slots[place];
       this.slots[place] = timer;
     } else this.far.add(timer);
     return timer;
@@ -70,7 +70,7 @@ export class EventQueue {
       const next = due.first;
       if (next === undefined) {
         if ((this.slot + 1) * SLOT_MS > end) break;
-        this.turnTo(this.slot + 1);
+        this.advanceTo(this.slot + 1);
         continue;
       }
       if (next.at > end) break;
@@ -81,16 +81,16 @@ export class EventQueue {
     this.now = end;
   }
 
-  private turnTo(slot: number): void {
+  private advanceTo(slot: number): void {
     this.slot = slot;
     const place = slot % SLOTS;
     let timer = this.slots[place];
     this.slots[place] = undefined;
     while (timer !== undefined) {
-      const { behind } = timer;
-      timer.behind = undefined;
+      const { nextInSlot } = timer;
+      timer.nextInSlot = undefined;
       this.due.add(timer);
-      timer = behind;
+      timer = nextInSlot;
     }
     for (let next = this.far.first; next !== undefined && slotOf(next) <= slot; next = this.far.first) {
       this.far.removeFirst();

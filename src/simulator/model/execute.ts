@@ -67,8 +67,8 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
     case 'hold-lease':
       sendToLocal(agent, (server) => {
         const since = world.events.now;
-        const ranOut = () => agent.driver.results.set(order.number, 'done');
-        server.lease.hold(order.ms, order.refuseMs, () => agent.answered(server, since, ranOut));
+        const onExpired = () => agent.driver.results.set(order.number, 'done');
+        server.lease.hold(order.ms, order.refuseMs, () => agent.answered(server, since, onExpired));
       });
       return;
     case 'end-lease':
@@ -92,7 +92,8 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
       return;
     case 'mark':
       agent.serverConnection(agent.plan.me).order(
-        (answer) => mark(own as SimulatedServer, order.epoch, order.offset, (done) => answer(done ? () => {} : false)),
+        (respond) =>
+          mark(own as SimulatedServer, order.epoch, order.offset, (done) => respond(done ? () => {} : false)),
         COMMAND_TIMEOUT_MS,
         () => {},
       );
@@ -104,11 +105,11 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
       sendToLocal(agent, (server) => server.follow(world.feeder?.server), order.number);
       return;
     case 'ask-failover':
-      sentinelOf(agent, agent.plan.nearest, (sentinel) => sentinel.failoverAsked());
+      sendToSentinel(agent, agent.plan.nearest, (sentinel) => sentinel.failoverAsked());
       return;
     case 'set-down-after':
       for (const address of order.of === 'own' ? [agent.plan.nearest] : agent.plan.sentinels) {
-        sentinelOf(agent, address, (sentinel) => {
+        sendToSentinel(agent, address, (sentinel) => {
           sentinel.downAfter = order.ms;
         });
       }
@@ -135,9 +136,9 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
  * Probes another pod's node. A running node responds to a connection attempt regardless of the state of its processes.
  */
 function probe({ world, host, driver }: SimulatedAgent, { machine, number }: Extract<Order, { do: 'probe' }>): void {
-  const there = (world.sentinelAt(machine) as Sentinel).host;
+  const targetHost = (world.sentinelAt(machine) as Sentinel).host;
   const { now } = world.events;
-  world.network.connect(host, there, () => {
+  world.network.connect(host, targetHost, () => {
     if (world.events.now - now < COMMAND_TIMEOUT_MS) driver.results.set(number, 'done');
   });
 }
@@ -145,7 +146,7 @@ function probe({ world, host, driver }: SimulatedAgent, { machine, number }: Ext
 /** Sends a command to this pod's server. The reply is an error if `run` returns false. */
 function sendToLocal(agent: SimulatedAgent, run: (server: SimulatedServer) => unknown, number?: number): void {
   const server = agent.pod.server as SimulatedServer;
-  send(agent, agent.plan.me, (answer) => answer(run(server) === false ? false : () => {}), number);
+  send(agent, agent.plan.me, (respond) => respond(run(server) === false ? false : () => {}), number);
 }
 
 function follow(agent: SimulatedAgent, order: Extract<Order, { do: 'follow' }>): void {
@@ -159,9 +160,9 @@ function follow(agent: SimulatedAgent, order: Extract<Order, { do: 'follow' }>):
     );
     return;
   }
-  const query = (answer: Respond) => {
+  const query = (respond: Respond) => {
     if (master === undefined) world.promoting(server, agent.name);
-    answer(server.follow(master) ? () => {} : false);
+    respond(server.follow(master) ? () => {} : false);
   };
   send(agent, order.server, query, order.number);
 }
@@ -170,7 +171,7 @@ function follow(agent: SimulatedAgent, order: Extract<Order, { do: 'follow' }>):
 function send(
   agent: SimulatedAgent,
   address: MemberAddress,
-  query: (answer: Respond) => void,
+  query: (respond: Respond) => void,
   number: number | undefined,
 ): void {
   const { peers, results } = agent.driver;
@@ -181,7 +182,7 @@ function send(
   });
 }
 
-function sentinelOf(
+function sendToSentinel(
   agent: SimulatedAgent,
   address: MemberAddress,
   run: (sentinel: Sentinel) => unknown,
@@ -191,7 +192,7 @@ function sentinelOf(
   const sentinel = agent.world.sentinelAt(address) as Sentinel;
   agent
     .sentinelConnection(address)
-    .order((answer) => answer(run(sentinel) === false ? false : () => {}), timeout, done);
+    .order((respond) => respond(run(sentinel) === false ? false : () => {}), timeout, done);
 }
 
 /**
@@ -200,7 +201,7 @@ function sentinelOf(
  */
 function sendToAll(agent: SimulatedAgent, number: number | undefined, run: (sentinel: Sentinel) => unknown): void {
   const ended = agent.driver.results.collector(number, agent.plan.sentinels.length);
-  for (const address of agent.plan.sentinels) sentinelOf(agent, address, run, ended, ANNOUNCE_TIMEOUT_MS);
+  for (const address of agent.plan.sentinels) sendToSentinel(agent, address, run, ended, ANNOUNCE_TIMEOUT_MS);
 }
 
 function requestVotes(
@@ -215,9 +216,9 @@ function requestVotes(
     const sentinel = agent.world.sentinelAt(address) as Sentinel;
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;
     agent.sentinelConnection(address).order(
-      (answer) => {
+      (respond) => {
         const vote = voteFor(sentinel, number, masterToReplace(old, seen, agent.plan.me), epoch, candidate);
-        answer(() => {
+        respond(() => {
           seen.vote = vote;
         });
       },

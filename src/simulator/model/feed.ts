@@ -38,7 +38,7 @@ export class Feed {
    */
   good = 0;
   /** The number of full syncs (`sync_full` in INFO). `continued` counts the partial resyncs (`sync_partial_ok`). */
-  copies = 0;
+  fullSyncs = 0;
   continued = 0;
   private waits: Wait[] = [];
   /** When the timer for `WAIT` timeouts fires next. */
@@ -51,12 +51,12 @@ export class Feed {
   constructor(private readonly server: SimulatedServer) {}
 
   /** Handles PSYNC with a partial resync if possible, otherwise with a full sync. */
-  accept(replica: SimulatedServer, link: number, history: number, offset: number): void {
+  accept(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
     const { server } = this;
     this.remove(replica);
     const now = server.now;
     const slot: Slot = { replica, life: replica.life, link, since: now, state: 'waiting', ack: 0, ackAt: now };
-    if (server.continues(history, offset)) {
+    if (server.continues(replicationId, offset)) {
       this.continued++;
       slot.state = 'online';
       this.slots.push(slot);
@@ -76,7 +76,7 @@ export class Feed {
     this.copying = true;
     const { branch, count, offset, life } = server;
     for (const slot of waiting) {
-      this.copies++;
+      this.fullSyncs++;
       slot.state = 'copying';
       server.replicate(slot.replica, () => slot.replica.link.fullSyncStarted(slot.link), slot.since);
     }

@@ -22,15 +22,15 @@ class FeedServer extends SimulatedServer {
     return 'feeder';
   }
 
-  protected override rules(): void {}
+  protected override startTerm(): void {}
 
   override handshake(): HandshakeResult {
     return 'in';
   }
 
-  override syncAsked(replica: SimulatedServer, link: number, history: number, offset: number): void {
+  override syncAsked(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
     this.world.feeder?.onSync?.(replica);
-    super.syncAsked(replica, link, history, offset);
+    super.syncAsked(replica, link, replicationId, offset);
   }
 }
 

@@ -62,9 +62,9 @@ export function depthOf({ branch, count }: Dataset): number {
   return branch.depth + count;
 }
 
-/** Whether the dataset at `place` contains entry `index` of `branch`. */
-export function holds(place: Dataset, branch: Branch, index: number): boolean {
-  let { branch: own, count } = place;
+/** Whether the dataset at `dataset` contains entry `index` of `branch`. */
+export function holds(dataset: Dataset, branch: Branch, index: number): boolean {
+  let { branch: own, count } = dataset;
   for (;;) {
     if (own === branch) return index < count;
     if (own.parent === undefined || own.depth < branch.depth) return false;
@@ -77,9 +77,12 @@ export function holds(place: Dataset, branch: Branch, index: number): boolean {
  * Returns the last epoch and offset that an agent recorded in a dataset, and the number of bytes after that record. The
  * first `hidden` entries are in the AOF base file, in which such records cannot be read.
  */
-export function lastMark(place: Dataset, hidden: number): { epoch: number; offset: number; bytes: number } | undefined {
-  const end = place.branch.bytesAt(place.count);
-  let { branch, count } = place;
+export function lastMark(
+  dataset: Dataset,
+  hidden: number,
+): { epoch: number; offset: number; bytes: number } | undefined {
+  const end = dataset.branch.bytesAt(dataset.count);
+  let { branch, count } = dataset;
   for (;;) {
     for (let at = branch.marks.length - 1; at >= 0; at--) {
       const mark = branch.marks[at] as Mark;

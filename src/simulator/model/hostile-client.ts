@@ -15,7 +15,7 @@ class ForeignServer extends SimulatedServer {
     return 'intruder';
   }
 
-  protected override rules(): void {}
+  protected override startTerm(): void {}
 
   override handshake(): HandshakeResult {
     return 'in';

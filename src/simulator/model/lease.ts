@@ -17,28 +17,28 @@ export class SimulatedLease {
   renewals = 0;
   /** Whether the server refuses writes because the lease has expired. */
   refuses = false;
-  private turn = 0;
+  private generation = 0;
 
   constructor(private readonly server: SimulatedServer) {}
 
-  hold(ms: number, refuseMs: number, ranOut: () => void): void {
+  hold(ms: number, refuseMs: number, onExpired: () => void): void {
     const { server } = this;
     this.refuses = false;
-    const turn = ++this.turn;
+    const generation = ++this.generation;
     if (server.role !== 'master' || server.isPaused) return;
     this.renewals++;
     publish(server, RENEWAL_BYTES, () => {});
-    this.after(ms, turn, () => {
+    this.after(ms, generation, () => {
       this.refuses = true;
-      ranOut();
-      this.after(refuseMs, turn, () => {
+      onExpired();
+      this.after(refuseMs, generation, () => {
         this.refuses = false;
       });
     });
   }
 
   end(mayWrite = false): void {
-    this.turn++;
+    this.generation++;
     if (mayWrite) this.refuses = false;
   }
 
@@ -46,11 +46,11 @@ export class SimulatedLease {
     this.end(true);
   }
 
-  private after(ms: number, turn: number, run: () => void): void {
+  private after(ms: number, generation: number, run: () => void): void {
     const { server } = this;
     server.later(ms, server.life, () =>
       server.receive(() => {
-        if (turn === this.turn) run();
+        if (generation === this.generation) run();
       }),
     );
   }

@@ -47,9 +47,9 @@ export class WriteLedger {
     this.world.checks.accepted(server);
   }
 
-  answered(write: number, answer: WriteReply, replicas: number): void {
+  answered(write: number, reply: WriteReply, replicas: number): void {
     const entry = this.entries[write] as Entry;
-    if (answer.kind === 'error') {
+    if (reply.kind === 'error') {
       this.refused++;
       return;
     }
@@ -58,7 +58,7 @@ export class WriteLedger {
     this.acknowledged++;
     if (entry.host === this.world.clientHost) this.lastAcknowledgedAt = now;
     // The durable profile promises for every acknowledged write what strict promises after WAIT.
-    if (this.world.setting.profile === 'durable' || (replicas > 0 && answer.confirmed >= replicas)) {
+    if (this.world.setting.profile === 'durable' || (replicas > 0 && reply.confirmed >= replicas)) {
       entry.confirmedAt = now;
       this.confirmed++;
     }
@@ -71,16 +71,16 @@ export class WriteLedger {
   volumeLost(pod: SimulatedPod): void {
     const { servers, pods, setting } = this.world;
     if (setting.severity !== 'beyond') return;
-    const places: Dataset[] = [];
+    const datasets: Dataset[] = [];
     for (const server of servers) {
       if (server === pod.server) continue;
-      if (server.alive) places.push(server.place);
+      if (server.alive) datasets.push(server.dataset);
       const file = pods[server.host]?.volume.aof;
-      if (file) places.push(file.written);
+      if (file) datasets.push(file.written);
     }
     for (const entry of this.entries) {
       const { branch, index } = entry;
-      if (branch !== undefined && !places.some((place) => holds(place, branch, index))) entry.gone = true;
+      if (branch !== undefined && !datasets.some((dataset) => holds(dataset, branch, index))) entry.gone = true;
     }
   }
 
@@ -91,15 +91,15 @@ export class WriteLedger {
   }
 
   /**
-   * Returns the numbers of the acknowledged writes that the dataset `place` lacks. `confirmed` lists those that
+   * Returns the numbers of the acknowledged writes that the dataset `dataset` lacks. `confirmed` lists those that
    * replicas had confirmed, except for losses that the guarantees do not cover.
    */
-  missing(place: Dataset): { acknowledged: number[]; confirmed: number[] } {
+  missing(dataset: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];
     const confirmed: number[] = [];
     for (const [write, entry] of this.entries.entries()) {
       if (entry.acknowledgedAt === undefined || entry.branch === undefined) continue;
-      if (holds(place, entry.branch, entry.index)) continue;
+      if (holds(dataset, entry.branch, entry.index)) continue;
       acknowledged.push(write);
       if (entry.confirmedAt !== undefined && !entry.gone && entry.acceptedAt > this.world.checks.excusedUntil)
         confirmed.push(write);

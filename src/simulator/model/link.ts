@@ -11,7 +11,7 @@ export class MasterLink {
   state: 'none' | 'idle' | 'connecting' | 'copying' | 'loading' | 'up' = 'none';
   master?: SimulatedServer;
   /** When data last arrived from the master. */
-  heardAt = 0;
+  lastIoAt = 0;
   /** When the link went down. Undefined while it is up, or if it has never been up. */
   downSince?: number;
   /** Whether the replica has a replication ID and offset with which to request a partial resync. */
@@ -60,16 +60,16 @@ export class MasterLink {
     const master = this.master as SimulatedServer;
     const number = ++this.number;
     this.state = 'connecting';
-    this.heardAt = server.now;
+    this.lastIoAt = server.now;
     this.since = server.now;
-    const history = this.resumable ? server.branch.id : -1;
+    const replicationId = this.resumable ? server.branch.id : -1;
     const { offset } = server;
     this.masterLife = master.life;
     const refused = () => server.network.send(master.host, server.host, () => this.refused(number));
     server.network.connect(server.host, master.host, () => {
       // The replica may have abandoned this attempt in the meantime.
       if (number !== this.number) return;
-      master.receive(() => master.syncAsked(server, number, history, offset), refused);
+      master.receive(() => master.syncAsked(server, number, replicationId, offset), refused);
     });
   }
 
@@ -84,9 +84,9 @@ export class MasterLink {
     const { server } = this;
     this.state = 'up';
     this.downSince = undefined;
-    this.heardAt = server.now;
+    this.lastIoAt = server.now;
     if (branch !== server.branch) {
-      server.previous = { history: server.branch.id, offset: server.offset };
+      server.previous = { replicationId: server.branch.id, offset: server.offset };
       server.feed.disconnectAll();
     }
     server.take(branch, count, offset);
@@ -97,7 +97,7 @@ export class MasterLink {
   fullSyncStarted(number: number): void {
     if (number !== this.number) return;
     this.state = 'copying';
-    this.heardAt = this.server.now;
+    this.lastIoAt = this.server.now;
     this.resumable = false;
   }
 
@@ -120,7 +120,7 @@ export class MasterLink {
       this.state = 'up';
       this.downSince = undefined;
       this.resumable = true;
-      this.heardAt = server.now;
+      this.lastIoAt = server.now;
       this.acknowledge();
       server.world.linkUp(server);
     });
@@ -131,7 +131,7 @@ export class MasterLink {
     if (number !== this.number || this.state !== 'up') return;
     const { server } = this;
     if (offset < server.offset) throw new Error(`${server.name} was sent ${offset} after ${server.offset}`);
-    this.heardAt = server.now;
+    this.lastIoAt = server.now;
     server.take(branch, count, offset);
     if (renewals !== this.renewals) server.world.leaseRenewed(server);
     this.renewals = renewals;
@@ -176,8 +176,8 @@ export class MasterLink {
     // A master that has restarted sends nothing more, even if the replica never saw the connection close.
     const feeds = master.life === this.masterLife && master.responsive;
     if (this.state === 'copying' && feeds && server.network.connects(server.host, master.host))
-      this.heardAt = server.now;
-    const late = server.now - this.heardAt > server.world.engine.replTimeout;
+      this.lastIoAt = server.now;
+    const late = server.now - this.lastIoAt > server.world.engine.replTimeout;
     if (late && (this.state === 'up' || this.state === 'connecting' || this.state === 'copying')) this.reconnect();
     else if (this.state === 'idle') this.connect();
     else if (this.state === 'up') this.acknowledge();
@@ -186,7 +186,7 @@ export class MasterLink {
   /** `master_last_io_seconds_ago`, in milliseconds. */
   get heardMs(): number {
     if (this.state !== 'up') return Number.POSITIVE_INFINITY;
-    return 1000 * (Math.floor(this.server.now / 1000) - Math.floor(this.heardAt / 1000));
+    return 1000 * (Math.floor(this.server.now / 1000) - Math.floor(this.lastIoAt / 1000));
   }
 
   /** `master_link_down_since_seconds`, in milliseconds. It is -1000 if the link has never been up. */

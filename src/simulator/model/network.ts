@@ -116,7 +116,7 @@ export class SimulatedNetwork {
     }
     const queue = 2 * pair + channel;
     const last = this.lastArrival[queue] as number;
-    const at = Math.max(now + this.way(from === to) + this.impaired(from, to, DATA_RTO_MS), last);
+    const at = Math.max(now + this.drawLatency(from === to) + this.impaired(from, to, DATA_RTO_MS), last);
     this.lastArrival[queue] = at;
     this.events.at(at, run);
   }
@@ -125,7 +125,7 @@ export class SimulatedNetwork {
   connect(from: number, to: number, run: () => void): void {
     if (this.connects(from, to)) {
       const late = this.impaired(from, to, SYN_RTO_MS) + this.impaired(to, from, SYN_RTO_MS);
-      this.events.after(3 * this.way(from === to) + late, run);
+      this.events.after(3 * this.drawLatency(from === to) + late, run);
     } else {
       const pair = from * this.hosts + to;
       const blocked = this.cuts[pair] === 0 ? to * this.hosts + from : pair;
@@ -133,7 +133,7 @@ export class SimulatedNetwork {
     }
   }
 
-  private way(within: boolean): number {
+  private drawLatency(within: boolean): number {
     if (within) return POD_LATENCY;
     const { typical, late, lateShare } = this.latency;
     const draw = this.random.next();
@@ -176,8 +176,8 @@ export class SimulatedNetwork {
     for (const direction of [pair, to * this.hosts + from]) {
       this.healedAt[direction] = now;
       // Held messages must not overtake messages that are still in flight.
-      const underWay = this.lastArrival.subarray(2 * direction, 2 * direction + 2);
-      this.resumesAt[direction] = Math.max(resumes, this.resumesAt[direction] as number, ...underWay);
+      const inFlight = this.lastArrival.subarray(2 * direction, 2 * direction + 2);
+      this.resumesAt[direction] = Math.max(resumes, this.resumesAt[direction] as number, ...inFlight);
     }
     const held = this.held.get(pair);
     if (held === undefined) return;

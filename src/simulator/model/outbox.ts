@@ -1,13 +1,13 @@
 import type { Channel } from './network.js';
 import type { SimulatedServer } from './server.js';
 
-interface Sending {
+interface QueuedMessage {
   readonly to: number;
   readonly run: () => void;
   readonly since: number;
   readonly channel: Channel;
   /** The next message in the outbox. */
-  next?: Sending;
+  next?: QueuedMessage;
 }
 
 /**
@@ -18,18 +18,18 @@ export class Outbox {
   /** Whether this event loop iteration has written data. */
   wrote = false;
   private isOpen = false;
-  private first?: Sending = undefined;
-  private last?: Sending = undefined;
+  private first?: QueuedMessage = undefined;
+  private last?: QueuedMessage = undefined;
 
   constructor(private readonly server: SimulatedServer) {}
 
   /** Queues a message. Returns false if the outbox is not open, in which case the caller must send it. */
   add(to: number, run: () => void, since = -1, channel: Channel): boolean {
     if (!this.isOpen) return false;
-    const sending: Sending = { to, run, since, channel, next: undefined };
-    if (this.last === undefined) this.first = sending;
-    else this.last.next = sending;
-    this.last = sending;
+    const queued: QueuedMessage = { to, run, since, channel, next: undefined };
+    if (this.last === undefined) this.first = queued;
+    else this.last.next = queued;
+    this.last = queued;
     return true;
   }
 
@@ -60,7 +60,7 @@ export class Outbox {
     server.occupy(took);
   }
 
-  private flush(first: Sending | undefined): void {
+  private flush(first: QueuedMessage | undefined): void {
     const { network, host } = this.server;
     for (let message = first; message !== undefined; message = message.next) {
       network.send(host, message.to, message.run, message.since, message.channel);

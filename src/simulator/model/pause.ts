@@ -10,7 +10,7 @@ interface Held {
 /** A server's write pause, caused by `CLIENT PAUSE WRITE` or a shutdown. Blocked commands run when it ends. */
 export class Pause {
   /** Whether the server is paused until it exits, during a shutdown. */
-  forGood = false;
+  untilExit = false;
   private until = 0;
   private held: Held[] = [];
   private timer?: ScheduledEvent;
@@ -18,13 +18,13 @@ export class Pause {
   constructor(private readonly server: SimulatedServer) {}
 
   start(): void {
-    this.forGood = false;
+    this.untilExit = false;
     this.until = 0;
     this.held = [];
   }
 
   get isOn(): boolean {
-    return this.until > this.server.now || this.forGood;
+    return this.until > this.server.now || this.untilExit;
   }
 
   /**

@@ -130,7 +130,7 @@ export class SimulatedPod {
     this.volume = new SimulatedVolume();
     this.world.receivingChecks?.volumeLost(this);
     if (empty) return;
-    this.world.checks.forgotten();
+    this.world.checks.volumeLost();
     this.world.note(() => [`pod-${this.name}`, 'has lost its volume']);
   }
 
@@ -173,9 +173,9 @@ export class SimulatedPod {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
     const { remembered } = this.run;
     if (remembered === undefined) return {};
-    const { patient, ...ofServer } = remembered.durable;
+    const { patient, ...serverState } = remembered.durable;
     return {
-      ...(server.state === 'running' && remembered.server === server.changes && ofServer),
+      ...(server.state === 'running' && remembered.server === server.changes && serverState),
       ...(sentinel.state === 'running' && { patient: remembered.sentinel === sentinel.changes ? patient : true }),
     };
   }
@@ -207,7 +207,7 @@ export class SimulatedPod {
       if (this.volume.damaged && this.volume.aof !== undefined) return this.serverEnded();
       const master = order.master === undefined ? undefined : world.serverAt(order.master);
       server.setCredentials(this.active);
-      world.secrets.shown();
+      world.secrets.certificateLoaded();
       server.start(this.volume, { master, priority: world.startPriority, position: order.position });
     });
   }
@@ -324,7 +324,7 @@ export class SimulatedPod {
     this.set(this.serverContainer, 'absent');
     this.set(this.sentinelContainer, 'absent');
     this.world.network.forgetFrom(this.host);
-    if (!silently) this.addressOutlives();
+    if (!silently) this.keepStaleAddress();
     this.world.note(() => [`pod-${this.name}`, 'is gone']);
     // Without persistence, the volume is an emptyDir and is deleted with the pod.
     if (!this.plan.persistent) this.loseVolume();
@@ -334,7 +334,7 @@ export class SimulatedPod {
    * Drops packets to the pod's address for a while, because its endpoint leaves the Service only some time after its
    * network is gone.
    */
-  private addressOutlives(): void {
+  private keepStaleAddress(): void {
     const { network, random } = this.world;
     network.lose(this.host);
     this.later(random.between(...STALE_ADDRESS_MS), () => network.settle(this.host));

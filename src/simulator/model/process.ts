@@ -46,8 +46,8 @@ export abstract class Process {
   certificate: CertificateModel = { id: '', expiresAt: Number.POSITIVE_INFINITY };
   private busyUntil = 0;
   /** The start times of the latest busy period and the one before it. */
-  private roundAt = 0;
-  private roundBefore = 0;
+  private busySince = 0;
+  private previousBusySince = 0;
   private stops = 0;
   private inbox: Waiting[] = [];
   /** The timer that handles the queued input when the busy period ends. */
@@ -76,7 +76,7 @@ export abstract class Process {
 
   /** Whether the process has replied by now to a request that arrived at `at`. */
   hasAnswered(at: number): boolean {
-    return this.alive && (this.responsive || this.roundBefore >= at);
+    return this.alive && (this.responsive || this.previousBusySince >= at);
   }
 
   /** Sets the credentials before a start. */
@@ -129,8 +129,8 @@ export abstract class Process {
     const until = this.events.now + ms;
     if (until <= this.busyUntil) return;
     if (this.busyUntil <= this.events.now) {
-      this.roundBefore = this.roundAt;
-      this.roundAt = this.events.now;
+      this.previousBusySince = this.busySince;
+      this.busySince = this.events.now;
     }
     this.busyUntil = until;
     this.waking?.cancel();
@@ -193,8 +193,8 @@ export abstract class Process {
     this.stoppedAt = undefined;
     this.stalled = undefined;
     this.busyUntil = 0;
-    this.roundAt = 0;
-    this.roundBefore = 0;
+    this.busySince = 0;
+    this.previousBusySince = 0;
   }
 
   /** Terminates the process. With `silently`, as in a node loss, peers do not see their connections close. */

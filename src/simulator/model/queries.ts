@@ -18,18 +18,18 @@ export function serverQueries(
   seen: MutableServerState,
 ): Record<'info' | 'position', SimulatedQuery> {
   return {
-    info: (answer, askedAt) => {
+    info: (respond, askedAt) => {
       const info = infoOf(server);
-      answer(() => {
+      respond(() => {
         const isSame = isEquivalentInfo(info, seen.info);
         seen.info = info;
         seen.infoAt = askedAt;
         return isSame && 'same';
       });
     },
-    position: (answer, askedAt) => {
+    position: (respond, askedAt) => {
       const { position } = server;
-      answer(() => {
+      respond(() => {
         seen.position = position;
         seen.positionAt = askedAt;
       });
@@ -43,12 +43,12 @@ export function confirmQuery(
   minReplicas: number,
   confirmed: (round: ConfirmationResult) => boolean,
 ): SimulatedQuery {
-  return (answer, askedAt) => {
+  return (respond, askedAt) => {
     publish(server, CONFIRM_BYTES, () => {
-      if (server.role !== 'master' || server.loading) return answer(false);
+      if (server.role !== 'master' || server.loading) return respond(false);
       server.feed.wait(server.offset, minReplicas, WAIT_TIMEOUT_MS, (replicas) => {
-        if (replicas < 0) return answer(false);
-        answer(() => confirmed({ askedAt, replicas }) && 'same');
+        if (replicas < 0) return respond(false);
+        respond(() => confirmed({ askedAt, replicas }) && 'same');
       });
     });
   };
@@ -61,9 +61,9 @@ export function sentinelQueries(
   isOwn: boolean,
 ): Record<'view' | 'replicas', SimulatedQuery> {
   return {
-    view: (answer, askedAt) => {
+    view: (respond, askedAt) => {
       const view = viewOf(sentinel);
-      answer(() => {
+      respond(() => {
         const reported = withLink(view, seen.view?.hasLinkedReplica);
         const isSame = isEquivalentView(reported, seen.view);
         seen.view = reported;
@@ -71,10 +71,10 @@ export function sentinelQueries(
         return isSame && 'same';
       });
     },
-    replicas: (answer, askedAt) => {
+    replicas: (respond, askedAt) => {
       const flags = flagsOfReplicas(sentinel);
       const linked = hasLinkedReplica(sentinel);
-      answer(() => {
+      respond(() => {
         seen.replicas = flags;
         seen.replicasAt = askedAt;
         if (isOwn && seen.view) seen.view = withLink(seen.view, linked);

@@ -50,7 +50,7 @@ export class ReceivingChecks {
   /** Checks that the master at the end of the run has every write that the migration's source accepted. */
   checkLoad(master: SimulatedServer): void {
     const { branch, count } = this.feeder.server;
-    if (holds(master.place, branch, count - 1)) return;
+    if (holds(master.dataset, branch, count - 1)) return;
     this.world.checks.violated('loaded data is lost', `${master.name} lacks the last of ${count} loaded entries`);
   }
 }

@@ -70,7 +70,7 @@ export class SimulatedSecrets {
   }
 
   /** Updates `trustedSince` after a server has loaded a certificate. */
-  shown(): void {
+  certificateLoaded(): void {
     if (this.trustedSince !== Number.POSITIVE_INFINITY) return;
     const { servers, events } = this.world;
     const isExpired = ({ alive, certificate }: SimulatedServer) => alive && certificate.expiresAt <= events.now;

@@ -30,7 +30,7 @@ export function stepFailover(sentinel: Sentinel): void {
       promote(sentinel);
       break;
     case 'wait-promotion':
-      if (late(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
+      if (hasTimedOut(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
       break;
     case 'reconf-replicas':
       reconfigure(sentinel);
@@ -45,7 +45,7 @@ function waitStart(sentinel: Sentinel): void {
     return;
   }
   sentinel.world.note(() => [sentinel.name, `+elected-leader in epoch ${sentinel.failoverEpoch}`]);
-  go(sentinel, 'select-replica');
+  setState(sentinel, 'select-replica');
 }
 
 /** Counts the votes and casts this Sentinel's own. Returns the winner if it has both a majority and the quorum. */
@@ -89,7 +89,7 @@ function select(sentinel: Sentinel): void {
   replica.promoted = true;
   sentinel.promoted = replica;
   sentinel.world.note(() => [sentinel.name, `+selected-slave ${replica.address}`]);
-  go(sentinel, 'send-slaveof-noone');
+  setState(sentinel, 'send-slaveof-noone');
 }
 
 /**
@@ -122,7 +122,7 @@ export function selectReplica(sentinel: Sentinel): Instance | undefined {
 function promote(sentinel: Sentinel): void {
   const replica = sentinel.promoted as Instance;
   if (replica.disconnected) {
-    if (late(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
+    if (hasTimedOut(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
     return;
   }
   const { name, failoverEpoch, failoverStartAt, world, now } = sentinel;
@@ -132,25 +132,25 @@ function promote(sentinel: Sentinel): void {
     world.checks.promotes(now, failoverStartAt);
     slaveof(server, undefined);
   });
-  go(sentinel, 'wait-promotion');
+  setState(sentinel, 'wait-promotion');
 }
 
 function reconfigure(sentinel: Sentinel): void {
   const { now } = sentinel;
   const promoted = sentinel.promoted as Instance;
-  let under = sentinel.replicas.filter(({ reconf }) => reconf === 'sent' || reconf === 'inprog').length;
+  let inProgress = sentinel.replicas.filter(({ reconf }) => reconf === 'sent' || reconf === 'inprog').length;
   for (const instance of sentinel.replicas) {
-    if (under >= 1) break;
+    if (inProgress >= 1) break;
     if (instance.promoted || instance.reconf === 'done') continue;
     if (instance.reconf === 'sent' && now - instance.reconfSentAt > RECONF_TIMEOUT) instance.reconf = 'done';
     if (instance.reconf !== '' || instance.disconnected) continue;
     instance.command(() => slaveof(instance.target as SimulatedServer, promoted.target as SimulatedServer));
     instance.reconf = 'sent';
     instance.reconfSentAt = now;
-    under++;
+    inProgress++;
   }
   if (promoted.subjectivelyDown) return;
-  const timeout = late(sentinel);
+  const timeout = hasTimedOut(sentinel);
   const left = sentinel.replicas.some(
     (instance) => !instance.promoted && instance.reconf !== 'done' && !instance.subjectivelyDown,
   );
@@ -162,15 +162,15 @@ function reconfigure(sentinel: Sentinel): void {
       instance.command(() => slaveof(instance.target as SimulatedServer, promoted.target as SimulatedServer));
     }
   }
-  go(sentinel, 'update-config');
+  setState(sentinel, 'update-config');
 }
 
-function go(sentinel: Sentinel, state: FailoverState): void {
+function setState(sentinel: Sentinel, state: FailoverState): void {
   sentinel.failover = state;
   sentinel.failoverChangedAt = sentinel.now;
 }
 
-function late(sentinel: Sentinel): boolean {
+function hasTimedOut(sentinel: Sentinel): boolean {
   return sentinel.now - sentinel.failoverChangedAt > sentinel.world.engine.failoverTimeout;
 }
 

@@ -153,12 +153,12 @@ export class Instance {
     const { triedAt } = this;
     sentinel.network.connect(sentinel.host, process.host, () => {
       if (this.triedAt !== triedAt || this.disconnected || this.connected) return;
-      const greeting = process.alive ? process.handshake({ used: sentinel.passwords.used }) : 'untrusted';
-      if (greeting === 'untrusted') {
+      const handshake = process.alive ? process.handshake({ used: sentinel.passwords.used }) : 'untrusted';
+      if (handshake === 'untrusted') {
         this.disconnect();
         return;
       }
-      this.isDenied = greeting === 'denied';
+      this.isDenied = handshake === 'denied';
       this.connected = true;
       this.life = process.life;
       this.connectedAt = sentinel.now;

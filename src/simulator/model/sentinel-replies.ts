@@ -48,11 +48,11 @@ export function isStable(sentinel: Sentinel): boolean {
 
 /** Returns the flags of each other Sentinel, as `SENTINEL SENTINELS` reports them. */
 export function flagsOfOthers(sentinel: Sentinel): string[][] {
-  return sentinel.others.map(({ subjectivelyDown, disconnected, reportsDown: saysDown }) => [
+  return sentinel.others.map(({ subjectivelyDown, disconnected, reportsDown }) => [
     'sentinel',
     ...(subjectivelyDown ? ['s_down'] : []),
     ...(disconnected ? ['disconnected'] : []),
-    ...(saysDown ? ['master_down'] : []),
+    ...(reportsDown ? ['master_down'] : []),
   ]);
 }
 

@@ -190,18 +190,18 @@ export class Sentinel extends Process {
 
   /** Sends a hello message, directly to a Sentinel or through a server's Pub/Sub channel. */
   private hello(instance: Instance): void {
-    const news = this.helloMessage();
+    const message = this.helloMessage();
     if (instance.kind === 'sentinel') {
       instance.publishedAt = this.now;
       const other = instance.target as Sentinel;
-      if (other.knows(news)) return;
-      instance.command(() => other.processHello(news));
+      if (other.knows(message)) return;
+      instance.command(() => other.processHello(message));
       return;
     }
     const server = instance.target as SimulatedServer;
     instance.publish(() => {
       instance.publishedAt = this.now;
-      const hello = () => publish(server, HELLO_BYTES, () => server.world.spreadHello(server, this, news));
+      const hello = () => publish(server, HELLO_BYTES, () => server.world.spreadHello(server, this, message));
       server.receive(hello);
     });
   }

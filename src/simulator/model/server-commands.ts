@@ -23,15 +23,15 @@ export function handleWrite(
   write: number,
   replicas: number,
   timeout: number,
-  answer: (answer: WriteReply) => void,
+  reply: (reply: WriteReply) => void,
 ): void {
   const error = refusalOf(server);
   if (error !== undefined) {
-    answer({ kind: 'error', error });
+    reply({ kind: 'error', error });
     return;
   }
   if (server.isPaused) {
-    server.pauses.hold(() => handleWrite(server, client, write, replicas, timeout, answer), client);
+    server.pauses.hold(() => handleWrite(server, client, write, replicas, timeout, reply), client);
     return;
   }
   server.offset += WRITE_BYTES;
@@ -40,11 +40,11 @@ export function handleWrite(
   server.world.ledger.accepted(server, write, server.branch, index);
   server.changed(1);
   if (replicas === 0) {
-    answer({ kind: 'ok', confirmed: 0 });
+    reply({ kind: 'ok', confirmed: 0 });
     return;
   }
   server.feed.wait(server.offset, replicas, timeout, (confirmed) =>
-    answer(confirmed < 0 ? { kind: 'error', error: 'UNBLOCKED' } : { kind: 'ok', confirmed }),
+    reply(confirmed < 0 ? { kind: 'error', error: 'UNBLOCKED' } : { kind: 'ok', confirmed }),
   );
 }
 
@@ -54,8 +54,8 @@ function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICA
   if (server.role !== 'master') return 'READONLY';
   if (server.file.failing) return 'MISCONF';
   const { minReplicas, maxLag } = server.world.engine;
-  const isAlone = minReplicas > 0 && maxLag > 0 && server.feed.good < minReplicas;
-  return isAlone || server.lease.refuses ? 'NOREPLICAS' : undefined;
+  const lacksReplicas = minReplicas > 0 && maxLag > 0 && server.feed.good < minReplicas;
+  return lacksReplicas || server.lease.refuses ? 'NOREPLICAS' : undefined;
 }
 
 /** Handles PUBLISH. A master replicates it, and blocks it during a pause. */
@@ -75,20 +75,20 @@ export function publish(server: SimulatedServer, bytes: number, run: () => void)
  * Handles the write with which an agent records the epoch and offset in the append-only file. It is refused or paused
  * like any other write.
  */
-export function mark(server: SimulatedServer, epoch: number, offset: number, answer: (done: boolean) => void): void {
+export function mark(server: SimulatedServer, epoch: number, offset: number, reply: (done: boolean) => void): void {
   if (refusalOf(server) !== undefined) {
-    answer(false);
+    reply(false);
     return;
   }
   if (server.isPaused) {
-    server.pauses.hold(() => mark(server, epoch, offset, answer));
+    server.pauses.hold(() => mark(server, epoch, offset, reply));
     return;
   }
   server.offset += MARK_BYTES;
   server.branch.appendMark({ epoch, offset, after: AFTER_MARK_BYTES }, server.offset, MARK_BYTES);
   server.count = server.branch.ends.length;
   server.changed(MARK_CHANGES);
-  answer(true);
+  reply(true);
 }
 
 /** Returns the server's INFO, as an agent parses it. */
@@ -125,13 +125,13 @@ export function infoOf(server: SimulatedServer): ServerInfo {
  */
 export function shutDown(server: SimulatedServer): void {
   const { pauses } = server;
-  if (!server.alive || pauses.forGood) return;
-  pauses.forGood = server.role === 'master' && !server.loading;
-  if (pauses.forGood) server.receive(() => server.feed.wait(server.offset, server.feed.slots.length, 0, () => {}));
+  if (!server.alive || pauses.untilExit) return;
+  pauses.untilExit = server.role === 'master' && !server.loading;
+  if (pauses.untilExit) server.receive(() => server.feed.wait(server.offset, server.feed.slots.length, 0, () => {}));
   const until = server.now + server.world.engine.shutdownTimeout;
   const { life } = server;
   const check = () => {
-    const waits = pauses.forGood && !server.feed.inSync && server.now < until;
+    const waits = pauses.untilExit && !server.feed.inSync && server.now < until;
     if (!server.file.rewriting && !waits && !server.stopped) server.end();
     else server.later(20, life, check);
   };

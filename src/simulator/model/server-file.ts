@@ -30,7 +30,7 @@ export class ServerFile {
   }
 
   /** Returns the dataset that the server would load from the volume, if any. */
-  placeIn(volume: SimulatedVolume): Dataset | undefined {
+  datasetIn(volume: SimulatedVolume): Dataset | undefined {
     return this.fsync === 'none' ? undefined : volume.aof?.written;
   }
 
@@ -40,8 +40,8 @@ export class ServerFile {
     this.unsynced = false;
     this.syncEndsAt = 0;
     this.failing = false;
-    const { volume, place } = this.server;
-    if (this.follows && volume.aof === undefined) volume.aof = { written: place, synced: place, base: 0 };
+    const { volume, dataset } = this.server;
+    if (this.follows && volume.aof === undefined) volume.aof = { written: dataset, synced: dataset, base: 0 };
   }
 
   /** Clears a write error if the disk has space again, and starts any due `everysec` fsync. Runs once per second. */
@@ -88,7 +88,7 @@ export class ServerFile {
     const { server } = this;
     if (this.failing) return;
     this.failing = true;
-    if (server.volume.aof !== undefined) server.volume.aof.written = server.place;
+    if (server.volume.aof !== undefined) server.volume.aof.written = server.dataset;
     if (this.fsync === 'always') server.later(0, server.life, () => server.end());
   }
 
@@ -106,19 +106,19 @@ export class ServerFile {
     if (this.fsync === 'none') return;
     const { server } = this;
     this.rewriting = true;
-    const base = depthOf(server.place);
+    const base = depthOf(server.dataset);
     server.later(server.world.rewriteMs(), server.life, () => {
       this.rewriting = false;
       if (server.loading) return;
       this.follows = true;
       this.unsynced = true;
-      server.volume.aof = { written: server.place, synced: server.place, base };
+      server.volume.aof = { written: server.dataset, synced: server.dataset, base };
     });
   }
 
   /** Records the file's contents when the process exits. Written data survives in the page cache. */
   end(): void {
-    const { volume, place } = this.server;
-    if (this.follows && volume.aof !== undefined && !this.failing) volume.aof.written = place;
+    const { volume, dataset } = this.server;
+    if (this.follows && volume.aof !== undefined && !this.failing) volume.aof.written = dataset;
   }
 }

@@ -38,7 +38,7 @@ export class SimulatedServer extends Process {
   /** The replication offset. */
   offset = 0;
   /** The previous replication ID, and the offset up to which it is valid (`replid2`). */
-  previous?: { readonly history: number; readonly offset: number };
+  previous?: { readonly replicationId: number; readonly offset: number };
   readonly feed: Feed;
   readonly link: MasterLink;
   readonly file: ServerFile;
@@ -46,7 +46,7 @@ export class SimulatedServer extends Process {
   readonly pauses: Pause;
   loading = false;
   /** Whether the server has been a master or has synced with one since it started. */
-  filled = false;
+  hasSynced = false;
   changes = 0;
   /**
    * Overrides the duration of the full syncs that this server serves, in milliseconds, until it exits.
@@ -85,7 +85,7 @@ export class SimulatedServer extends Process {
     return this.events.now;
   }
 
-  get place(): Dataset {
+  get dataset(): Dataset {
     return { branch: this.branch, count: this.count };
   }
 
@@ -93,7 +93,7 @@ export class SimulatedServer extends Process {
   start(volume: SimulatedVolume, as: StartAs): void {
     this.begin();
     this.volume = volume;
-    const found = this.file.placeIn(volume);
+    const found = this.file.datasetIn(volume);
     this.branch = found === undefined ? this.world.newRoot() : this.world.newBranch(found);
     this.count = 0;
     this.offset = 0;
@@ -112,12 +112,12 @@ export class SimulatedServer extends Process {
     this.role = as.master === undefined ? 'master' : 'replica';
     const ready = () => {
       this.loading = false;
-      if (as.master === undefined) this.rules();
+      if (as.master === undefined) this.startTerm();
       else if (this.role === 'replica') this.link.startFollowing(as.master);
     };
-    const entries = depthOf(this.place);
+    const entries = depthOf(this.dataset);
     this.loading = entries > 0;
-    this.filled = false;
+    this.hasSynced = false;
     const loadMs = this.loading ? this.world.loadMs() : 0;
     if (this.loading) this.later(loadMs, this.life, () => this.receive(ready));
     else ready();
@@ -133,8 +133,8 @@ export class SimulatedServer extends Process {
     return `redis-${this.ordinal}`;
   }
 
-  protected rules(): void {
-    this.filled = true;
+  protected startTerm(): void {
+    this.hasSynced = true;
     this.term = this.world.newTerm(this);
   }
 
@@ -194,8 +194,8 @@ export class SimulatedServer extends Process {
   changed(entries: number): void {
     this.changes += entries;
     this.outbox.wrote = true;
-    const heldUp = this.file.changed();
-    if (heldUp > 0) this.occupy(heldUp);
+    const blockedMs = this.file.changed();
+    if (blockedMs > 0) this.occupy(blockedMs);
     this.feed.stream();
   }
 
@@ -239,12 +239,12 @@ export class SimulatedServer extends Process {
   private promote(): void {
     this.role = 'master';
     this.link.follow(undefined, false);
-    this.previous = { history: this.branch.id, offset: this.offset };
-    this.branch = this.world.newBranch(this.place);
+    this.previous = { replicationId: this.branch.id, offset: this.offset };
+    this.branch = this.world.newBranch(this.dataset);
     this.count = 0;
     this.file.ensure();
     this.feed.disconnectAll();
-    this.rules();
+    this.startTerm();
     this.world.note(() => [this.name, `is master from offset ${this.offset}`, { name: 'became-master' }]);
   }
 
@@ -259,18 +259,20 @@ export class SimulatedServer extends Process {
     return this.link.state === 'loading' || this.link.state === 'copying' || this.offset === 0 ? 1 : this.offset;
   }
 
-  syncAsked(replica: SimulatedServer, link: number, history: number, offset: number): void {
+  syncAsked(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
     const isReady = !this.loading && (this.role === 'master' || this.link.state === 'up');
     if (!isReady || this.handshake({ used: replica.passwords.used }) !== 'in') {
       this.replicate(replica, () => replica.link.refused(link), this.now);
     } else {
-      this.feed.accept(replica, link, history, offset);
+      this.feed.accept(replica, link, replicationId, offset);
     }
   }
 
   /** Whether a partial resync is possible from the given replication ID and offset. */
-  continues(history: number, offset: number): boolean {
-    const own = history === this.branch.id || (history === this.previous?.history && offset <= this.previous.offset);
+  continues(replicationId: number, offset: number): boolean {
+    const own =
+      replicationId === this.branch.id ||
+      (replicationId === this.previous?.replicationId && offset <= this.previous.offset);
     const from = Math.max(this.backlogFrom, this.offset - this.world.engine.backlogBytes);
     return own && offset >= from && offset <= this.offset;
   }
@@ -302,7 +304,7 @@ export class SimulatedServer extends Process {
         this.file.rewrite();
         this.world.note(() => [
           this.name,
-          `has completed a full sync from ${this.link.master?.name}: ${depthOf(this.place)} entries`,
+          `has completed a full sync from ${this.link.master?.name}: ${depthOf(this.dataset)} entries`,
         ]);
         done();
       }),

@@ -121,21 +121,21 @@ export interface SettingOptions {
   readonly switchovers?: boolean;
 }
 
-export function drawSetting(seed: number, choice: SettingOptions = {}): Setting {
+export function drawSetting(seed: number, options: SettingOptions = {}): Setting {
   const random = new Random(seed, 'setting');
   const drawnProfile = random.pick(['strict', 'strict', 'default', 'cache'] as const);
   const drawnSeverity = random.pick(['few', 'many', 'many', 'beyond'] as const);
   const shape = random.next();
-  const { detectNodeLoss = false } = choice;
-  const profile = choice.profile ?? (detectNodeLoss && drawnProfile === 'cache' ? 'strict' : drawnProfile);
+  const { detectNodeLoss = false } = options;
+  const profile = options.profile ?? (detectNodeLoss && drawnProfile === 'cache' ? 'strict' : drawnProfile);
   const strict = profile === 'strict' || profile === 'durable';
-  const separate = shape >= 0.9 && choice.servers === undefined && !detectNodeLoss && profile !== 'durable';
-  const servers = choice.servers ?? (separate ? 2 : shape >= 0.75 && shape < 0.9 ? 5 : 3);
+  const separate = shape >= 0.9 && options.servers === undefined && !detectNodeLoss && profile !== 'durable';
+  const servers = options.servers ?? (separate ? 2 : shape >= 0.75 && shape < 0.9 ? 5 : 3);
   const values = PROFILES[profile];
   const sentinels = separate ? 3 : servers;
-  const ofStrict = strict ? Math.floor(servers / 2) : 0;
+  const strictMinimum = strict ? Math.floor(servers / 2) : 0;
   const { downAfter, maxLag } = values;
-  const minReplicas = Math.max(values.minReplicas, ofStrict);
+  const minReplicas = Math.max(values.minReplicas, strictMinimum);
   const policy: Policy = {
     downAfter,
     failoverTimeout: FAILOVER_TIMEOUT,
@@ -154,7 +154,7 @@ export function drawSetting(seed: number, choice: SettingOptions = {}): Setting 
   return {
     seed,
     profile,
-    severity: choice.severity ?? drawnSeverity,
+    severity: options.severity ?? drawnSeverity,
     servers,
     separateSentinels: separate ? 3 : 0,
     engine: {
@@ -189,9 +189,9 @@ export function drawSetting(seed: number, choice: SettingOptions = {}): Setting 
     writeEveryMs: random.scaled(60, 250),
     waitShare: random.pick([0.3, 0.7, 1]),
     isProxied: new Random(seed, 'access').chance(PROXIED_SHARE),
-    ...(choice.receives && { receives: true }),
-    ...(choice.hostile && { hostile: true }),
-    ...(choice.switchovers && { switchovers: true }),
+    ...(options.receives && { receives: true }),
+    ...(options.hostile && { hostile: true }),
+    ...(options.switchovers && { switchovers: true }),
   };
 }
 
@@ -201,10 +201,10 @@ export interface Addresses {
 }
 
 export function addressesOf({ servers, separateSentinels }: Setting): Addresses {
-  const ofServers = Array.from({ length: servers }, (_, place) => `cache-${place}`);
-  if (separateSentinels === 0) return { servers: ofServers, sentinels: ofServers };
+  const serverAddresses = Array.from({ length: servers }, (_, place) => `cache-${place}`);
+  if (separateSentinels === 0) return { servers: serverAddresses, sentinels: serverAddresses };
   return {
-    servers: ofServers,
+    servers: serverAddresses,
     sentinels: Array.from({ length: separateSentinels }, (_, at) => `cache-sentinel-${at}`),
   };
 }

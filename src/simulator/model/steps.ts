@@ -83,9 +83,9 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     const { agent, active } = this;
     const { server, sentinel } = agent.pod;
     const process = (part === 'server' ? server : sentinel) as Process;
-    const line = part === 'server' ? agent.serverConnection(agent.plan.me) : this.ownSentinel;
+    const connection = part === 'server' ? agent.serverConnection(agent.plan.me) : this.ownSentinel;
     const { used, accepted } = active;
-    line.order(
+    connection.order(
       (reply) => {
         if (step === 'use') {
           process.passwords = active;
@@ -149,8 +149,8 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
       const reply = (kind: OutcomeKind) => agent.answered(process, since, () => end(kind));
       process.receive(
         () => {
-          const greeting = process.handshake({ used: password });
-          reply(greeting === 'in' ? 'reply' : greeting);
+          const handshake = process.handshake({ used: password });
+          reply(handshake === 'in' ? 'reply' : handshake);
         },
         () => reply('refused'),
       );
@@ -188,7 +188,7 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
     agent.serverConnection(agent.plan.me).order(
       (reply) => {
         if (server) server.certificate = active.certificate;
-        agent.world.secrets.shown();
+        agent.world.secrets.certificateLoaded();
         reply(() => {});
       },
       REQUEST_TIMEOUT_MS,
@@ -201,9 +201,9 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
     const { plan, pod, world } = agent;
     const all: SentinelCertificate[] = [];
     let open = plan.sentinels.length + 1;
-    let ofServer: string | undefined;
+    let serverCertificate: string | undefined;
     const end = () => {
-      if (--open === 0) done(ofServer, all);
+      if (--open === 0) done(serverCertificate, all);
     };
     for (const [place, address] of plan.sentinels.entries()) {
       this.askSentinel(address, world.sentinelAt(address) as Sentinel, (seen) => {
@@ -218,7 +218,7 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
     }
     const read = () => server.certificate.id;
     agent.serverConnection(plan.me).query(read, REQUEST_TIMEOUT_MS, (id) => {
-      ofServer = id;
+      serverCertificate = id;
       end();
     });
   }

@@ -36,7 +36,7 @@ export interface Differences {
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
   readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
   /** Makes agents mistake their own stalls for time in which the servers were unresponsive. */
-  readonly dishonestClock?: boolean;
+  readonly ignoresStalls?: boolean;
   /**
    * The `replica-priority` with which servers start.
    * @default 0
@@ -137,8 +137,8 @@ export class World {
   private addPod(host: number, hasServer: boolean): void {
     const { setting } = this;
     const ordinal = hasServer ? host : host - setting.servers;
-    const ofProduct = podConfigOf(setting, this.addresses, ordinal, hasServer);
-    const plan = this.differences.plan?.(ofProduct) ?? ofProduct;
+    const defaultPlan = podConfigOf(setting, this.addresses, ordinal, hasServer);
+    const plan = this.differences.plan?.(defaultPlan) ?? defaultPlan;
     const disk = new Disk(new Random(setting.seed, `disk-${host}`), setting.fsyncMs);
     this.disks.push(disk);
     const server = hasServer ? new SimulatedServer(this, ordinal, plan.me, host, disk) : undefined;
@@ -178,7 +178,7 @@ export class World {
 
   newClock(): Clock {
     const clock = new Clock(() => this.events.now);
-    if (this.differences.dishonestClock) clock.expect = () => {};
+    if (this.differences.ignoresStalls) clock.expect = () => {};
     return clock;
   }
 
@@ -239,7 +239,7 @@ export class World {
   }
 
   linkUp(server: SimulatedServer): void {
-    server.filled = true;
+    server.hasSynced = true;
     this.note(() => [server.name, `is in sync with ${server.link.master?.name}`]);
   }
 

@@ -49,7 +49,7 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     schedule.disturb(host, 1);
     for (const part of PARTS) schedule.kill(part, host);
   },
-  'freeze-pod': (schedule, host, { lasts }) => freeze(schedule, host, lasts, () => schedule.world.checks.notPromised()),
+  'freeze-pod': (schedule, host, { lasts }) => freeze(schedule, host, lasts, () => schedule.world.checks.excuseStall()),
   'starve-pod'(schedule, host, { lasts, chance }) {
     schedule.disturb(host, lasts);
     starve(schedule, host, schedule.now + lasts, detailsOf(chance, 'starve'));
@@ -216,22 +216,22 @@ function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fau
   const { lost } = schedule.victims;
   const isGraceful = chance < 0.4;
   const random = detailsOf(chance, 'stop-all');
-  const fate = random.next();
+  const draw = random.next();
   // If the master's data is lost, an operator may have to choose the next master. With `strict`, it is unknown which
   // server has every confirmed write. With two servers, the remaining one is not a majority.
   const needsOperator = setting.policy.strict || setting.servers === 2;
   for (const pod of pods) {
     const awayMs = 500 + random.between(0, Math.min(lasts, 6000));
     const isMaster = pod.host === master && pod.server !== undefined;
-    const volumeLost = isMaster && fate < 0.15 && setting.profile !== 'cache';
+    const volumeLost = isMaster && draw < 0.15 && setting.profile !== 'cache';
     if (isGraceful) deletePod(schedule, pod.host, awayMs, volumeLost);
-    else if (isMaster && fate > 0.85) {
+    else if (isMaster && draw > 0.85) {
       schedule.disturb(pod.host, Number.POSITIVE_INFINITY);
       pod.killAll();
       lost.add(pod.host);
     } else {
       pod.server?.end();
-      if (fate > 0.4) pod.volume.losePower();
+      if (draw > 0.4) pod.volume.losePower();
       killPod(schedule, pod.host, awayMs, volumeLost);
     }
     if (volumeLost || lost.has(pod.host)) schedule.needsOperator ||= needsOperator;

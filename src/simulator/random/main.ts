@@ -29,11 +29,11 @@ async function main(args: readonly string[]): Promise<number> {
     process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
     return 2;
   }
-  const { seeds, explain, workers = availableParallelism(), ...choice } = parsed;
-  if (explain !== undefined) return explainSeed(explain, choice);
+  const { seeds, explain, workers = availableParallelism(), ...options } = parsed;
+  if (explain !== undefined) return explainSeed(explain, options);
   const began = performance.now();
   const totals = newTotals();
-  const batches = batchesOf(seeds).map((batch): Batch => ({ seeds: batch, choice }));
+  const batches = batchesOf(seeds).map((batch): Batch => ({ seeds: batch, choice: options }));
   await runInThreads(process.argv[1] as string, workers, batches, (outcomes: SeedOutcome[]) => {
     for (const outcome of outcomes) addOutcome(totals, outcome);
   });
@@ -41,18 +41,18 @@ async function main(args: readonly string[]): Promise<number> {
   const failing = new Map<number, SeedFailure>();
   for (const failure of totals.failures) if (!failing.has(failure.seed)) failing.set(failure.seed, failure);
   for (const failure of [...failing.values()].slice(0, EXPLAINED)) {
-    const { faults } = shrink(failure.seed, failure.invariant, choice);
-    print([...explained(failure.seed, faults, choice).lines, '']);
+    const { faults } = shrink(failure.seed, failure.invariant, options);
+    print([...explained(failure.seed, faults, options).lines, '']);
   }
   for (const { seed, invariant, what } of totals.failures) print([`seed ${seed}: ${invariant}: ${what}`]);
   print([summary(totals, performance.now() - began)]);
   return failing.size > 0 ? 1 : 0;
 }
 
-function runBatch({ seeds, choice }: Batch): SeedOutcome[] {
+function runBatch({ seeds, choice: options }: Batch): SeedOutcome[] {
   return seeds.map((seed) => {
     try {
-      return runSeed(seed, choice);
+      return runSeed(seed, options);
     } catch (cause) {
       throw new Error(`seed ${seed}: ${(cause as Error).message}`, { cause });
     }
@@ -63,23 +63,23 @@ function runBatch({ seeds, choice }: Batch): SeedOutcome[] {
  * Prints one seed's timeline. If it has a violation, also prints the timeline for a minimal list of faults that causes
  * it.
  */
-function explainSeed(seed: number, choice: SettingOptions): number {
-  const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, choice)), choice);
+function explainSeed(seed: number, options: SettingOptions): number {
+  const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, options)), options);
   print(lines);
   const [first] = outcome.violations;
   if (!first) return 0;
-  const { faults } = shrink(seed, first.invariant, choice);
-  print(['', 'The same violation with fewer faults:', ...explained(seed, faults, choice).lines]);
+  const { faults } = shrink(seed, first.invariant, options);
+  print(['', 'The same violation with fewer faults:', ...explained(seed, faults, options).lines]);
   return 1;
 }
 
 function explained(
   seed: number,
   faults: readonly Fault[],
-  choice: SettingOptions,
+  options: SettingOptions,
 ): { lines: string[]; outcome: SeedOutcome } {
   const notes: string[] = [];
-  const outcome = runSeed(seed, { ...choice, faults, listener: (at, note) => notes.push(line(at, note)) });
+  const outcome = runSeed(seed, { ...options, faults, listener: (at, note) => notes.push(line(at, note)) });
   return { lines: explanation(outcome, faults, notes), outcome };
 }
 

@@ -61,24 +61,24 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const world = new World(setting, options.differences, options.listener);
   const schedule = new FaultSchedule(world, faults);
   world.begin();
-  const quiet = new RecoveryTracker(world, schedule);
+  const recovery = new RecoveryTracker(world, schedule);
   const run = () => world.events.runUntil(world.events.now + POLL_INTERVAL_MS);
-  while (!quiet.over) run();
-  if (quiet.isPromised && quiet.what === '') {
+  while (!recovery.over) run();
+  if (recovery.mustRecover && recovery.what === '') {
     const since = world.events.now;
     const { lost } = schedule.victims;
     const left = () => findOutdatedCredentials(world, lost) || findStaleVotes(world, lost);
     while (left() !== '' && world.events.now - since < CHANGED_WITHIN_MS) run();
     world.checks.changed(findOutdatedCredentials(world, lost), findStaleVotes(world, lost));
   }
-  return conclude(world, schedule, faults, quiet);
+  return conclude(world, schedule, faults, recovery);
 }
 
 /** Tracks the recovery after the faults, and decides when the run is over. */
 class RecoveryTracker {
   masterAfterMs?: number;
   healthyAfterMs?: number;
-  private broken = '';
+  private healthProblem = '';
   private lastSince = 0;
 
   constructor(
@@ -108,13 +108,13 @@ class RecoveryTracker {
     if (this.masterAfterMs === undefined && world.ledger.lastAcknowledgedAt > since) {
       this.masterAfterMs = world.ledger.lastAcknowledgedAt - since;
     }
-    this.broken = findHealthProblem(world, this.schedule.victims);
-    if (this.broken === '') this.healthyAfterMs ??= passed;
+    this.healthProblem = findHealthProblem(world, this.schedule.victims);
+    if (this.healthProblem === '') this.healthyAfterMs ??= passed;
     else this.healthyAfterMs = undefined;
     if (now < FAULTS_END) return false;
     if (world.receivingChecks?.isPromoted === false) return passed >= PROMOTED_WITHIN_MS;
     if (passed >= HEALTHY_WITHIN_MS) return true;
-    return now >= MIN_DURATION_MS && this.broken === '' && (this.masterAfterMs !== undefined || !this.canWrite);
+    return now >= MIN_DURATION_MS && this.healthProblem === '' && (this.masterAfterMs !== undefined || !this.canWrite);
   }
 
   /** Whether enough servers remain to accept writes. */
@@ -125,7 +125,7 @@ class RecoveryTracker {
   }
 
   /** Whether the guarantees require this run to recover. */
-  get isPromised(): boolean {
+  get mustRecover(): boolean {
     const { setting, pods } = this.world;
     const { lost } = this.schedule.victims;
     // A newly loaded topology needs all servers to begin its promotion, but not to finish it.
@@ -135,7 +135,7 @@ class RecoveryTracker {
   }
 
   get what(): string {
-    return this.broken;
+    return this.healthProblem;
   }
 }
 
@@ -143,24 +143,24 @@ function conclude(
   world: World,
   schedule: FaultSchedule,
   faults: readonly Fault[],
-  quiet: RecoveryTracker,
+  recovery: RecoveryTracker,
 ): SeedOutcome {
   const { setting, checks, ledger } = world;
   const { severity, policy } = setting;
-  if (quiet.isPromised) {
-    const late = quiet.masterAfterMs === undefined || quiet.masterAfterMs > MASTER_WITHIN_MS;
-    if (late && quiet.canWrite) checks.notAlive(quiet.what || 'no write was acknowledged');
-    else if (quiet.healthyAfterMs === undefined) checks.notHealthy(quiet.what);
+  if (recovery.mustRecover) {
+    const late = recovery.masterAfterMs === undefined || recovery.masterAfterMs > MASTER_WITHIN_MS;
+    if (late && recovery.canWrite) checks.notAlive(recovery.what || 'no write was acknowledged');
+    else if (recovery.healthyAfterMs === undefined) checks.notHealthy(recovery.what);
   }
   const master = world.newestMaster(schedule.victims.lost);
   let lost = 0;
   if (master) {
-    const missing = ledger.missing(master.place);
+    const missing = ledger.missing(master.dataset);
     lost = missing.acknowledged.length;
     if (policy.strict) checks.lost(missing.confirmed);
     // Without persistence, severity `beyond` can stop every server that holds the data.
-    const isKept = world.engine.fsync !== 'none' || severity !== 'beyond';
-    if (isKept && losesNothing(faults)) checks.lostByPlan(missing.acknowledged);
+    const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
+    if (keepsData && losesNothing(faults)) checks.lostInPlannedStop(missing.acknowledged);
     // Only `strict` keeps the latest writes through a full outage.
     const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
     if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
@@ -174,7 +174,7 @@ function conclude(
     acknowledged: ledger.acknowledged,
     confirmed: ledger.confirmed,
     lost,
-    masterAfterMs: quiet.masterAfterMs,
-    healthyAfterMs: quiet.healthyAfterMs,
+    masterAfterMs: recovery.masterAfterMs,
+    healthyAfterMs: recovery.healthyAfterMs,
   };
 }

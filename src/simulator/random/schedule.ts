@@ -28,7 +28,7 @@ export class FaultSchedule extends FaultInjector {
     super(world, false);
     this.victims = new Victims(world);
     for (const fault of faults) {
-      if (this.aimAtPromotion(fault)) continue;
+      if (this.delayUntilPromotion(fault)) continue;
       world.events.at(fault.at - LOAD_BEFORE_MS, () => this.raiseLoad());
       world.events.at(fault.at, () => this.inject(fault));
     }
@@ -51,7 +51,7 @@ export class FaultSchedule extends FaultInjector {
    * In a run with a simulated migration, postpones half of the faults until the first `promote` order. The promotion is
    * so short that a fault would rarely hit it by chance. Returns whether this fault was postponed.
    */
-  private aimAtPromotion(fault: Fault): boolean {
+  private delayUntilPromotion(fault: Fault): boolean {
     const { feeder } = this.world;
     const random = detailsOf(fault.chance, 'promotion');
     if (!feeder || !random.chance(0.5)) return false;

@@ -16,8 +16,8 @@ interface Promotion {
 
 /** Explains in a few sentences why writes were interrupted and why any were lost, based on the run's log. */
 export function explainRun(shape: Shape, result: FaultResult, notes: readonly TimedNote[]): string {
-  const struck = notes.findIndex(({ note: [who] }) => who === 'FAULT');
-  const after = struck < 0 ? [] : notes.slice(struck);
+  const faultIndex = notes.findIndex(({ note: [who] }) => who === 'FAULT');
+  const after = faultIndex < 0 ? [] : notes.slice(faultIndex);
   const began = after[0]?.at ?? 0;
   const promotion = findPromotion(after);
   const parts = [

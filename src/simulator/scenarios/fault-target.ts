@@ -11,7 +11,7 @@ const BOOT_MS = [3000, 6000] as const;
  * they are undone.
  */
 export class FaultTarget extends FaultInjector {
-  private readonly powerless = new Set<number>();
+  private readonly poweredOff = new Set<number>();
 
   constructor(
     world: World,
@@ -65,8 +65,8 @@ export class FaultTarget extends FaultInjector {
 
   powerOff(...nodes: readonly number[]): void {
     for (const node of nodes) {
-      if (this.powerless.has(node)) continue;
-      this.powerless.add(node);
+      if (this.poweredOff.has(node)) continue;
+      this.poweredOff.add(node);
       this.log(`powers off node ${node + 1}`);
       this.partition(`power ${node}`, node);
       for (const host of podsOnNode(this.places, node)) this.cutPower(host);
@@ -75,7 +75,7 @@ export class FaultTarget extends FaultInjector {
 
   powerOn(...nodes: readonly number[]): void {
     for (const node of nodes) {
-      if (!this.powerless.delete(node)) continue;
+      if (!this.poweredOff.delete(node)) continue;
       this.log(`powers on node ${node + 1}`);
       this.after(this.random.between(...BOOT_MS), () => {
         this.release(`power ${node}`);
@@ -84,8 +84,8 @@ export class FaultTarget extends FaultInjector {
     }
   }
 
-  isPowerless(node: number): boolean {
-    return this.powerless.has(node);
+  isPoweredOff(node: number): boolean {
+    return this.poweredOff.has(node);
   }
 
   /** Cuts a node off from all others. Its own pods still reach one another. */
@@ -135,7 +135,7 @@ export class FaultTarget extends FaultInjector {
    * the master. `WAIT` would block this client for the whole partition, so it uses `WAIT` only if all clients always
    * do.
    */
-  clientBeside(host: number): void {
+  startClientOnNode(host: number): void {
     const { world } = this;
     const sentinels = podsOnNode(this.places, this.nodeOf(host)).map((each) => this.pod(each).sentinel);
     const sentinel = sentinels.find((each) => each?.alive);

@@ -15,11 +15,11 @@ export interface Losses {
 export function lossesOf(world: World): Losses | undefined {
   const master = world.newestMaster();
   if (master === undefined) return undefined;
-  const { place } = master;
+  const { dataset } = master;
   let acknowledged = 0;
   let confirmed = 0;
   for (const { acknowledgedAt, confirmedAt, branch, index } of world.ledger.entries) {
-    if (acknowledgedAt === undefined || branch === undefined || holds(place, branch, index)) continue;
+    if (acknowledgedAt === undefined || branch === undefined || holds(dataset, branch, index)) continue;
     acknowledged++;
     if (confirmedAt !== undefined) confirmed++;
   }

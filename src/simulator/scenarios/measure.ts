@@ -59,17 +59,17 @@ export function measure(
 ): FaultResult {
   const fault = findFault(name) as NamedFault;
   const at = injectionTime(seed);
-  const play = ScenarioRun.of({ shape, seed, load, acts: [{ at, act: actionOf(fault) }], listener });
-  const { world, target } = play;
-  play.runTo(at);
+  const scenario = ScenarioRun.of({ shape, seed, load, acts: [{ at, act: actionOf(fault) }], listener });
+  const { world, target } = scenario;
+  scenario.runTo(at);
   const refusedBefore = world.ledger.refused;
   let healthySince: number | undefined;
   for (;;) {
-    play.runTo(play.now + POLL_INTERVAL_MS);
-    const { now } = play;
+    scenario.runTo(scenario.now + POLL_INTERVAL_MS);
+    const { now } = scenario;
     const over = target.overAt === Number.POSITIVE_INFINITY ? undefined : target.overAt;
     if (over === undefined && now - at < MAX_DURATION_MS) continue;
-    const isHealthy = over !== undefined && play.broken === '' && world.ledger.lastAcknowledgedAt > over;
+    const isHealthy = over !== undefined && scenario.healthProblem === '' && world.ledger.lastAcknowledgedAt > over;
     healthySince = isHealthy ? (healthySince ?? now) : undefined;
     if (healthySince !== undefined && now - healthySince >= STABLE_FOR_MS) break;
     if (now - Math.min(over ?? at, at + MAX_DURATION_MS) >= RECOVERY_TIMEOUT_MS) break;
@@ -77,7 +77,7 @@ export function measure(
   const losses = lossesOf(world) ?? { acknowledged: 0, confirmed: 0 };
   return {
     seed,
-    gap: longestGap(play, at),
+    gap: longestGap(scenario, at),
     acknowledged: world.ledger.acknowledged,
     lost: losses.acknowledged,
     lostConfirmed: losses.confirmed,

@@ -12,6 +12,7 @@ export interface Measured {
   readonly ofTopology: number;
   readonly maxGap: number;
   readonly lost: number;
+  /** The number of lost writes that had been confirmed, summed over all runs. */
   readonly lostConfirmed: number;
   /** The time from the end of the fault until the topology was healthy. */
   readonly healthy: number;

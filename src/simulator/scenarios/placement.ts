@@ -24,9 +24,9 @@ export interface ClusterSize {
 }
 
 /** Spreads the pods evenly across the nodes, and the nodes across the zones. */
-export function placementOf(servers: number, separateSentinels: number, room: ClusterSize = {}): Placement {
-  const nodes = room.nodes ?? Math.max(servers, separateSentinels);
-  const zones = Math.min(room.zones ?? 3, nodes);
+export function placementOf(servers: number, separateSentinels: number, clusterSize: ClusterSize = {}): Placement {
+  const nodes = clusterSize.nodes ?? Math.max(servers, separateSentinels);
+  const zones = Math.min(clusterSize.zones ?? 3, nodes);
   const spread = (count: number) => Array.from({ length: count }, (_, place) => place % nodes);
   return {
     nodes,

@@ -21,7 +21,7 @@ export interface ScenarioRunProps {
    * When the clients go from a quarter of the write rate to the full rate, in milliseconds.
    * @default - 1 s before the first entry of `acts`
    */
-  readonly awakeAt?: number;
+  readonly fullRateAt?: number;
   readonly listener?: Listener;
 }
 
@@ -54,19 +54,19 @@ export class ScenarioRun {
   private next = 0;
 
   /** Creates a scenario for a given topology and load. */
-  static of({ shape, seed, load, acts, awakeAt, listener }: ScenarioRunProps): ScenarioRun {
+  static of({ shape, seed, load, acts, fullRateAt, listener }: ScenarioRunProps): ScenarioRun {
     const world = new World(settingOf(shape, seed, load), {}, listener);
     return new ScenarioRun(
       world,
       shape.places,
       acts,
-      awakeAt ?? Math.min(...acts.map(({ at }) => at)) - FULL_RATE_LEAD_MS,
+      fullRateAt ?? Math.min(...acts.map(({ at }) => at)) - FULL_RATE_LEAD_MS,
     );
   }
 
   /** Creates a scenario that replays a seed of `npm run simulate`, with its parameters and fault schedule. */
-  static ofSchedule({ seed, acts, listener, ...choice }: ScheduleProps): ScenarioRun {
-    const setting = drawSetting(seed, choice);
+  static ofSchedule({ seed, acts, listener, ...options }: ScheduleProps): ScenarioRun {
+    const setting = drawSetting(seed, options);
     const world = new World(setting, {}, listener);
     new FaultSchedule(world, drawFaults(setting));
     return new ScenarioRun(
@@ -81,21 +81,23 @@ export class ScenarioRun {
     readonly world: World,
     readonly places: Placement,
     acts: readonly TimedAction[],
-    awakeAt: number,
+    fullRateAt: number,
   ) {
     this.target = new FaultTarget(world, places);
     this.victims = new Victims(world);
     const { target } = this;
-    const wake = () => {
+    const raiseLoad = () => {
       world.isQuiet = false;
     };
     this.steps = acts
       .flatMap(({ at, act }): Step[] => {
         const { prepare, inject } = parseAction(act);
-        const struck = { at, run: () => inject(target) };
-        return prepare ? [{ at: Math.max(0, at - PREPARE_LEAD_MS), run: () => prepare(target) }, struck] : [struck];
+        const injection = { at, run: () => inject(target) };
+        return prepare
+          ? [{ at: Math.max(0, at - PREPARE_LEAD_MS), run: () => prepare(target) }, injection]
+          : [injection];
       })
-      .concat({ at: Math.max(0, awakeAt), run: wake })
+      .concat({ at: Math.max(0, fullRateAt), run: raiseLoad })
       .sort((one, other) => one.at - other.at);
     world.begin();
   }
@@ -114,7 +116,7 @@ export class ScenarioRun {
   }
 
   /** The reason why the topology is unhealthy, or an empty string. */
-  get broken(): string {
+  get healthProblem(): string {
     return findHealthProblem(this.world, this.victims);
   }
 }

@@ -23,19 +23,19 @@ export class InteractiveSession {
   readonly notes: TimedNote[] = [];
   readonly description: string;
   private readonly shape?: Shape;
-  play: ScenarioRun;
+  scenario: ScenarioRun;
 
   /**
-   * Starts the simulation and runs it to the time stored in the page's URL (`address.time`).
+   * Starts the simulation and runs it to the time stored in the page's URL (`urlState.time`).
    * @throws TopologyFileError if the topology is invalid, or Error if it does not fit on the nodes.
    */
-  constructor(public address: UrlState) {
-    if (address.test === undefined) this.shape = shapeOfUrlState(address);
+  constructor(public urlState: UrlState) {
+    if (urlState.test === undefined) this.shape = shapeOfUrlState(urlState);
     this.description = this.shape
       ? describeShape(this.shape)
-      : `seed ${address.seed} of npm run simulate, ${address.test === 'drawn' ? 'random' : address.test} faults`;
-    this.play = this.begin();
-    this.play.runTo(address.time);
+      : `seed ${urlState.seed} of npm run simulate, ${urlState.test === 'drawn' ? 'random' : urlState.test} faults`;
+    this.scenario = this.begin();
+    this.scenario.runTo(urlState.time);
   }
 
   /**
@@ -43,14 +43,14 @@ export class InteractiveSession {
    * was measured on a comparable topology.
    */
   get measured(): { readonly fault: string; readonly measured: Measured } | undefined {
-    const [first] = this.address.acts;
+    const [first] = this.urlState.acts;
     const fault = first && findFault(first.act);
     const measured = this.shape && fault && measuredOf(this.shape, fault.name);
     return fault && measured ? { fault: fault.name, measured } : undefined;
   }
 
   get now(): number {
-    return this.play.now;
+    return this.scenario.now;
   }
 
   /** The log so far, formatted as timeline lines. */
@@ -60,34 +60,34 @@ export class InteractiveSession {
 
   private begin(): ScenarioRun {
     this.notes.length = 0;
-    const { seed, acts, rate, confirmed, test, profile, awake = FULL_RATE_AT_MS } = this.address;
+    const { seed, acts, rate, confirmed, test, profile, awake = FULL_RATE_AT_MS } = this.urlState;
     const listener = (at: number, note: TimedNote['note']) => this.notes.push({ at, note });
     if (this.shape)
-      return ScenarioRun.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, awakeAt: awake, listener });
+      return ScenarioRun.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, fullRateAt: awake, listener });
     const severity = test === 'drawn' ? undefined : test;
     return ScenarioRun.ofSchedule({ seed, acts, listener, profile, severity });
   }
 
   seek(time: number): void {
-    if (time < this.now) this.play = this.begin();
-    this.play.runTo(time);
+    if (time < this.now) this.scenario = this.begin();
+    this.scenario.runTo(time);
   }
 
   /** Applies a fault or repair at the current time, and discards those that were scheduled for later. */
   act(act: string): void {
     const at = Math.round(this.now);
-    const acts = [...this.address.acts.filter((other) => other.at <= at), { at, act }];
-    this.address = { ...this.address, acts };
+    const acts = [...this.urlState.acts.filter((other) => other.at <= at), { at, act }];
+    this.urlState = { ...this.urlState, acts };
     const { now } = this;
-    this.play = this.begin();
-    this.play.runTo(Math.max(at, now));
+    this.scenario = this.begin();
+    this.scenario.runTo(Math.max(at, now));
   }
 
   /** Advances to the next log entry, but by at most `limit` milliseconds. */
   stepForward(limit: number): void {
     const { length } = this.notes;
     const end = this.now + limit;
-    while (this.notes.length === length && this.now < end) this.play.runTo(Math.floor(this.now) + 1);
+    while (this.notes.length === length && this.now < end) this.scenario.runTo(Math.floor(this.now) + 1);
   }
 
   /** Goes back to the previous log entry. */

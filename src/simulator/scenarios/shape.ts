@@ -28,13 +28,13 @@ export interface Shape extends Policy {
  * Extracts the properties that the simulator needs from a topology's settings.
  * @throws If `spread` is required and there are too few nodes.
  */
-export function shapeOf(settings: TopologySettings, room: ClusterSize = {}): Shape {
+export function shapeOf(settings: TopologySettings, clusterSize: ClusterSize = {}): Shape {
   const { servers, profile, pollPeriods } = settings;
   const separateSentinels = settings.hasSeparateSentinels ? settings.sentinels : 0;
   const needed = Math.max(servers, separateSentinels);
-  if (room.nodes !== undefined && room.nodes < needed && settings.spread.nodes === 'required') {
+  if (clusterSize.nodes !== undefined && clusterSize.nodes < needed && settings.spread.nodes === 'required') {
     throw new Error(
-      `--nodes must be at least ${needed}, got ${room.nodes}. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.`,
+      `--nodes must be at least ${needed}, got ${clusterSize.nodes}. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.`,
     );
   }
   return {
@@ -49,7 +49,7 @@ export function shapeOf(settings: TopologySettings, room: ClusterSize = {}): Sha
     infoPeriod: milliseconds(pollPeriods.info),
     askPeriod: milliseconds(pollPeriods.ask),
     pingPeriod: milliseconds(pollPeriods.ping),
-    places: placementOf(servers, separateSentinels, room),
+    places: placementOf(servers, separateSentinels, clusterSize),
   };
 }
 

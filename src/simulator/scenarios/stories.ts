@@ -4,15 +4,15 @@ import { DEFAULT_URL_STATE, type UrlState } from './url-state.js';
 export interface Story {
   readonly name: string;
   readonly title: string;
-  readonly address: UrlState;
+  readonly urlState: UrlState;
   /** The narration. Each text is shown from its time onward. */
   readonly narration: readonly { readonly at: number; readonly text: string }[];
 }
 
-const story = (name: string, title: string, address: Partial<UrlState>, narration: Story['narration']): Story => ({
+const story = (name: string, title: string, urlState: Partial<UrlState>, narration: Story['narration']): Story => ({
   name,
   title,
-  address: { ...DEFAULT_URL_STATE, time: 8500, ...address, story: name },
+  urlState: { ...DEFAULT_URL_STATE, time: 8500, ...urlState, story: name },
   narration,
 });
 

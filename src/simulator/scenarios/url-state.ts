@@ -46,8 +46,8 @@ const MAX_RATE = 2000;
 export const MAX_SIMULATED_MS = 600_000;
 
 /** Serializes the state as a URL fragment, without the `#`. */
-export function formatUrlState(address: UrlState): string {
-  const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = address;
+export function formatUrlState(urlState: UrlState): string {
+  const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = urlState;
   const parameters = [
     ...(profile === undefined ? [] : [`profile=${profile}`]),
     `seed=${seed}`,
@@ -66,7 +66,7 @@ export function formatUrlState(address: UrlState): string {
 }
 
 /** Parses a URL fragment. Invalid values fall back to their defaults and are reported in `problems`. */
-export function parseUrlState(hash: string): { address: UrlState; problems: string[] } {
+export function parseUrlState(hash: string): { urlState: UrlState; problems: string[] } {
   const problems: string[] = [];
   const parameters = new Map<string, string>();
   for (const parameter of hash.replace(/^#/, '').split('&')) {
@@ -87,7 +87,7 @@ export function parseUrlState(hash: string): { address: UrlState; problems: stri
     return undefined;
   };
   const test = oneOf('test', SEVERITIES) as UrlState['test'];
-  const address: UrlState = {
+  const urlState: UrlState = {
     profile: (oneOf('profile', PROFILES) as ProfileName | undefined) ?? (test ? undefined : DEFAULT_URL_STATE.profile),
     seed: number('seed', 0, 999_999_999) ?? DEFAULT_URL_STATE.seed,
     rate: number('load', 1, MAX_RATE) ?? DEFAULT_URL_STATE.rate,
@@ -101,7 +101,7 @@ export function parseUrlState(hash: string): { address: UrlState; problems: stri
     story: parameters.get('story'),
     yaml: decoded('yaml', parameters.get('yaml'), problems),
   };
-  return { address, problems };
+  return { urlState, problems };
 }
 
 function parseActions(text: string, problems: string[]): TimedAction[] {

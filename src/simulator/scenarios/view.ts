@@ -45,24 +45,30 @@ export interface View {
   readonly clients: readonly PartView[];
   readonly nodes: readonly NodeView[];
   readonly master?: string;
-  readonly broken: string;
+  readonly healthProblem: string;
 }
 
 /** Returns a snapshot of the simulation for display. */
-export function viewOf(play: ScenarioRun): View {
-  const { world, places, target } = play;
+export function viewOf(scenario: ScenarioRun): View {
+  const { world, places, target } = scenario;
   const nodes = Array.from({ length: places.nodes }, (_, node): NodeView => {
-    const isPowerless = target.isPowerless(node);
+    const isPoweredOff = target.isPoweredOff(node);
     const isCutOff = target.isIsolated(node);
     return {
       node,
       zone: places.zoneOf[node] as number,
-      text: isPowerless ? 'powered off' : isCutOff ? 'isolated' : 'up',
-      health: isPowerless || isCutOff ? 'broken' : 'well',
+      text: isPoweredOff ? 'powered off' : isCutOff ? 'isolated' : 'up',
+      health: isPoweredOff || isCutOff ? 'broken' : 'well',
       pods: podsOnNode(places, node).map((host) => podOf(world.pods[host] as SimulatedPod)),
     };
   });
-  return { now: play.now, clients: clientsOf(play), nodes, master: world.newestMaster()?.name, broken: play.broken };
+  return {
+    now: scenario.now,
+    clients: clientsOf(scenario),
+    nodes,
+    master: world.newestMaster()?.name,
+    healthProblem: scenario.healthProblem,
+  };
 }
 
 function clientsOf({ world, places }: ScenarioRun): PartView[] {

@@ -42,8 +42,8 @@ export class App {
   private selected = 0;
   private board!: Board;
   private slowAt = Number.NEGATIVE_INFINITY;
-  private addressAt = Number.NEGATIVE_INFINITY;
-  private readonly isCalm = matchMedia('(prefers-reduced-motion: reduce)');
+  private urlUpdatedAt = Number.NEGATIVE_INFINITY;
+  private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
   private readonly problems = h('p', { class: 'problems', role: 'alert' });
   private readonly description = h('p', { class: 'quiet' });
@@ -52,7 +52,7 @@ export class App {
   private readonly range = h('input', { type: 'range', min: 0, step: 1, 'aria-label': 'Time' });
   private readonly status = h('p', { class: 'status', role: 'status' });
   private readonly runButton = h('button', { type: 'button', class: 'main', 'aria-keyshortcuts': 'Space' });
-  private readonly boardPlace = h('div');
+  private readonly boardContainer = h('div');
   private readonly writes = new Writes();
   private readonly eventLog = new EventLog();
   private readonly reasons = h('ul');
@@ -65,7 +65,7 @@ export class App {
       () => this.selected,
       (act) => this.act(act),
     );
-    this.settings = new SettingsForm((address) => this.begin(address));
+    this.settings = new SettingsForm((urlState) => this.begin(urlState));
     this.session = new InteractiveSession(DEFAULT_URL_STATE);
     this.layOut();
     addEventListener('keydown', (event) => this.key(event));
@@ -84,7 +84,7 @@ export class App {
   private advance(passed: number, now: number): void {
     this.session.seek(Math.min(MAX_SIMULATED_MS, this.session.now + passed * this.speed));
     if (this.session.now >= MAX_SIMULATED_MS) this.run(false);
-    if (this.isCalm.matches && now - this.slowAt < SLOW_FRAME_MS) return;
+    if (this.reducedMotion.matches && now - this.slowAt < SLOW_FRAME_MS) return;
     this.show(now);
   }
 
@@ -92,25 +92,25 @@ export class App {
 
   /** Starts the run that the URL describes, unless it is already shown. */
   private open(): void {
-    if (location.hash.slice(1) === formatUrlState(this.session.address)) return;
-    const { address, problems } = parseUrlState(location.hash);
-    this.begin(address);
+    if (location.hash.slice(1) === formatUrlState(this.session.urlState)) return;
+    const { urlState, problems } = parseUrlState(location.hash);
+    this.begin(urlState);
     if (problems.length > 0) setText(this.problems, problems.join('\n'));
   }
 
-  private begin(address: UrlState): void {
+  private begin(urlState: UrlState): void {
     try {
-      this.session = new InteractiveSession(address);
+      this.session = new InteractiveSession(urlState);
     } catch (error) {
       setText(this.problems, error instanceof Error ? error.message : String(error));
-      this.settings.show(address);
+      this.settings.show(urlState);
       return;
     }
     setText(this.problems, '');
     this.selected = 0;
-    this.board = new Board(viewOf(this.session.play), (host) => this.choose(host));
-    this.boardPlace.replaceChildren(this.board.root);
-    this.settings.show(address);
+    this.board = new Board(viewOf(this.session.scenario), (host) => this.choose(host));
+    this.boardContainer.replaceChildren(this.board.root);
+    this.settings.show(urlState);
     setText(this.description, this.session.description);
     this.eventLog.clear();
     this.run(false);
@@ -156,7 +156,7 @@ export class App {
 
   private changed(): void {
     this.slowAt = Number.NEGATIVE_INFINITY;
-    this.addressAt = Number.NEGATIVE_INFINITY;
+    this.urlUpdatedAt = Number.NEGATIVE_INFINITY;
     if (this.board) this.show(performance.now());
   }
 
@@ -165,7 +165,7 @@ export class App {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (target instanceof HTMLElement && /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return;
     const onButton = target instanceof HTMLElement && /^(BUTTON|SUMMARY|A)$/.test(target.tagName);
-    const { length } = this.session.play.world.pods;
+    const { length } = this.session.scenario.world.pods;
     if (key === ' ' && !onButton) this.run(!this.isRunning);
     else if (key === '.') this.step(true);
     else if (key === ',') this.step(false);
@@ -213,7 +213,7 @@ export class App {
         h(
           'div',
           {},
-          section('topology', 'The topology', this.description, this.boardPlace),
+          section('topology', 'The topology', this.description, this.boardContainer),
           this.writes.chart,
           this.eventLog.root,
         ),
@@ -229,9 +229,9 @@ export class App {
     );
   }
 
-  private storyButton({ title, address }: Story): HTMLElement {
+  private storyButton({ title, urlState }: Story): HTMLElement {
     const onclick = () => {
-      this.begin(address);
+      this.begin(urlState);
       this.run(true);
     };
     return h('button', { type: 'button', onclick }, title);
@@ -239,7 +239,7 @@ export class App {
 
   private show(now: number): void {
     const { session } = this;
-    const view = viewOf(session.play);
+    const view = viewOf(session.scenario);
     setText(this.clock, `${(session.now / 1000).toFixed(3)} s`);
     this.eventLog.show(session);
     this.board.show(view, this.selected, this.eventLog.entries);
@@ -249,14 +249,14 @@ export class App {
     this.faultButtons.show();
     this.writes.show(session);
     this.showReasons();
-    const story = findStory(session.address.story);
+    const story = findStory(session.urlState.story);
     setText(this.narration, story ? narrationAt(story, session.now) : 'Choose a story, or break something yourself.');
-    const status = `${view.master ?? 'No server'} is master; ${view.broken === '' ? 'the topology is healthy' : `not healthy: ${view.broken}`}`;
+    const status = `${view.master ?? 'No server'} is master; ${view.healthProblem === '' ? 'the topology is healthy' : `not healthy: ${view.healthProblem}`}`;
     setText(this.status, status);
-    if (now - this.addressAt > URL_UPDATE_INTERVAL_MS) {
-      this.addressAt = now;
-      session.address = { ...session.address, time: Math.round(session.now) };
-      history.replaceState(undefined, '', `#${formatUrlState(session.address)}`);
+    if (now - this.urlUpdatedAt > URL_UPDATE_INTERVAL_MS) {
+      this.urlUpdatedAt = now;
+      session.urlState = { ...session.urlState, time: Math.round(session.now) };
+      history.replaceState(undefined, '', `#${formatUrlState(session.urlState)}`);
     }
   }
 
@@ -268,7 +268,7 @@ export class App {
   }
 
   private showReasons(): void {
-    const { agent } = this.session.play.world.pods[this.selected] ?? {};
+    const { agent } = this.session.scenario.world.pods[this.selected] ?? {};
     const reasons = agent ? Object.entries(agent.why) : [['agent', 'is down']];
     const texts = reasons.map(([decision, why]) => `${decision}: ${why}`);
     if (this.reasons.childElementCount !== texts.length) this.reasons.replaceChildren(...texts.map(() => h('li')));

@@ -91,20 +91,20 @@ export class FaultButtons {
   }
 
   private get pod() {
-    return this.session().play.world.pods[this.selected()];
+    return this.session().scenario.world.pods[this.selected()];
   }
 
   private isCut(): boolean {
-    return this.session().play.target.isCut(this.selected(), Number(this.other.value));
+    return this.session().scenario.target.isCut(this.selected(), Number(this.other.value));
   }
 
   private processButtons(): Action[] {
     const part = (name: 'server' | 'sentinel' | 'agent', title: string, kill: string, hang: string): Action[] => {
-      const isHanging = () => this.session().play.target.isHanging(name, this.selected());
+      const isHanging = () => this.session().scenario.target.isHanging(name, this.selected());
       const ifRunning = (verb: string) => {
         const process = this.pod?.[name];
-        const isThere = process !== undefined && (!('alive' in process) || process.alive);
-        return isThere ? `${verb}-${name}:${this.selected()}` : undefined;
+        const isRunning = process !== undefined && (!('alive' in process) || process.alive);
+        return isRunning ? `${verb}-${name}:${this.selected()}` : undefined;
       };
       return [
         { key: kill, text: () => `Kill the ${title}`, act: () => ifRunning('kill') },
@@ -123,7 +123,7 @@ export class FaultButtons {
   }
 
   private podButtons(): Action[] {
-    const disk = () => this.session().play.world.disks[this.selected()];
+    const disk = () => this.session().scenario.world.disks[this.selected()];
     const running = (act: string) => (this.pod?.state === 'running' ? `${act}:${this.selected()}` : undefined);
     return [
       { key: 'd', text: () => 'Delete the pod', act: () => running('delete-pod') },
@@ -142,13 +142,13 @@ export class FaultButtons {
   }
 
   private placementButtons(): Action[] {
-    const target = () => this.session().play.target;
+    const target = () => this.session().scenario.target;
     const node = () => target().nodeOf(this.selected());
     const zone = () => target().zoneOf(this.selected());
     const isZoneOff = () =>
       target()
         .nodesOfZone(zone())
-        .every((one) => target().isPowerless(one));
+        .every((one) => target().isPoweredOff(one));
     return [
       {
         key: 'i',
@@ -157,8 +157,8 @@ export class FaultButtons {
       },
       {
         key: 'p',
-        text: () => `${target().isPowerless(node()) ? 'Power on' : 'Power off'} node ${node() + 1}`,
-        act: () => `power-${target().isPowerless(node()) ? 'on' : 'off'}:${node()}`,
+        text: () => `${target().isPoweredOff(node()) ? 'Power on' : 'Power off'} node ${node() + 1}`,
+        act: () => `power-${target().isPoweredOff(node()) ? 'on' : 'off'}:${node()}`,
       },
       {
         key: 'z',
@@ -169,7 +169,7 @@ export class FaultButtons {
   }
 
   show(): void {
-    const { pods } = this.session().play.world;
+    const { pods } = this.session().scenario.world;
     const host = this.selected();
     setText(this.title, `Break something: pod ${pods[host]?.name ?? ''}`);
     const others = pods.filter((pod) => pod.host !== host);

@@ -22,7 +22,7 @@ export class SettingsForm {
     placeholder: 'profile: strict\nservers: 5\nfailover: { downAfter: 2s }',
   });
 
-  constructor(private readonly begin: (address: UrlState) => void) {
+  constructor(private readonly begin: (urlState: UrlState) => void) {
     const labelled = (text: string, field: HTMLElement) => [h('label', { for: field.id }, text), field];
     this.root = section(
       'settings',

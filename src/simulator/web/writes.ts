@@ -35,8 +35,8 @@ export class Writes {
   }
 
   show(session: InteractiveSession): void {
-    const first = session.address.acts[0]?.at ?? HEALTHY_AT_MS;
-    const { acknowledged, confirmed, refused, losses, gap } = ledgerOf(session.play, first);
+    const first = session.urlState.acts[0]?.at ?? HEALTHY_AT_MS;
+    const { acknowledged, confirmed, refused, losses, gap } = ledgerOf(session.scenario, first);
     const texts: Record<(typeof FACTS)[number], string> = {
       acknowledged: String(acknowledged),
       confirmed: String(confirmed),
@@ -50,10 +50,10 @@ export class Writes {
     this.draw(session);
   }
 
-  private draw({ notes, now, play }: InteractiveSession): void {
+  private draw({ notes, now, scenario }: InteractiveSession): void {
     const marks = notes.flatMap(({ at, note: [who, what] }) => (who === 'FAULT' ? [{ at, text: what }] : []));
     const from = Math.max(0, now - CHART_MS);
-    const series = seriesOf(play.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MAX_MARKERS));
+    const series = seriesOf(scenario.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MAX_MARKERS));
     const title = `Acknowledged writes per server, starting at ${(from / 1000).toFixed(1)} s`;
     this.picture.innerHTML = chartSvg(series, CHART_WIDTH, title);
   }
@@ -64,5 +64,5 @@ function measurementNote({ measured }: InteractiveSession): string {
   if (!measured) return 'There is no comparable measurement from a real cluster.';
   const { fault, measured: one } = measured;
   const gap = (one.gap / 1000).toFixed(2);
-  return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} writes lost, ${one.lostConfirmed} confirmed writes lost (medians of ${one.runs} runs).`;
+  return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} writes lost (medians of ${one.runs} runs), ${one.lostConfirmed} confirmed writes lost (total of all runs).`;
 }

@@ -82,7 +82,7 @@ describe.skipIf(!hasTime)('the API server rejects exactly the edits that diff pr
     const [announced, others] = [new Map<string, KubeObject>(), new Map<string, KubeObject>()];
     for (const after of edits) {
       const now = objectsOf(after);
-      const { findings } = compare({ topology: 'cache', before: old, after: now, given: 'cache' });
+      const { findings } = compare({ topology: 'cache', before: old, after: now, operand: 'cache' });
       const kinds = findings.filter(({ kind }) => kind === 'refused').map(({ field }) => field.split(' ')[0]);
       for (const object of edited(old, now))
         (kinds.includes(object.kind) ? announced : others).set(textOf(object), object);
@@ -141,7 +141,7 @@ describe('Kubernetes rejects', () => {
     ) as KubeObject;
     const after = OTHER[field]?.(before) as KubeObject;
     expect(await refusedBy(text, [after])).toEqual([`${kind} ${before.metadata.name}`]);
-    const announced = compare({ topology: 'cache', before: [before], after: [after], given: 'cache' }).findings;
+    const announced = compare({ topology: 'cache', before: [before], after: [after], operand: 'cache' }).findings;
     expect(announced.filter((finding) => finding.kind === 'refused').map((finding) => finding.field)).toContain(field);
   });
 });

@@ -15,8 +15,8 @@ function read(site: Site, key: string, pod = 'cache-0') {
   return site.rehearsal.view.redis(pod, 'GET', key);
 }
 
-async function readiness({ rehearsal: { sites } }: Site, of: string, pod = 'cache-1'): Promise<number> {
-  return (await fetch(`http://${sites.addressOf(pod)}:${sites.agentPort}/readyz?of=${of}`)).status;
+async function readiness({ rehearsal: { endpoints } }: Site, of: string, pod = 'cache-1'): Promise<number> {
+  return (await fetch(`http://${endpoints.addressOf(pod)}:${endpoints.agentPort}/readyz?of=${of}`)).status;
 }
 
 it('a standby follows through failovers and a cut link, unseen by the master', TIMEOUT, async () => {
@@ -62,7 +62,7 @@ it('a standby stays read-only when it loses pods and volumes, and can be backed 
   expect(west.acknowledged.size).toBe(0);
 
   const head = west.server('cache-0');
-  const { agentPort, masterName } = west.rehearsal.sites;
+  const { agentPort, masterName } = west.rehearsal.endpoints;
   const source = new SentinelSource({
     masterName,
     sentinels: [],

@@ -45,19 +45,19 @@ export class Site implements SiteBridge {
   }
 
   connectTo({ link, rehearsal }: Site): void {
-    this.peer = () => ({ ...link.endpoint, password: rehearsal.sites.password });
+    this.peer = () => ({ ...link.endpoint, password: rehearsal.endpoints.password });
   }
 
   server(pod: string): Endpoint {
-    const { sites } = this.rehearsal;
-    return discoveryOf(sites, 2000).server(sites.addressOf(pod), sites.redisPort);
+    const { endpoints } = this.rehearsal;
+    return discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.redisPort);
   }
 
   startBridge(): void {
-    const { servers, sites } = this.rehearsal;
-    const { password, agentPort } = sites;
+    const { servers, endpoints } = this.rehearsal;
+    const { password, agentPort } = endpoints;
     const host = '127.0.0.1';
-    const agents = servers.map((pod) => ({ host: sites.addressOf(pod), port: agentPort }));
+    const agents = servers.map((pod) => ({ host: endpoints.addressOf(pod), port: agentPort }));
     const instance = new Bridge(
       {
         host,

@@ -31,7 +31,7 @@ async function syncs(scenario: Scenario, server: number): Promise<{ real: number
     real.push(Number(info.get('sync_full')), Number(info.get('sync_partial_ok')));
   });
   const feed = playModel(1, scenario).world.servers[server]?.feed;
-  return { real, model: [feed?.copies ?? -1, feed?.continued ?? -1] };
+  return { real, model: [feed?.fullSyncs ?? -1, feed?.continued ?? -1] };
 }
 
 describe('real and simulated servers', () => {

@@ -12,9 +12,14 @@ import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 const HOST = 'redis.example.com';
 const EXPOSED: RedisSentinelProps = { network: Network.open(), access: { external: { host: HOST, firstPort: 30100 } } };
 
-function askSentinel({ sites }: Rehearsal, port: number, query: string, tls: TlsConnectOptions | undefined) {
-  const endpoint = { host: sites.addressOf(sites.sentinels[0] as string), port, password: sites.password, tls };
-  return ask(endpoint, ['SENTINEL', query, sites.masterName], 5000);
+function askSentinel({ endpoints }: Rehearsal, port: number, query: string, tls: TlsConnectOptions | undefined) {
+  const endpoint = {
+    host: endpoints.addressOf(endpoints.sentinels[0] as string),
+    port,
+    password: endpoints.password,
+    tls,
+  };
+  return ask(endpoint, ['SENTINEL', query, endpoints.masterName], 5000);
 }
 
 const askMaster = (rehearsal: Rehearsal, tls?: TlsConnectOptions, port = EXTERNAL_FRONT_PORT) =>
@@ -32,7 +37,7 @@ describe('a rehearsed topology with access.external', () => {
       const { rehearsal, master } = await healthyRehearsal({ ...EXPOSED, ...props });
       expect(await askMaster(rehearsal)).toMatchObject({ reply: externalAddress(rehearsal, master) });
       expect(await askMaster(rehearsal, undefined, SENTINEL_PORT)).toMatchObject({
-        reply: [rehearsal.sites.addressOf(master), String(masterPort)],
+        reply: [rehearsal.endpoints.addressOf(master), String(masterPort)],
       });
       const others = JSON.stringify(await askSentinel(rehearsal, EXTERNAL_FRONT_PORT, 'SENTINELS', undefined));
       for (const port of [30103, 30106]) expect(others).toContain(`"ip","${HOST}","port","${port}"`);
@@ -49,7 +54,7 @@ describe('a rehearsed topology with access.external', () => {
       const next = new CertificateAuthority('next');
       const { certificate: cert, key } = next.issue({ names: ['DNS:client'] });
       const ofNextCa = { ca: rehearsal.authority.certificate, cert, key };
-      expect(await askMaster(rehearsal, rehearsal.sites.tls)).toMatchObject(answered);
+      expect(await askMaster(rehearsal, rehearsal.endpoints.tls)).toMatchObject(answered);
       for (const rejected of [undefined, { ca: ofNextCa.ca }, ofNextCa]) {
         expect((await askMaster(rehearsal, rejected)).kind).toMatch(/refused|untrusted/);
       }
@@ -83,7 +88,7 @@ describe('a rehearsed topology with access.external', () => {
     async () => {
       const tls = Tls.fromSecret(undefined, { transition: 'prefer' });
       const { rehearsal, master } = await healthyRehearsal({ ...EXPOSED, tls }, { named: true });
-      for (const options of [undefined, rehearsal.sites.tls]) {
+      for (const options of [undefined, rehearsal.endpoints.tls]) {
         expect(await askMaster(rehearsal, options)).toMatchObject({ reply: externalAddress(rehearsal, master) });
       }
     },

@@ -20,24 +20,24 @@ const execute = promisify(execFile);
  * their history.
  */
 async function loadOf(rehearsal: Rehearsal, master: string) {
-  const { sites } = rehearsal;
+  const { endpoints } = rehearsal;
   const folder = mkdtempSync(join(tmpdir(), 'load-'));
   const program = join(folder, 'load.cjs');
   writeFileSync(program, await loadProgram());
-  writeFileSync(join(folder, 'password'), sites.password ?? '');
-  const endpoints = (pods: readonly string[], port: number) =>
-    pods.map((pod) => `${sites.addressOf(pod)}:${port}`).join(',');
+  writeFileSync(join(folder, 'password'), endpoints.password ?? '');
+  const addressList = (pods: readonly string[], port: number) =>
+    pods.map((pod) => `${endpoints.addressOf(pod)}:${port}`).join(',');
   const access = [
-    ...['--sentinels', endpoints(sites.sentinels, sites.sentinelPort)],
-    ...['--servers', endpoints(sites.servers, sites.redisPort)],
-    ...['--password-file', join(folder, 'password'), '--master-name', sites.masterName],
+    ...['--sentinels', addressList(endpoints.sentinels, endpoints.sentinelPort)],
+    ...['--servers', addressList(endpoints.servers, endpoints.redisPort)],
+    ...['--password-file', join(folder, 'password'), '--master-name', endpoints.masterName],
     ...['--run', 'test', '--watched', '2'],
   ];
   const kinds = {
     clients: ['--writers', '2', '--readers', '1'],
     pinned: [
       ...['--writers', '1', '--readers', '1', '--first', '100', '--wait', '0'],
-      ...['--pinned', endpoints([master], sites.redisPort)],
+      ...['--pinned', addressList([master], endpoints.redisPort)],
     ],
   };
   const history = (kind: string) => join(folder, `${kind}.jsonl`);
@@ -51,7 +51,7 @@ async function loadOf(rehearsal: Rehearsal, master: string) {
   return async (window: { from: number; to: number }) => {
     await all('stop');
     const text = Object.keys(kinds).map((kind) => readFileSync(history(kind), 'utf8'));
-    const servers = Object.fromEntries(sites.servers.map((pod) => [sites.addressOf(pod), pod]));
+    const servers = Object.fromEntries(endpoints.servers.map((pod) => [endpoints.addressOf(pod), pod]));
     const entry: FaultEntry = {
       kind: 'fault',
       name: 'fault',

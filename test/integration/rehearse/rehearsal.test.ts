@@ -7,7 +7,7 @@ import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { RehearsalOptions } from '../../../src/cli/rehearse/options.js';
 import { processesInside } from '../../../src/cli/rehearse/processes.js';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { FOLDER_PREFIX, sweep } from '../../../src/cli/rehearse/sweep.js';
+import { FOLDER_PREFIX, removeAbandonedRuns } from '../../../src/cli/rehearse/sweep.js';
 import { type Fixture, LIVES, manifest } from './fixture.js';
 
 let rehearsal: Rehearsal;
@@ -166,7 +166,7 @@ test.each([{ port: 8379 }, { port: 'answers' }])(
       asked.push(url);
       if (answer !== 'none') response.writeHead(answer).end();
     });
-    await new Promise<void>((resolve) => agent.listen(8379, rehearsal.sites.addressOf('toy-0'), resolve));
+    await new Promise<void>((resolve) => agent.listen(8379, rehearsal.endpoints.addressOf('toy-0'), resolve));
     try {
       expect(await rehearsal.ready('toy-0')).toBe(false);
       answer = 200;
@@ -201,8 +201,8 @@ test("scripts get the manifest's environment with local addresses, and none of t
   });
   await saying('from-the-manifest');
   const log = rehearsal.log('toy-0', 'redis');
-  expect(log).toContain(`BIND=${rehearsal.sites.addressOf('toy-0')}\n`);
-  expect(log).toContain(`PEERS=${rehearsal.sites.addressOf('toy-1')}:6379\n`);
+  expect(log).toContain(`BIND=${rehearsal.endpoints.addressOf('toy-0')}\n`);
+  expect(log).toContain(`PEERS=${rehearsal.endpoints.addressOf('toy-1')}:6379\n`);
   expect(log).toContain('POD_NAME=toy-0\n');
   expect(log).not.toContain('LEAK');
 });
@@ -255,7 +255,7 @@ test('closing during a pod replacement starts no new pod', async () => {
 test('two rehearsals have different addresses', async () => {
   await create({ scripts: { 'main.sh': '' } });
   const other = await Rehearsal.create(manifest({ scripts: { 'main.sh': '' } }));
-  expect(other.sites.addressOf('toy-0')).not.toBe(rehearsal.sites.addressOf('toy-0'));
+  expect(other.endpoints.addressOf('toy-0')).not.toBe(rehearsal.endpoints.addressOf('toy-0'));
   await other.close();
 });
 
@@ -266,7 +266,7 @@ test('the sweep removes the processes and folder of a rehearsal that was killed'
   expect(processesInside(folder).map(({ pid }) => pid)).toEqual([orphan.pid]);
   // Write the owner last. From then on, the sweep of a parallel test can remove the folder too.
   writeFileSync(join(folder, 'owner'), `${gone} ${readlinkSync('/proc/self/ns/pid')}`);
-  sweep();
+  removeAbandonedRuns();
   await expect.poll(() => orphan.signalCode, { timeout: 20_000 }).toBe('SIGKILL');
   await expect.poll(() => existsSync(folder), { timeout: 20_000 }).toBe(false);
 });

@@ -21,13 +21,13 @@ import { backupOf, dumpOf, startServer, withSegment } from './support.js';
 
 const LIBRARY = "#!lua name=library\nredis.register_function('one', function() return 1 end)";
 
-function jobOptions({ sites, servers }: Rehearsal, request: string, backup: Loadable): RestoreJobOptions {
-  const { password } = sites;
-  const hosts = servers.map((pod) => sites.addressOf(pod));
+function jobOptions({ endpoints, servers }: Rehearsal, request: string, backup: Loadable): RestoreJobOptions {
+  const { password } = endpoints;
+  const hosts = servers.map((pod) => endpoints.addressOf(pod));
   return {
     topology: {
-      agents: hosts.map((host) => ({ host, port: sites.agentPort })),
-      servers: hosts.map((host) => ({ host, port: sites.redisPort, password })),
+      agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
+      servers: hosts.map((host) => ({ host, port: endpoints.redisPort, password })),
       password,
     },
     feed: { host: '127.0.0.1', port: 0, password },

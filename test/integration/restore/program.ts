@@ -18,7 +18,7 @@ const REPORT_MEMORY = "process.on('exit', () => fs.writeSync(2, fs.readFileSync(
  * @throws Error - if the program exits with an error
  */
 export async function runBackupProgram(
-  { sites }: Rehearsal,
+  { endpoints }: Rehearsal,
   command: 'take' | 'restore',
   variables: Readonly<Record<string, string>>,
   timeoutMs?: number,
@@ -29,20 +29,20 @@ export async function runBackupProgram(
     return join(folder, name);
   };
   const addresses = (pods: readonly string[], port: number) =>
-    pods.map((pod) => `${sites.addressOf(pod)}:${port}`).join(',');
-  const { tls, password } = sites;
+    pods.map((pod) => `${endpoints.addressOf(pod)}:${port}`).join(',');
+  const { tls, password } = endpoints;
   for (const [name, pem] of Object.entries({ 'ca.crt': tls?.ca, 'tls.crt': tls?.cert, 'tls.key': tls?.key }))
     file(name, pem);
   const env = {
     NAMESPACE: 'shop',
     TOPOLOGY: 'cache',
-    MASTER_NAME: sites.masterName,
-    SENTINELS: addresses(sites.sentinels, sites.sentinelPort),
+    MASTER_NAME: endpoints.masterName,
+    SENTINELS: addresses(endpoints.sentinels, endpoints.sentinelPort),
     BACKUP_PASSWORD_FILE: 'none',
     POD_IP: '127.0.0.1',
-    AGENT_PORT: `${sites.agentPort}`,
+    AGENT_PORT: `${endpoints.agentPort}`,
     FEED_PORT: `${await freePort()}`,
-    TOPOLOGY_SERVERS: addresses(sites.servers, sites.redisPort),
+    TOPOLOGY_SERVERS: addresses(endpoints.servers, endpoints.redisPort),
     ...(password !== undefined && { TOPOLOGY_PASSWORD_FILE: file('password', password) }),
     ...(tls && { TOPOLOGY_TLS_DIR: folder }),
     ...variables,

@@ -15,9 +15,9 @@ const SPIN =
 const WRITES = `redis.call('SET', 'written', 'yes') ${SPIN} return 'done'`;
 
 function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number): Promise<Outcome> {
-  const { sites } = rehearsal;
-  const server = { host: sites.addressOf(pod), port: sites.redisPort };
-  const login = { user: sites.userOf(pod), password: sites.passwordOf(pod, 'server') };
+  const { endpoints } = rehearsal;
+  const server = { host: endpoints.addressOf(pod), port: endpoints.redisPort };
+  const login = { user: endpoints.userOf(pod), password: endpoints.passwordOf(pod, 'server') };
   return ask({ ...server, ...login }, ['EVAL', script, '0', String(seconds)], 60_000);
 }
 

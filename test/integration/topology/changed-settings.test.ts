@@ -11,8 +11,8 @@ import { startWithUsers } from './support/users.js';
 
 const RESTORED_WITHIN_MS = 30_000;
 
-async function changesIn({ sites }: Rehearsal, pod: string): Promise<string[]> {
-  const reply = await fetch(`http://${sites.addressOf(pod)}:${sites.agentPort}/status`);
+async function changesIn({ endpoints }: Rehearsal, pod: string): Promise<string[]> {
+  const reply = await fetch(`http://${endpoints.addressOf(pod)}:${endpoints.agentPort}/status`);
   const { settingChanges = [] } = (await reply.json()) as AgentStatus;
   return settingChanges.map(({ setting, found, isRestored }) => `${setting} ${found} ${isRestored}`).sort();
 }

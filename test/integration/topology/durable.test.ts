@@ -25,7 +25,7 @@ it('passes its verification, and reports every executed write as done in a switc
   const verified = await rehearsal.verify();
   expect(verified?.output).toMatch(/relay-addresses.*held-replies.*no-bypass/s);
   expect(verified).toMatchObject({ code: 0 });
-  const metrics = await fetch(`http://${rehearsal.sites.addressOf(master)}:${GATEWAY_PORT}/metrics`);
+  const metrics = await fetch(`http://${rehearsal.endpoints.addressOf(master)}:${GATEWAY_PORT}/metrics`);
   expect(await metrics.text()).toMatch(/^redis_sentinel_gateway_relay_confirmation_seconds_count [1-9]/m);
 
   const writer = rehearsal.writer({ perSecond: 0, writers: 8, timeoutMs: 10_000 });
@@ -60,7 +60,7 @@ it('works with TLS and users, also after a new password and a restart of the gat
 
 it('fails its verification while a client bypasses the relay', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
-  const socket = connect({ host: rehearsal.sites.addressOf(master), port: 6379, localAddress: '127.9.9.9' });
+  const socket = connect({ host: rehearsal.endpoints.addressOf(master), port: 6379, localAddress: '127.9.9.9' });
   onTestFinished(() => void socket.destroy());
   await once(socket, 'connect');
   expect(await rehearsal.verify()).toMatchObject({ code: 1, output: expect.stringContaining('127.9.9.9 connected') });
@@ -84,7 +84,7 @@ it('has status report a hung gateway once', { tags: 'long' }, async () => {
     // In a rehearsal, addresses stand in for the names of the pods' Services.
     const tests = (await testConnections(settings, [])).map((test) => ({
       ...test,
-      service: rehearsal.sites.podAt(test.service) ?? test.service,
+      service: rehearsal.endpoints.podAt(test.service) ?? test.service,
     }));
     return rootCauses([...connectionFindings({ pod: master, tests }, undefined, master)]).map(({ message }) => message);
   };
@@ -95,7 +95,7 @@ it('has status report a hung gateway once', { tags: 'long' }, async () => {
 
 it.runIf(hasEngine('valkey'))('never redirects a client of Valkey past the relay', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ ...DURABLE, engine: Engine.valkey() });
-  const { addressOf, password } = rehearsal.sites;
+  const { addressOf, password } = rehearsal.endpoints;
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   const client = Connection.open({
     host: addressOf(replica),

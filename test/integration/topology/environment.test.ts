@@ -15,7 +15,7 @@ it('works with a password that contains quotes, spaces, backslashes, shell synta
   const rehearsal = await rehearsed(withPassword(password));
   rehearsal.start();
   await rehearsal.healthy();
-  expect(rehearsal.sites.password).toBe(password);
+  expect(rehearsal.endpoints.password).toBe(password);
   expect(await rehearsal.verify()).toMatchObject({ code: 0 });
 });
 

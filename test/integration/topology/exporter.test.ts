@@ -32,7 +32,7 @@ it("the exporter's password file has the pod's current password, before and afte
   ] as const) {
     await becomes(rehearsal);
     for (const pod of rehearsal.servers) {
-      const address = rehearsal.sites.addressOf(pod);
+      const address = rehearsal.endpoints.addressOf(pod);
       const expected = { [`redis://${address}:6379`]: password, [`redis://${address}:26379`]: password };
       const isSo = () => JSON.stringify(mapOf(rehearsal, pod)) === JSON.stringify(expected);
       await rehearsal.until(isSo, `the file of ${pod} holds another password`);

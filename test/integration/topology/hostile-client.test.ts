@@ -8,7 +8,7 @@ import { sendAs } from './support/users.js';
 it('keeps the master and its data after a client has announced a non-member to the Sentinels', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const send = (...command: string[]) =>
-    sendAs(rehearsal, 'server', master, { password: rehearsal.sites.password }, command);
+    sendAs(rehearsal, 'server', master, { password: rehearsal.endpoints.password }, command);
   expect(await send('SET', 'order', '1')).toMatchObject({ reply: 'OK' });
 
   await send('PUBLISH', '__sentinel__:hello', `127.0.0.1,1,${'a'.repeat(40)},100,mymaster,127.0.0.1,2,100`);

@@ -152,7 +152,7 @@ it('keeps the data files and points to the log if a server exits because of a mi
 });
 
 /** Returns the agent's reason for not starting its server, from `/status`. */
-async function waitsFor({ sites }: Rehearsal, pod: string): Promise<unknown> {
-  const answer = await fetch(`http://${sites.addressOf(pod)}:${sites.agentPort}/status`);
+async function waitsFor({ endpoints }: Rehearsal, pod: string): Promise<unknown> {
+  const answer = await fetch(`http://${endpoints.addressOf(pod)}:${endpoints.agentPort}/status`);
   return ((await answer.json()) as { waiting: Record<string, unknown> }).waiting.start;
 }

@@ -16,7 +16,12 @@ const NOBODY = 'f'.repeat(40);
  */
 async function failoverInVain(rehearsal: Rehearsal, master: string): Promise<void> {
   const epoch = (await epochOf(rehearsal, master)) + 1;
-  const question = [rehearsal.sites.addressOf(master), String(rehearsal.sites.redisPort), String(epoch), NOBODY];
+  const question = [
+    rehearsal.endpoints.addressOf(master),
+    String(rehearsal.endpoints.redisPort),
+    String(epoch),
+    NOBODY,
+  ];
   for (const pod of rehearsal.sentinels) {
     const answer = await rehearsal.view.sentinel(pod, 'SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', ...question);
     expect(answer).toEqual([0, NOBODY, epoch]);

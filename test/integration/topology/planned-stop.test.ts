@@ -30,7 +30,7 @@ it('switches over even if the master has reached maxclients', { tags: 'long' }, 
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
   const fillers = await Promise.all(
-    Array.from({ length: 80 }, () => filler(rehearsal.sites.addressOf(master), rehearsal.sites.redisPort)),
+    Array.from({ length: 80 }, () => filler(rehearsal.endpoints.addressOf(master), rehearsal.endpoints.redisPort)),
   );
   const refused = await rehearsal.view.redis(master, 'PING').catch((error: Error) => error.message);
   expect(refused).toContain('max number of clients');

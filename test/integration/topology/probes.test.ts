@@ -31,7 +31,7 @@ it("the liveness and readiness probes reflect the state of the pod's own process
 
   // A server that rejects its agent's password is not ready.
   await rehearsal.view.redis(hanging, 'CONFIG', 'SET', 'requirepass', 'set by hand');
-  const { addressOf, redisPort: port } = rehearsal.sites;
+  const { addressOf, redisPort: port } = rehearsal.endpoints;
   await ask({ host: addressOf(hanging), port, password: 'set by hand' }, ['CLIENT', 'KILL', 'TYPE', 'normal']);
   await until(hanging, { ...HEALTHY, redis: 503 });
 

@@ -36,7 +36,7 @@ async function proxied() {
     );
   };
   await rehearsal.until(settled, 'the proxy does not know the roles');
-  const { password } = rehearsal.sites;
+  const { password } = rehearsal.endpoints;
   const client = (props = {}) => new PlainClient(proxy.address, password, { ...props, port: MASTER_PROXY_PORT });
   return { rehearsal, master, proxy, client };
 }
@@ -45,7 +45,7 @@ it.skipIf(!hasHaproxy)(
   'a replica that connects through a proxy is not listed at an address of the master',
   async () => {
     const { rehearsal, proxy } = await proxied();
-    const { password } = rehearsal.sites;
+    const { password } = rehearsal.endpoints;
     expect(await proxy.ask(['PING'], MASTER_PROXY_PORT, password)).toMatchObject({ reply: 'PONG' });
     // The master lists such a replica under the proxy's IP and the replica's own port.
     for (const port of [6379, 6380]) {
@@ -177,7 +177,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
 
   it('reads from replicas, or from the master if no replica is available', { tags: 'long' }, async () => {
     const { rehearsal, master, proxy } = await proxied();
-    const roleRead = () => proxy.ask(['ROLE'], READ_PROXY_PORT, rehearsal.sites.password);
+    const roleRead = () => proxy.ask(['ROLE'], READ_PROXY_PORT, rehearsal.endpoints.password);
     expect(await roleRead()).toMatchObject({
       kind: 'reply',
       reply: ['slave', expect.anything(), 6379, 'connected', expect.anything()],

@@ -72,7 +72,7 @@ it.skipIf(!hasOpenssl())('receives with TLS and users', { timeout: TIMEOUT_MS },
   const port = await freePort();
   const files = (['ca', 'cert', 'key'] as const).flatMap((part) => {
     const path = join(rehearsal.folder, `feeder.${part}`);
-    writeFileSync(path, rehearsal.sites.tls?.[part] as string);
+    writeFileSync(path, rehearsal.endpoints.tls?.[part] as string);
     return [`--tls-${part === 'ca' ? 'ca-cert' : part}-file`, path];
   });
   const feeder = await startFeeder(rehearsal, ['--tls-port', String(port), ...files]);
@@ -109,7 +109,7 @@ it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only aft
   await rehearsal.until(isChecked, 'the proxy has not checked the head');
   expect((await proxy.get('/startedz')).status).toBe(200);
   const write = async () =>
-    (await proxy.ask(['SET', 'a', '1'], MASTER_PROXY_PORT, rehearsal.sites.password)).kind === 'reply';
+    (await proxy.ask(['SET', 'a', '1'], MASTER_PROXY_PORT, rehearsal.endpoints.password)).kind === 'reply';
   expect(await write()).toBe(false);
   await sendOrder(rehearsal, { order: 'promote', offset });
   await rehearsal.until(write, 'the proxy routes no write');

@@ -39,7 +39,7 @@ it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them
   expect(await identities()).toEqual(before);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
   expect(
-    timesLogged(rehearsal, master, `sentinel-state-restored master=${rehearsal.sites.addressOf(master)}`),
+    timesLogged(rehearsal, master, `sentinel-state-restored master=${rehearsal.endpoints.addressOf(master)}`),
   ).toBeGreaterThan(1);
 
   const other = rehearsal.servers.find((pod) => pod !== master) ?? '';

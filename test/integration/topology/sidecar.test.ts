@@ -20,7 +20,7 @@ async function withSidecar(props = {}, changes?: SidecarChanges) {
   const { rehearsal, master } = await healthyRehearsal(props);
   const sidecar = await RehearsedSidecar.of(objectsOf(props), rehearsal, changes);
   sidecar.start();
-  const client = () => new PlainClient(sidecar.address, rehearsal.sites.password, PATIENT);
+  const client = () => new PlainClient(sidecar.address, rehearsal.endpoints.password, PATIENT);
   return { rehearsal, master, sidecar, client };
 }
 
@@ -79,7 +79,7 @@ describe.skipIf(!hasHaproxy)('a client without timeouts, behind a sidecar proxy'
 describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
   it('routes reads to replicas, or to the master if no replica is available', { tags: 'long' }, async () => {
     const { rehearsal, master, sidecar } = await withSidecar();
-    const isRead = (role: string) => async () => (await sidecar.role('read', rehearsal.sites.password)) === role;
+    const isRead = (role: string) => async () => (await sidecar.role('read', rehearsal.endpoints.password)) === role;
     await rehearsal.until(isRead('slave'), 'readers are not led to a replica');
     const replicas = rehearsal.servers.filter((pod) => pod !== master);
     // Keep their Sentinels running. Without a Sentinel majority, the master would be fenced.
@@ -93,7 +93,7 @@ describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
     const rehearsal = await rehearsed();
     const [last, next] = await Promise.all(
       rehearsal.servers.map((server, ordinal) =>
-        FakePod.at(rehearsal.sites.addressOf(server), ordinal === 0 ? 'master' : 'replica'),
+        FakePod.at(rehearsal.endpoints.addressOf(server), ordinal === 0 ? 'master' : 'replica'),
       ),
     );
     const sidecar = await RehearsedSidecar.of(objectsOf(), rehearsal);
@@ -124,13 +124,13 @@ describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
       const props = { tls: Tls.fromSecret() };
       const { rehearsal, sidecar } = await withSidecar(props);
       await rehearsal.until(
-        async () => (await sidecar.role('master', rehearsal.sites.password)) === 'master',
+        async () => (await sidecar.role('master', rehearsal.endpoints.password)) === 'master',
         'the master is not reached',
       );
       const other = await RehearsedSidecar.of(objectsOf(props), rehearsal, { host: 252, verified: 'somebody.else' });
       other.start();
       await rehearsal.until(() => other.output.includes('master/cache-'), 'the proxy knows of no master');
-      expect(await other.role('master', rehearsal.sites.password)).toBeUndefined();
+      expect(await other.role('master', rehearsal.endpoints.password)).toBeUndefined();
     },
   );
 });

@@ -57,7 +57,7 @@ describe.runIf(PROMETHEUS)(
     it("the Sentinels disagree while the master's agent is stopped", async () => {
       const { rehearsal, master } = await healthyRehearsal(WATCHED);
       const prometheus = await reading(rehearsal, WATCHED, 3);
-      const { sites, view } = rehearsal;
+      const { endpoints, view } = rehearsal;
       const [other = '', wrong = ''] = rehearsal.servers.filter((pod) => pod !== master);
       // The agent would repair the disagreement.
       rehearsal.signalAgent(master, 'SIGSTOP');
@@ -70,8 +70,8 @@ describe.runIf(PROMETHEUS)(
           'SENTINEL',
           'MONITOR',
           'mymaster',
-          sites.addressOf(master),
-          `${sites.redisPort}`,
+          endpoints.addressOf(master),
+          `${endpoints.redisPort}`,
           '2',
         );
         await view.sentinel(wrong, 'SHUTDOWN').catch(() => {});

@@ -8,11 +8,11 @@ import { healthyRehearsal } from './support/rehearsed.js';
 
 /** Evaluates the agents' `/status` pages as `cdkrs status` does. */
 async function judged(rehearsal: Rehearsal): Promise<Evaluation> {
-  const { sites, servers } = rehearsal;
+  const { endpoints, servers } = rehearsal;
   const pods = servers.map(async (name): Promise<Observation['pods'][number]> => {
-    const url = `http://${sites.addressOf(name)}:${sites.agentPort}/status`;
+    const url = `http://${endpoints.addressOf(name)}:${endpoints.agentPort}/status`;
     const text = await fetch(url, { signal: AbortSignal.timeout(5000) }).then((answer) => answer.text());
-    return { name, component: 'server', ready: await sites.ready(name), agent: parseAgentStatus(text) };
+    return { name, component: 'server', ready: await endpoints.ready(name), agent: parseAgentStatus(text) };
   });
   return evaluate({
     topology: 'cache',

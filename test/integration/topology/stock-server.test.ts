@@ -44,7 +44,7 @@ describe.each(['redis', 'valkey'] as const)('a stock %s server', (engine) => {
  * the Sentinels would treat a replica of the master as a member of the topology.
  */
 async function replicaOutside(rehearsal: Rehearsal, replica: string): Promise<EngineServer> {
-  const { addressOf, redisPort, password } = rehearsal.sites;
+  const { addressOf, redisPort, password } = rehearsal.endpoints;
   const follow = ['--replicaof', addressOf(replica), String(redisPort), '--masterauth', password ?? ''];
   const server = await startServer({ engine: rehearsal.engine }, ...follow);
   const isLinked = async () => String(await server.redis('INFO', 'replication')).includes('master_link_status:up');

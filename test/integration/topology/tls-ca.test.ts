@@ -40,7 +40,7 @@ it.skipIf(!hasOpenssl())(
     expect(gapMs).toBeLessThan(10_000);
     expect(await epochOf(rehearsal, master)).toBe(epoch);
     expect((await rehearsal.verify())?.output).toContain('ok    certificates');
-    const trust = rehearsal.sites.tls?.ca;
+    const trust = rehearsal.endpoints.tls?.ca;
     expect(trust).toBe(next.certificate);
   },
   120_000,

@@ -14,7 +14,7 @@ it.skipIf(!hasOpenssl())(
     const heir = await rehearsal.masterOtherThan(master);
     const left = [...rehearsal.log(heir, 'redis').matchAll(/REPLICAOF \S+:(\d+) enabled/g)];
     expect(left).not.toEqual([]);
-    expect(left.map(([, port]) => Number(port))).not.toContain(rehearsal.sites.redisPort);
+    expect(left.map(([, port]) => Number(port))).not.toContain(rehearsal.endpoints.redisPort);
     rehearsal.thaw(master);
     expect(await kept(rehearsal, await rehearsal.healthy())).toEqual(ALL);
   },

@@ -15,24 +15,24 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { enter, hangs } from './support/tls-transition.js';
 
 /** Counts the servers and Sentinels that accept plaintext connections, and those that accept TLS. */
-async function admitting({ sites }: Rehearsal): Promise<{ plain: number; tls: number }> {
-  const { password } = sites;
-  const doors = sites.servers.flatMap((pod) =>
-    [sites.redisPort, sites.sentinelPort].map((port) => ({ host: sites.addressOf(pod), port, password })),
+async function admitting({ endpoints }: Rehearsal): Promise<{ plain: number; tls: number }> {
+  const { password } = endpoints;
+  const doors = endpoints.servers.flatMap((pod) =>
+    [endpoints.redisPort, endpoints.sentinelPort].map((port) => ({ host: endpoints.addressOf(pod), port, password })),
   );
-  const count = async (tls: typeof sites.tls) => {
+  const count = async (tls: typeof endpoints.tls) => {
     const outcomes = await Promise.all(doors.map((door) => ask({ ...door, tls }, ['PING'])));
     return outcomes.filter(({ kind }) => kind === 'reply').length;
   };
-  return { plain: await count(undefined), tls: await count(sites.tls ?? {}) };
+  return { plain: await count(undefined), tls: await count(endpoints.tls ?? {}) };
 }
 
 /** Returns whether the Sentinels report IP addresses, hostnames or both. */
-async function forms({ view, sites }: Rehearsal): Promise<string[]> {
+async function forms({ view, endpoints }: Rehearsal): Promise<string[]> {
   const told = await Promise.all(
-    sites.sentinels.map(async (pod) => {
-      const master = await view.sentinel(pod, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', sites.masterName);
-      const replicas = await view.sentinel(pod, 'SENTINEL', 'REPLICAS', sites.masterName);
+    endpoints.sentinels.map(async (pod) => {
+      const master = await view.sentinel(pod, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', endpoints.masterName);
+      const replicas = await view.sentinel(pod, 'SENTINEL', 'REPLICAS', endpoints.masterName);
       const all = isList(replicas) ? replicas.map((one) => fieldsOf(one).get('ip')) : [];
       return [isList(master) ? String(master[0]) : '', ...all.map(String)];
     }),
@@ -116,10 +116,10 @@ it.skipIf(!hasOpenssl())(
     const tls = Tls.fromSecret(undefined, { transition: 'prefer' });
     const { rehearsal, master } = await healthyRehearsal({ tls }, { named: true, agent: await fastRenewalAgent() });
     const [pod = ''] = rehearsal.servers;
-    const { masterName, password = '', redisPort } = rehearsal.sites;
+    const { masterName, password = '', redisPort } = rehearsal.endpoints;
     const tell = (...command: string[]) => rehearsal.view.sentinel(pod, 'SENTINEL', ...command);
     await tell('REMOVE', masterName);
-    await tell('MONITOR', masterName, rehearsal.sites.addressOf(master), String(redisPort), '2');
+    await tell('MONITOR', masterName, rehearsal.endpoints.addressOf(master), String(redisPort), '2');
     await tell('SET', masterName, 'auth-pass', password);
     expect(await forms(rehearsal)).toEqual(['address', 'name']);
 

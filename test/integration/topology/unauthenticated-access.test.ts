@@ -8,14 +8,17 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** Returns the distinct outcomes of a login with this password, for servers and for Sentinels. */
-async function answers({ sites }: Rehearsal, password?: string): Promise<{ servers: string[]; sentinels: string[] }> {
+async function answers(
+  { endpoints }: Rehearsal,
+  password?: string,
+): Promise<{ servers: string[]; sentinels: string[] }> {
   const to = (pods: readonly string[], port: number) =>
     Promise.all(
-      pods.map(async (pod) => (await ask({ host: sites.addressOf(pod), port, password }, ['INFO', 'server'])).kind),
+      pods.map(async (pod) => (await ask({ host: endpoints.addressOf(pod), port, password }, ['INFO', 'server'])).kind),
     );
   return {
-    servers: [...new Set(await to(sites.servers, sites.redisPort))],
-    sentinels: [...new Set(await to(sites.sentinels, sites.sentinelPort))],
+    servers: [...new Set(await to(endpoints.servers, endpoints.redisPort))],
+    sentinels: [...new Set(await to(endpoints.sentinels, endpoints.sentinelPort))],
   };
 }
 
@@ -71,7 +74,7 @@ it('the server and Sentinel passwords can both be rotated without downtime', asy
   const { rehearsal } = await healthyRehearsal({
     auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.fromSecret('others') }),
   });
-  const before = { servers: rehearsal.sites.password, sentinels: rehearsal.sites.sentinelPassword };
+  const before = { servers: rehearsal.endpoints.password, sentinels: rehearsal.endpoints.sentinelPassword };
   expect(before.servers).not.toBe(before.sentinels);
   rehearsal.changePassword('another');
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);

@@ -105,7 +105,7 @@ export class SimulatedTopology {
   get lost(): { acknowledged: number; confirmed: number } {
     const { master } = this;
     if (!master) throw new Error(`there is no master\n${this.lines.join('\n')}`);
-    const { acknowledged, confirmed } = this.world.ledger.missing(master.place);
+    const { acknowledged, confirmed } = this.world.ledger.missing(master.dataset);
     return { acknowledged: acknowledged.length, confirmed: confirmed.length };
   }
 

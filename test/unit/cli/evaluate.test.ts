@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../src/cli/shared/kubernetes.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
-import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
+import { describePodProblem, podProblem } from '../../../src/cli/status/pod-problem.js';
 import { evaluationText } from '../../../src/cli/status/table.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import type { Verdict } from '../../../src/contract/verification.js';
@@ -419,7 +419,7 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
   ],
 ])('gives the problem and fix, if any, for %s', (_, item, ready, message, fix) => {
   const problem = podProblem(item, ready);
-  expect(problem && described('cache-0', problem)).toEqual(
+  expect(problem && describePodProblem('cache-0', problem)).toEqual(
     message && { message, fix: expect.stringMatching(fix ?? '') },
   );
 });

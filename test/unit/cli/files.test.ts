@@ -166,7 +166,7 @@ test.each(allKeys())('the example of explain %s is valid', (key) => {
   const [document] = parseAllDocuments(explain(key).example);
   const reading = ReadContext.begin();
   topologyKeys.read((document as { toJS(): unknown }).toJS(), reading);
-  expect(reading.faults).toEqual([]);
+  expect(reading.errors).toEqual([]);
 });
 
 test("explain prints a key's type, default, description, example and nested keys", () => {

@@ -5,7 +5,7 @@ import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation } from '../../../src/cli/status/observe.js';
-import { described } from '../../../src/cli/status/pod-problem.js';
+import { describePodProblem } from '../../../src/cli/status/pod-problem.js';
 import { referencesOf, templateOf } from '../../../src/cli/status/references.js';
 import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
 import { type Deviation, observed } from './support/observed.js';
@@ -157,7 +157,7 @@ describe('a pod that cannot be scheduled', () => {
     ['3 node(s) had untolerated taint {a: b}', 'pod.tolerations'],
   ])('because %s', (reason, fix) => {
     const why = `0/3 nodes are available: ${reason}`;
-    expect(described('cache-0', { kind: 'without-node', why: `${why}. ${PREEMPTION}` })).toEqual({
+    expect(describePodProblem('cache-0', { kind: 'without-node', why: `${why}. ${PREEMPTION}` })).toEqual({
       message: `cannot be scheduled: ${why}`,
       fix: expect.stringContaining(fix),
     });

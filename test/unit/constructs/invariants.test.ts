@@ -194,8 +194,8 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     for (const { spec } of pods) {
       const volume = spec.volumes.find(({ name }: PlainObject) => name === 'tls');
       // The verification uses TLS only if clients do.
-      const speaksIt = props.tls?.isSpoken || spec.initContainers !== undefined;
-      expect(volume !== undefined).toBe(certificate !== undefined && ofTopology(spec) && speaksIt);
+      const usesTls = props.tls?.isInUse || spec.initContainers !== undefined;
+      expect(volume !== undefined).toBe(certificate !== undefined && ofTopology(spec) && usesTls);
       const hasKey = volume?.secret.items.some(({ path }: PlainObject) => path === 'tls.key');
       for (const { name, volumeMounts } of [...(spec.initContainers ?? []), ...spec.containers]) {
         const isMounted = volumeMounts.some((mount: PlainObject) => mount.name === 'tls');

@@ -5,7 +5,7 @@ import { createTopology, type Topology } from './runtime';
 
 export * from './props';
 
-/** Options for connecting an application to the topology. */
+/** Options for connecting an application's container to the topology. */
 export interface BindOptions {
   /**
    * The name of the container to bind, if the workload has several.
@@ -13,32 +13,38 @@ export interface BindOptions {
    */
   readonly container?: string;
   /**
-   * The prefix of the environment variables.
+   * The prefix of the environment variables. A container that uses several topologies needs a different prefix for each
+   * topology.
    * @default REDIS
    */
   readonly prefix?: string;
   /**
-   * The user from `auth.users` that the application logs in as.
+   * The user from `auth.users` that the application logs in as. Required if there are several users.
    * @default - the only user
    */
   readonly user?: string;
   /**
-   * Also sets the password as an environment variable, for programs that cannot read it from a file.
+   * Also sets `<prefix>_PASSWORD`, for programs that cannot read the password from a file. The variable is visible to
+   * anyone who can inspect the container, and is not updated when the Secret changes.
    * @default false
    */
   readonly passwordInEnvironment?: boolean;
   /**
-   * The name of a copy of the password Secret in the application's namespace.
-   * @default - the topology's Secret
+   * The name of the Secret to read the password from: a copy of the topology's Secret in the application's
+   * namespace.
+   * @default - the topology's Secret, which only pods in the topology's namespace can mount
    */
   readonly secret?: string;
   /**
-   * The name of a copy of the Secret with the CA certificates in the application's namespace.
+   * The name of the Secret to read the CA certificates from: a copy of the topology's TLS Secret in the
+   * application's namespace. Only used with TLS.
    * @default - the topology's Secret
    */
   readonly caSecret?: string;
   /**
-   * Adds a proxy to the application's pod, for clients without Sentinel or TLS support.
+   * Adds a proxy to the application's pod, for clients without good Sentinel or TLS support. The proxy routes
+   * `127.0.0.1:6379` to the master and closes connections when the master changes. The application gets this address
+   * instead of the Sentinels' addresses.
    * @default - no proxy
    */
   readonly sidecar?: SidecarOptions;
@@ -57,12 +63,13 @@ export interface SidecarOptions {
    */
   readonly readPort?: number;
   /**
-   * The memory limit of the proxy.
+   * The memory limit of the proxy. Each connection uses up to 40 KiB.
    * @default - 64Mi
    */
   readonly memory?: Size;
   /**
-   * The name of the Secret with the application's client certificate, for mutual TLS.
+   * The name of the Secret with the application's client certificate (`tls.crt` and `tls.key`), for
+   * `tls.clients: required`.
    * @default - none
    */
   readonly certificate?: string;

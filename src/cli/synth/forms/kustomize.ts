@@ -16,8 +16,8 @@ const FIXED = 'fixed.yaml';
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
-  const { namespace, objects: open } = withoutNamespace(manifest);
-  const objects = objectFiles({ name, objects: open }, name, split);
+  const { namespace, objects: namespaceless } = withoutNamespace(manifest);
+  const objects = objectFiles({ name, objects: namespaceless }, name, split);
   const resources = objects.map(({ path }) => path.slice(name.length + 1));
   const fixed = isFixed(manifest) ? `${FIXED_TEXT}${FIXED_NAMESPACE}` : FIXED_TEXT;
   return [
@@ -54,7 +54,7 @@ configurations:
 `;
 }
 
-const PLACE = `  - kind: StatefulSet
+const REJECTED_FIELD = `  - kind: StatefulSet
     path: spec/template/spec/initContainers/restartPolicy`;
 
 const FIXED_TEXT = `# ${GENERATED_MARK}.
@@ -64,14 +64,14 @@ const FIXED_TEXT = `# ${GENERATED_MARK}.
 #   spec.template.spec.initContainers[0].restartPolicy: Unsupported value
 # Set 'name' and 'servers' in the topology instead, and run synth again.
 namePrefix:
-${PLACE}
+${REJECTED_FIELD}
 nameSuffix:
-${PLACE}
+${REJECTED_FIELD}
 replicas:
-${PLACE}
+${REJECTED_FIELD}
 `;
 
 const FIXED_NAMESPACE = `# The namespace cannot be changed either, because it is part of the DNS names in the certificate.
 namespace:
-${PLACE}
+${REJECTED_FIELD}
 `;

@@ -8,7 +8,7 @@ export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
   const { topology, backup } = monitored;
   if (!backup) return [];
   const names = new Names(topology);
-  const age = (title: string, cronJob: string, late: number) =>
+  const age = (title: string, cronJob: string, overdueAfter: number) =>
     stat({
       title,
       description: 'From kube-state-metrics. Until the first success, this is the age of the CronJob.',
@@ -18,15 +18,18 @@ export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
         ? undefined
         : [
             [null, 'green'],
-            [late, 'red'],
+            [overdueAfter, 'red'],
           ],
       queries: [{ expr: new CronJobSeries(monitored, cronJob).sinceSuccess }],
     });
   const tested =
-    backup.testLateAfter === undefined
+    backup.testOverdueAfter === undefined
       ? []
-      : [age('Since the last successful restore test', names.restoreTest, backup.testLateAfter)];
+      : [age('Since the last successful restore test', names.restoreTest, backup.testOverdueAfter)];
   return [
-    { title: 'Backups', panels: [age('Since the last successful backup', names.backup, backup.lateAfter), ...tested] },
+    {
+      title: 'Backups',
+      panels: [age('Since the last successful backup', names.backup, backup.overdueAfter), ...tested],
+    },
   ];
 }

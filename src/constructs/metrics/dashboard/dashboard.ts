@@ -31,7 +31,7 @@ export function dashboard(monitored: MonitoredTopology, hasAlerts: boolean): obj
         ...(isShared ? [TOPOLOGY_VARIABLE] : []),
       ],
     },
-    panels: placed(dashboardRows(monitored, hasAlerts)),
+    panels: layOut(dashboardRows(monitored, hasAlerts)),
   };
 }
 
@@ -62,7 +62,7 @@ function variable(label: string, selector: string) {
 }
 
 /** Lays out the panels on Grafana's grid from left to right, wrapping at the right edge, and assigns their IDs. */
-function placed(rows: readonly DashboardRow[]): object[] {
+function layOut(rows: readonly DashboardRow[]): object[] {
   const panels: object[] = [];
   let id = 0;
   let y = 0;

@@ -8,12 +8,12 @@ const MAX_COMMANDS = 8;
 export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
   if (!monitored.exporter) return [];
   const series = new SeriesSelectors(monitored, { endpoint: 'redis' });
-  const ofPod = (name: string) => `max by (pod) (${series.other(name)})`;
+  const perPod = (name: string) => `max by (pod) (${series.other(name)})`;
   const rate = (name: string) => `rate(${series.other(name)}[$__rate_interval])`;
-  const rateOfPod = (name: string) => `max by (pod) (${rate(name)})`;
+  const ratePerPod = (name: string) => `max by (pod) (${rate(name)})`;
   const perCommand = (name: string) => `sum by (cmd) (${rate(name)})`;
   const calls = perCommand('redis_commands_total');
-  const [hits, misses] = [rateOfPod('redis_keyspace_hits_total'), rateOfPod('redis_keyspace_misses_total')];
+  const [hits, misses] = [ratePerPod('redis_keyspace_hits_total'), ratePerPod('redis_keyspace_misses_total')];
   const latency = series.other('redis_latency_percentiles_usec', { quantile: '99.9' });
   const commands = {
     title: 'Commands',
@@ -22,7 +22,7 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
         title: 'Commands',
         width: 8,
         unit: 'ops',
-        queries: by('pod', rateOfPod('redis_commands_processed_total')),
+        queries: by('pod', ratePerPod('redis_commands_processed_total')),
       }),
       graph({
         title: 'Commands by name',
@@ -59,8 +59,8 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
         width: 8,
         unit: 'Bps',
         queries: [
-          { expr: rateOfPod('redis_net_input_bytes_total'), legend: 'into {{pod}}' },
-          { expr: rateOfPod('redis_net_output_bytes_total'), legend: 'out of {{pod}}' },
+          { expr: ratePerPod('redis_net_input_bytes_total'), legend: 'into {{pod}}' },
+          { expr: ratePerPod('redis_net_output_bytes_total'), legend: 'out of {{pod}}' },
         ],
       }),
     ],
@@ -73,29 +73,29 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
         width: 6,
         unit: 'none',
         queries: [
-          { expr: ofPod('redis_connected_clients'), legend: '{{pod}}' },
-          { expr: ofPod('redis_blocked_clients'), legend: 'blocked in {{pod}}' },
+          { expr: perPod('redis_connected_clients'), legend: '{{pod}}' },
+          { expr: perPod('redis_blocked_clients'), legend: 'blocked in {{pod}}' },
         ],
       }),
       graph({
         title: 'Share of maxmemory used',
         width: 6,
         unit: 'percentunit',
-        queries: by('pod', `${ofPod('redis_memory_used_bytes')} / (${ofPod('redis_memory_max_bytes')} > 0)`),
+        queries: by('pod', `${perPod('redis_memory_used_bytes')} / (${perPod('redis_memory_max_bytes')} > 0)`),
       }),
       graph({
         title: 'Resident memory (RSS)',
         width: 6,
         unit: 'bytes',
-        queries: by('pod', ofPod('redis_memory_used_rss_bytes')),
+        queries: by('pod', perPod('redis_memory_used_rss_bytes')),
       }),
       graph({
         title: 'Expired and evicted keys',
         width: 6,
         unit: 'ops',
         queries: [
-          { expr: rateOfPod('redis_expired_keys_total'), legend: 'expired in {{pod}}' },
-          { expr: rateOfPod('redis_evicted_keys_total'), legend: 'evicted in {{pod}}' },
+          { expr: ratePerPod('redis_expired_keys_total'), legend: 'expired in {{pod}}' },
+          { expr: ratePerPod('redis_evicted_keys_total'), legend: 'evicted in {{pod}}' },
         ],
       }),
     ],

@@ -205,12 +205,12 @@ function sentinelAlerts(
   const thresholds = new Thresholds(monitored);
   const sentinels = thresholds.text('sentinels');
   // The maximum is used, so that one isolated agent does not raise the alert.
-  const answering = `max ${BY_TOPOLOGY} (${series.agent('sentinels_reachable')})`;
+  const responding = `max ${BY_TOPOLOGY} (${series.agent('sentinels_reachable')})`;
   return [
     {
       name: 'NoSentinelMajority',
       severity: 'critical',
-      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinel_majority')}`, monitored),
+      expr: unlessReceiving(`${responding} < ${thresholds.limit('sentinel_majority')}`, monitored),
       forSeconds: durations.forMaster,
       summary: `has {{ $value }} reachable Sentinels, and needs ${thresholds.text('sentinel_majority')} of ${sentinels}`,
       description:
@@ -219,7 +219,7 @@ function sentinelAlerts(
     {
       name: 'SentinelsMissing',
       severity: 'warning',
-      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinels')}`, monitored),
+      expr: unlessReceiving(`${responding} < ${thresholds.limit('sentinels')}`, monitored),
       forSeconds: durations.forTopology,
       summary: `has {{ $value }} of ${sentinels} Sentinels reachable`,
       description:
@@ -228,7 +228,7 @@ function sentinelAlerts(
     {
       name: 'SentinelsDisagree',
       severity: 'warning',
-      expr: `max ${BY_TOPOLOGY} (${series.agent('sentinels_agreeing')}) < ${answering}`,
+      expr: `max ${BY_TOPOLOGY} (${series.agent('sentinels_agreeing')}) < ${responding}`,
       forSeconds: durations.forPod,
       summary: 'has Sentinels that disagree about the master',
       description:

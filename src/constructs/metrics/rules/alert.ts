@@ -43,13 +43,13 @@ export const ALERT_PREFIX = 'RedisSentinel';
  * @param runbooks the URL of the runbooks page. Without it, the alert has the text of its runbook, but no link.
  */
 export function alert(props: AlertProps, topology: string, runbooks?: string): Alert {
-  const { severity, expr, forSeconds: lasting, isPerPod: ofPod = false, summary, description } = props;
+  const { severity, expr, forSeconds, isPerPod = false, summary, description } = props;
   const name = `${ALERT_PREFIX}${props.name}`;
-  const subject = `{{ $labels.namespace }}/{{ $labels.${ofPod ? 'pod' : 'topology'} }}`;
+  const subject = `{{ $labels.namespace }}/{{ $labels.${isPerPod ? 'pod' : 'topology'} }}`;
   return {
     alert: name,
     expr,
-    ...(lasting > 0 && { for: promDuration(lasting) }),
+    ...(forSeconds > 0 && { for: promDuration(forSeconds) }),
     labels: { severity },
     annotations: {
       summary: `Redis ${subject} ${summary}`,

@@ -10,12 +10,12 @@ export function backupAlerts(monitored: MonitoredTopology): AlertProps[] {
   const { topology, backup } = monitored;
   if (!backup) return [];
   const names = new Names(topology);
-  const { forTopology: lasting } = new AlertDurations(monitored);
-  const ofTopology = (expr: string) => `label_replace(${expr}, "topology", "${topology}", "", "")`;
+  const { forTopology: forSeconds } = new AlertDurations(monitored);
+  const withTopologyLabel = (expr: string) => `label_replace(${expr}, "topology", "${topology}", "", "")`;
   const taken = new CronJobSeries(monitored, names.backup);
   const tested = new CronJobSeries(monitored, names.restoreTest);
   const untested: AlertProps[] =
-    backup.testLateAfter === undefined
+    backup.testOverdueAfter === undefined
       ? []
       : [
           {
@@ -23,8 +23,8 @@ export function backupAlerts(monitored: MonitoredTopology): AlertProps[] {
             severity: 'warning',
             expr: monitored.isShared
               ? sharedTooOld('restore_test_age_seconds')
-              : ofTopology(`${tested.sinceSuccess} > ${backup.testLateAfter}`),
-            forSeconds: lasting,
+              : withTopologyLabel(`${tested.sinceSuccess} > ${backup.testOverdueAfter}`),
+            forSeconds,
             summary: 'has had no successful restore test for {{ $value | humanizeDuration }}',
             description: 'The last successful restore test is too old. The newest backups may not be restorable.',
           },
@@ -35,8 +35,8 @@ export function backupAlerts(monitored: MonitoredTopology): AlertProps[] {
       severity: 'warning',
       expr: monitored.isShared
         ? `${sharedTooOld('backup_age_seconds')} or (${limitOf('backup_age_seconds')} unless on ${BY_CRON_JOB} kube_cronjob_created)`
-        : ofTopology(`${taken.sinceSuccess} > ${backup.lateAfter} or absent(${taken.created})`),
-      forSeconds: lasting,
+        : withTopologyLabel(`${taken.sinceSuccess} > ${backup.overdueAfter} or absent(${taken.created})`),
+      forSeconds,
       summary: "has no recent backup, or its CronJob's metrics are missing",
       description:
         'The last successful backup is too old, or kube-state-metrics does not report the CronJob. Recent writes may not be in any backup.',

@@ -11,12 +11,12 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
   const durations = new AlertDurations(monitored);
   const { appendOnly, snapshots, evicts } = monitored;
   const thresholds = new Thresholds(monitored);
-  const ofPod = (how: 'min' | 'max', name: string) => `${how} ${BY_POD} (${series.other(name)})`;
+  const perPod = (how: 'min' | 'max', name: string) => `${how} ${BY_POD} (${series.other(name)})`;
   const full: AlertProps = {
     name: 'MemoryNearLimit',
     requires: 'no_eviction',
     severity: 'warning',
-    expr: `${ofPod('max', 'redis_memory_used_bytes')} / (${ofPod('max', 'redis_memory_max_bytes')} > 0) > ${NEARLY_FULL}`,
+    expr: `${perPod('max', 'redis_memory_used_bytes')} / (${perPod('max', 'redis_memory_max_bytes')} > 0) > ${NEARLY_FULL}`,
     forSeconds: durations.atLeast(600),
     isPerPod: true,
     summary: 'uses {{ $value | humanizePercentage }} of maxmemory',
@@ -27,7 +27,7 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
     name: 'AppendOnlyFails',
     requires: 'append_only',
     severity: 'critical',
-    expr: `${ofPod('min', 'redis_aof_last_write_status')} == 0 or ${ofPod('min', 'redis_aof_last_bgrewrite_status')} == 0`,
+    expr: `${perPod('min', 'redis_aof_last_write_status')} == 0 or ${perPod('min', 'redis_aof_last_bgrewrite_status')} == 0`,
     forSeconds: durations.atLeast(120),
     isPerPod: true,
     summary: 'cannot write or rewrite its append-only file',
@@ -38,7 +38,7 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
     name: 'SnapshotsFail',
     requires: 'snapshots',
     severity: 'critical',
-    expr: `${ofPod('min', 'redis_rdb_last_bgsave_status')} == 0`,
+    expr: `${perPod('min', 'redis_rdb_last_bgsave_status')} == 0`,
     forSeconds: durations.atLeast(120),
     isPerPod: true,
     summary: 'failed to take its last snapshot',
@@ -53,7 +53,7 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
       name: 'ExportersMissing',
       requires: 'exporters',
       severity: 'warning',
-      expr: `count ${BY_TOPOLOGY} (${ofPod('max', 'redis_up')} == 1) < ${thresholds.limit('exporters')} or ${thresholds.absent(series.other('redis_up'))}`,
+      expr: `count ${BY_TOPOLOGY} (${perPod('max', 'redis_up')} == 1) < ${thresholds.limit('exporters')} or ${thresholds.absent(series.other('redis_up'))}`,
       forSeconds: durations.forTopology,
       summary: `has servers without metrics: fewer than ${thresholds.text('exporters')} exporters report`,
       description:

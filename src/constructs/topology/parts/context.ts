@@ -49,7 +49,7 @@ export function connectionProps({ settings, part }: TopologyContext, { secrets, 
     // These programs replicate from servers or pause them, so they bypass the gateway.
     sentinelAddresses: sentinelAddresses(settings).map((address) => address.replace(`:${SENTINEL_PORT}`, `:${port}`)),
     secrets,
-    tls: tls?.isSpoken && tlsSecret ? { secret: tlsSecret, clients: tls.clients } : undefined,
+    tls: tls?.isInUse && tlsSecret ? { secret: tlsSecret, clients: tls.clients } : undefined,
     clientLabels: clientLabels(name),
   };
 }
@@ -62,7 +62,7 @@ export function connectionProps({ settings, part }: TopologyContext, { secrets, 
 export function sentinelAddresses(settings: TopologySettings): readonly string[] {
   const { namespace, clusterDomain, tls } = settings;
   const { sentinels } = clientFacts(settings);
-  if (!tls?.isSpoken || namespace !== undefined) return sentinels;
+  if (!tls?.isInUse || namespace !== undefined) return sentinels;
   return sentinels.map((address) => address.replace(':', `.$(NAMESPACE).svc.${clusterDomain}:`));
 }
 
@@ -72,6 +72,6 @@ export function sentinelAddresses(settings: TopologySettings): readonly string[]
  */
 export function serverHosts(settings: TopologySettings): readonly string[] {
   const { namespace, clusterDomain, tls } = settings;
-  if (!tls?.isSpoken && namespace === undefined) return serverPods(settings);
+  if (!tls?.isInUse && namespace === undefined) return serverPods(settings);
   return serverPods(settings).map((pod) => `${pod}.${namespace ?? '$(NAMESPACE)'}.svc.${clusterDomain}`);
 }

@@ -17,10 +17,10 @@ import type { TopologyContext } from './context.js';
 export function addMonitoring(context: TopologyContext): void {
   const { scope, settings, part } = context;
   const { monitor, rules, dashboard } = settings.metrics;
-  const watching = { ...part, monitored: monitoredTopologyOf(settings) };
+  const monitoringProps = { ...part, monitored: monitoredTopologyOf(settings) };
   if (monitor) new Monitors(scope, 'Monitors', { ...part, monitor, scraped: scrapeTargets(context) });
-  if (rules) new AlertRules(scope, 'AlertRules', { ...watching, rules });
-  if (dashboard) new DashboardConfig(scope, 'Dashboard', { ...watching, dashboard, hasAlerts: !!rules });
+  if (rules) new AlertRules(scope, 'AlertRules', { ...monitoringProps, rules });
+  if (dashboard) new DashboardConfig(scope, 'Dashboard', { ...monitoringProps, dashboard, hasAlerts: !!rules });
 }
 
 function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[] {
@@ -29,7 +29,7 @@ function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[
     ...memberTargets({
       hasSeparateSentinels,
       exporter: metrics.exporter,
-      tls: tls?.isSpoken === true,
+      tls: tls?.isInUse === true,
       sentinelPort: sentinelPortOf(settings),
       hasGateway: hasGateway(settings),
     }),

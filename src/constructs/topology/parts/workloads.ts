@@ -70,7 +70,7 @@ function memberSetProps({ settings, names, part }: TopologyContext, mounts: Moun
       ...metrics.exporter,
       image: images.exporter,
       resources: resources.exporter,
-      tls: tls?.isSpoken ? { clients: tls.clients } : undefined,
+      tls: tls?.isInUse ? { clients: tls.clients } : undefined,
     },
     serviceAccount: pod.serviceAccountName ?? names.serviceAccount,
   };

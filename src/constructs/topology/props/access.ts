@@ -164,12 +164,12 @@ export function* accessRules(
       `Remove it to use ${DEFAULT_PROXIES}, so that one proxy serves while the other is replaced. Each proxy polls every agent.`,
     );
   }
-  const [ofMaster, ofRead] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];
-  if (ofMaster !== undefined && ofRead !== undefined && ofMaster !== ofRead) {
+  const [masterReplicas, readReplicas] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];
+  if (masterReplicas !== undefined && readReplicas !== undefined && masterReplicas !== readReplicas) {
     yield violation(
       ['access', 'read', 'replicas'],
       "'access.read.replicas' must equal 'access.master.replicas'",
-      `${ofRead} and ${ofMaster}`,
+      `${readReplicas} and ${masterReplicas}`,
       'Remove one of them. The same proxies serve both Services.',
     );
   }

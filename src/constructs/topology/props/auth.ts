@@ -103,11 +103,11 @@ const passwordSource = alternatives<Omit<AuthFields, keyof AuthOptions>, AuthOpt
     literal: text('a password, only for development'),
   },
   { sentinels: either({ none: SentinelAuth.none() }, sentinelAuth), ...userKeys },
-  ({ secret, externalSecret, generated, literal }, besides) => {
-    if (secret) return Auth.fromSecret(secret.name, { key: secret.key, ...besides });
-    if (externalSecret) return Auth.externalSecret({ ...externalSecret, ...besides });
-    if (generated) return Auth.generated({ ...generated, ...besides });
-    return Auth.literal(literal ?? '', besides);
+  ({ secret, externalSecret, generated, literal }, common) => {
+    if (secret) return Auth.fromSecret(secret.name, { key: secret.key, ...common });
+    if (externalSecret) return Auth.externalSecret({ ...externalSecret, ...common });
+    if (generated) return Auth.generated({ ...generated, ...common });
+    return Auth.literal(literal ?? '', common);
   },
 );
 
@@ -165,12 +165,12 @@ function* unauthenticatedAccessRules({
   if (allowInsecureAuth || network.isClosed) return;
   const isOpen = auth.source.kind === 'none';
   if (!isOpen && (auth.sentinels === undefined || auth.sentinels.secret)) return;
-  const who = isOpen
+  const risk = isOpen
     ? 'Any client that reaches the servers could read and delete all data.'
     : 'Any client that reaches a Sentinel could change the master.';
   yield {
     path: isOpen ? ['auth'] : ['auth', 'sentinels'],
-    message: `'${isOpen ? 'auth' : 'auth.sentinels'}' must not be none while 'network' is ${network.mode === 'none' ? 'none' : 'open'}. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. ${who}`,
+    message: `'${isOpen ? 'auth' : 'auth.sentinels'}' must not be none while 'network' is ${network.mode === 'none' ? 'none' : 'open'}. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. ${risk}`,
   };
 }
 

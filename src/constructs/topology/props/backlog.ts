@@ -35,14 +35,14 @@ export function* backlogRules(
 ): Generator<Violation> {
   if (replicationBacklog === undefined) return;
   const max = largestBacklog(memoryBudget(bytes(memory), { maxmemory }));
-  const given = bytes(replicationBacklog);
-  if (given >= MIN_BACKLOG && given <= max) return;
+  const configured = bytes(replicationBacklog);
+  if (configured >= MIN_BACKLOG && configured <= max) return;
   const limit = maxmemory === undefined ? 'memory' : 'maxmemory';
   yield violation(
     ['replicationBacklog'],
     `'replicationBacklog' must be 1Mi to ${Math.floor(max / MIB)}Mi with ${memory.asString()} of memory`,
     replicationBacklog.asString(),
-    given > max
+    configured > max
       ? `Choose a smaller backlog, or increase '${limit}'. The backlog would leave too little room for data.`
       : 'Increase it, or remove it to use the default.',
   );

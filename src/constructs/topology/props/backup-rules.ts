@@ -69,9 +69,9 @@ function* retentionRules({ retention }: ResolvedBackup): Generator<Violation> {
     keepWeekly: weekly,
     keepMonthly: monthly,
   })) {
-    const least = key === 'keep' ? 1 : 0;
-    if (value === undefined || (Number.isInteger(value) && value >= least && value <= MAX_KEEP)) continue;
-    const rule = `'backup.${key}' must be a whole number from ${least} to ${MAX_KEEP}`;
+    const min = key === 'keep' ? 1 : 0;
+    if (value === undefined || (Number.isInteger(value) && value >= min && value <= MAX_KEEP)) continue;
+    const rule = `'backup.${key}' must be a whole number from ${min} to ${MAX_KEEP}`;
     yield violation(
       ['backup', key],
       rule,
@@ -107,8 +107,8 @@ function* selectorRules({ selector }: ResolvedRestore): Generator<Violation> {
   }
 }
 
-function* locationRules(place: BackupLocation, prop: string, key: string): Generator<Violation> {
-  const { claim, folder, config, serviceAccount, egress = [] } = place;
+function* locationRules(location: BackupLocation, prop: string, key: string): Generator<Violation> {
+  const { claim, folder, config, serviceAccount, egress = [] } = location;
   if (claim === undefined && !/^[\w.-]+:/.test(folder)) {
     const rule = `'${prop}.${key}' must be an rclone path that starts with the name of a remote and a colon`;
     yield violation([prop, key], rule, folder, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");

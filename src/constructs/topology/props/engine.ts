@@ -126,11 +126,11 @@ function engineOfVersion(): Alternatives<Engine> {
 }
 
 export function resolveEngine({ engine = Engine.redis(), registry, images }: EngineProps): EngineSettings {
-  const ofEngine = engine.isOfficial ? fromRegistry(registry, engine.imageReference) : engine.imageReference;
+  const engineImage = engine.isOfficial ? fromRegistry(registry, engine.imageReference) : engine.imageReference;
   return {
     engine,
     images: {
-      engine: images?.redis ?? ofEngine,
+      engine: images?.redis ?? engineImage,
       node: images?.node ?? images?.programs ?? fromRegistry(registry, NODE_IMAGE),
       exporter: images?.exporter ?? fromRegistry(registry, EXPORTER_IMAGE),
       haproxy: images?.haproxy ?? fromRegistry(registry, HAPROXY_IMAGE),

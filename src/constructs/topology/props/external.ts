@@ -113,12 +113,12 @@ const EXTERNAL = alternatives<Omit<ExternalRedisFields, keyof CommonFields>, Com
       tls: tls && { secret: tls.name, keys: tls.keys },
     };
     if (!sentinels) return ExternalRedis.server(server ?? '', props);
-    const further: ExternalSentinelOptions = {
+    const sentinelProps: ExternalSentinelOptions = {
       ...props,
       masterName: sentinels.masterName,
       sentinelPassword: sentinels.password,
     };
-    return ExternalRedis.sentinels(sentinels.hosts, further);
+    return ExternalRedis.sentinels(sentinels.hosts, sentinelProps);
   },
 );
 
@@ -145,9 +145,9 @@ export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Ge
   }
 }
 
-function* locationRules(place: ExternalRedis, prop: string): Generator<Violation> {
-  const isServer = place.server !== undefined;
-  const addresses = place.server === undefined ? place.sentinels : [place.server];
+function* locationRules(external: ExternalRedis, prop: string): Generator<Violation> {
+  const isServer = external.server !== undefined;
+  const addresses = external.server === undefined ? external.sentinels : [external.server];
   const path = isServer ? [prop, 'server'] : [prop, 'sentinels', 'hosts'];
   if (addresses.length === 0) {
     yield violation(
@@ -166,5 +166,5 @@ function* locationRules(place: ExternalRedis, prop: string): Generator<Violation
       'Write it as redis.shop:6379.',
     );
   }
-  if (place.password) yield* secretRules(place.password, [prop, 'password']);
+  if (external.password) yield* secretRules(external.password, [prop, 'password']);
 }

@@ -156,9 +156,9 @@ export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>,
   const context = ReadContext.begin();
   // The round trip removes properties that are undefined.
   kind.read(JSON.parse(JSON.stringify(value)), context);
-  for (const fault of context.faults) {
-    const whole = [...path, ...fault.path];
-    yield { path: whole, message: `'${whole.join('.')}' ${fault.message}` };
+  for (const error of context.errors) {
+    const whole = [...path, ...error.path];
+    yield { path: whole, message: `'${whole.join('.')}' ${error.message}` };
   }
 }
 

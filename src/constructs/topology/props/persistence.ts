@@ -85,7 +85,7 @@ export function resolvePersistence(
   const byProfile = profile.values.fsync;
   const persistence = props.persistence ?? (byProfile === 'none' ? Persistence.none() : Persistence.appendOnly());
   const { recovery } = profile.values;
-  if (!persistence.isKept) {
+  if (!persistence.hasVolumes) {
     // Without volumes, lost data cannot come back, so the topology starts empty instead of staying down.
     return { fsync: 'none', save: [], recovery: { ...recovery, whenEmpty: 'start' } };
   }

@@ -69,7 +69,7 @@ export interface RedisSettings extends Required<Omit<RedisProps, keyof BudgetOpt
 const NAMES = Object.keys(MODULES) as RedisModule[];
 
 export const redisKeys: EntriesOf<RedisProps> = {
-  maxmemory: share(),
+  maxmemory: maxmemorySchema(),
   maxmemoryPolicy: choice(...MAXMEMORY_POLICIES),
   ...backlogKeys,
   redisConfig: directives('{ notify-keyspace-events: Ex, slowlog-max-len: 512 }'),
@@ -77,7 +77,7 @@ export const redisKeys: EntriesOf<RedisProps> = {
 };
 
 /** Reads `maxmemory` as a percentage (`70%`) or a size (`700Mi`). */
-function share(): ValueKind<Maxmemory> {
+function maxmemorySchema(): ValueKind<Maxmemory> {
   const amount = size('700Mi');
   return {
     example: '70%',
@@ -202,7 +202,7 @@ function* directiveRules(
   chosen: Readonly<Record<string, string>>,
 ): Generator<Violation> {
   const path = ['redisConfig', name];
-  const owned = whyManaged(name);
+  const managedReason = whyManaged(name);
   if (!/^[a-z][a-z0-9._-]*$/.test(name)) {
     yield violation(
       path,
@@ -210,11 +210,11 @@ function* directiveRules(
       name,
       'Write the name as in redis.conf.',
     );
-  } else if (owned !== undefined) {
+  } else if (managedReason !== undefined) {
     if (textsOf(value).every((text) => repeatsFixedValue(name, text, chosen))) return;
     yield {
       path,
-      message: `'redisConfig' must not set '${name}', which is managed for you. ${owned}`,
+      message: `'redisConfig' must not set '${name}', which is managed for you. ${managedReason}`,
     };
   } else if (textsOf(value).some((text) => text === '' || /\p{Cc}/u.test(text))) {
     yield {

@@ -231,15 +231,15 @@ function resolveContainer(
   { cpu, memory, requests = {}, limits = {}, ephemeralStorage }: ContainerResourceOptions = {},
   byDefault: { readonly cpu: string; readonly memory: Size; readonly memoryRequest?: Size },
 ): ContainerResources {
-  const limitOfCpu = cpuText(limits.cpu);
+  const cpuLimit = cpuText(limits.cpu);
   // A request above the default limit raises the limit.
   const limit = limits.memory ?? memory ?? larger(byDefault.memory, requests.memory);
   const defaultRequest = (limits.memory ?? memory) ? limit : (byDefault.memoryRequest ?? limit);
   const defaultCpu =
-    limitOfCpu !== undefined && millicores(limitOfCpu) < millicores(byDefault.cpu) ? limitOfCpu : byDefault.cpu;
+    cpuLimit !== undefined && millicores(cpuLimit) < millicores(byDefault.cpu) ? cpuLimit : byDefault.cpu;
   return {
     requests: { cpu: cpuText(requests.cpu) ?? cpuText(cpu) ?? defaultCpu, memory: requests.memory ?? defaultRequest },
-    limits: { cpu: limitOfCpu, memory: limit },
+    limits: { cpu: cpuLimit, memory: limit },
     ephemeralStorage,
   };
 }
@@ -274,12 +274,12 @@ const MAX_MEMORY = 64 * 2 ** 40;
 export function* resourceRules(settings: ResourceSettings, props: ResourceProps): Generator<Violation> {
   const { resources } = settings;
   const memory = bytes(settings.memory);
-  const ofRedis = props.resources?.redis?.limits?.memory;
-  const path = props.memory === undefined && ofRedis ? ['resources', 'redis', 'limits', 'memory'] : ['memory'];
-  if (props.memory !== undefined && ofRedis && bytes(props.memory) !== bytes(ofRedis)) {
+  const redisLimit = props.resources?.redis?.limits?.memory;
+  const path = props.memory === undefined && redisLimit ? ['resources', 'redis', 'limits', 'memory'] : ['memory'];
+  if (props.memory !== undefined && redisLimit && bytes(props.memory) !== bytes(redisLimit)) {
     yield {
       path: ['resources', 'redis', 'limits', 'memory'],
-      message: `'resources.redis.limits.memory' must equal 'memory', got ${ofRedis.asString()} and ${props.memory.asString()}. Remove one of them. Both set the server's memory limit.`,
+      message: `'resources.redis.limits.memory' must equal 'memory', got ${redisLimit.asString()} and ${props.memory.asString()}. Remove one of them. Both set the server's memory limit.`,
     };
   }
   const budget = memoryBudget(memory);
@@ -296,7 +296,7 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
       message: `'${path.join('.')}' must be at most ${sizeText(MAX_MEMORY)}, got ${settings.memory.asString()}. Choose a size that fits on a node.`,
     };
   }
-  const clients = grouped(sentinelClientCapacity(bytes(resources.sentinel.limits.memory)));
+  const clients = withThousandsSeparators(sentinelClientCapacity(bytes(resources.sentinel.limits.memory)));
   const minimums = [
     [
       'sentinel',
@@ -338,18 +338,18 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
  * Formats a number as `2,600`. `toLocaleString` would load Node.js' locale data, which takes a tenth of the command's
  * run time.
  */
-function grouped(count: number): string {
+function withThousandsSeparators(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
 }
 
 function* containerRules(
   container: keyof ResourceOptions,
   { requests, limits }: ContainerResources,
-  given: ContainerResourceOptions = {},
+  configured: ContainerResourceOptions = {},
 ): Generator<Violation> {
   const path = ['resources', container];
   for (const [where, amount] of [
-    [given.cpu === undefined ? ['requests', 'cpu'] : ['cpu'], requests.cpu],
+    [configured.cpu === undefined ? ['requests', 'cpu'] : ['cpu'], requests.cpu],
     [['limits', 'cpu'], limits.cpu],
   ] as const) {
     if (amount === undefined || millicores(amount) > 0) continue;
@@ -359,35 +359,35 @@ function* containerRules(
     };
   }
   for (const [short, long] of [
-    ['cpu', given.requests?.cpu],
-    ['memory', given.limits?.memory],
-    ['memory', given.requests?.memory],
+    ['cpu', configured.requests?.cpu],
+    ['memory', configured.limits?.memory],
+    ['memory', configured.requests?.memory],
   ] as const) {
-    if (given[short] === undefined || long === undefined) continue;
+    if (configured[short] === undefined || long === undefined) continue;
     yield {
       path: [...path, short],
       message: `'resources.${container}.${short}' must not be combined with a ${short} value in 'requests' or 'limits'. Remove the shorthand '${short}'.`,
     };
   }
   if (limits.cpu !== undefined && millicores(requests.cpu) > millicores(limits.cpu)) {
-    yield above([...path, 'limits', 'cpu'], requests.cpu, limits.cpu);
+    yield requestAboveLimit([...path, 'limits', 'cpu'], requests.cpu, limits.cpu);
   }
   if (bytes(requests.memory) > bytes(limits.memory)) {
-    yield above([...path, 'requests', 'memory'], requests.memory.asString(), limits.memory.asString());
+    yield requestAboveLimit([...path, 'requests', 'memory'], requests.memory.asString(), limits.memory.asString());
   }
 }
 
-function above(path: string[], request: string, limit: string): Violation {
+function requestAboveLimit(path: string[], request: string, limit: string): Violation {
   return {
     path,
     message: `'requests' must not exceed 'limits', got ${request} and ${limit}. Increase the limit, or reduce the request.`,
   };
 }
 
-export function* atLeast(path: string[], given: Size, min: number, why: string): Generator<Violation> {
-  if (bytes(given) >= min) return;
+export function* atLeast(path: string[], configured: Size, min: number, why: string): Generator<Violation> {
+  if (bytes(configured) >= min) return;
   yield {
     path,
-    message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${given.asString()}. Increase it. ${why}`,
+    message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${configured.asString()}. Increase it. ${why}`,
   };
 }

@@ -55,12 +55,13 @@ export function resolveSafety(
   { profile }: ProfileSettings,
   { servers }: MemberSettings,
 ): SafetySettings {
-  const ofStrict = profile.values.fence ? majorityOfReplicas(servers) : 0;
-  const minReplicasToWrite = writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, ofStrict);
+  const strictMinimum = profile.values.fence ? majorityOfReplicas(servers) : 0;
+  const minReplicasToWrite =
+    writeSafety.minReplicasToWrite ?? Math.max(profile.values.minReplicasToWrite, strictMinimum);
   if (minReplicasToWrite === 0) return { minReplicasToWrite, maxLag: Duration.seconds(0) };
   // The cache profile has no maxLag, so the default profile's value applies if the user requires replicas.
-  const ofProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.DEFAULT;
-  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? ofProfile.values.maxLag };
+  const lagProfile = profile.values.minReplicasToWrite > 0 ? profile : Profile.DEFAULT;
+  return { minReplicasToWrite, maxLag: writeSafety.maxLag ?? lagProfile.values.maxLag };
 }
 
 export function* writeSafetyRules(

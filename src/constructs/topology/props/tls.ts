@@ -103,18 +103,18 @@ export function* tlsRules({ tls, namespace }: TlsSettings & NamingSettings): Gen
 }
 
 function* timeRules({ duration, renewBefore }: IssuedProps, path: string[]): Generator<Violation> {
-  const lasts = duration === undefined ? undefined : seconds(duration);
+  const lifetime = duration === undefined ? undefined : seconds(duration);
   const before = renewBefore === undefined ? undefined : seconds(renewBefore);
-  if (lasts !== undefined && (!Number.isInteger(lasts) || lasts < MIN_DURATION_S)) {
+  if (lifetime !== undefined && (!Number.isInteger(lifetime) || lifetime < MIN_DURATION_S)) {
     yield violation(
       [...path, 'duration'],
       "'duration' must be whole seconds and at least 1h",
-      `${lasts} s`,
+      `${lifetime} s`,
       'Remove it to use 90 days. The minimum is set by cert-manager.',
     );
   }
   if (before === undefined) return;
-  if (!Number.isInteger(before) || before < MIN_RENEWAL_S || (lasts !== undefined && before >= lasts)) {
+  if (!Number.isInteger(before) || before < MIN_RENEWAL_S || (lifetime !== undefined && before >= lifetime)) {
     yield violation(
       [...path, 'renewBefore'],
       "'renewBefore' must be whole seconds, at least 5m and less than 'duration'",

@@ -88,7 +88,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     };
   }
   for (const [index, user] of users.entries()) yield* singleUserRules(user, ['auth', 'users', index]);
-  yield* pairRules(auth, users, topology);
+  yield* uniquenessRules(auth, users, topology);
 }
 
 /** A valid user name. It must also work as a key of a Secret and as a file name. */
@@ -156,12 +156,12 @@ const COMMAND = /^[+-]([a-z][-a-z0-9_.]*(\|[a-z0-9][-a-z0-9_]*)?)$/;
 function* commandRules(rule: string, path: Violation['path']): Generator<Violation> {
   const [, category] = /^[+-]@(.*)$/.exec(rule) ?? [];
   if (category !== undefined && !CATEGORIES.includes(category)) {
-    const meant = nearest(category, CATEGORIES);
+    const suggestion = nearest(category, CATEGORIES);
     yield violation(
       path,
       "'commands' must use ACL categories that exist in Redis or Valkey",
       rule,
-      meant === undefined ? 'Run ACL CAT to list them.' : `Did you mean ${rule[0]}@${meant}?`,
+      suggestion === undefined ? 'Run ACL CAT to list them.' : `Did you mean ${rule[0]}@${suggestion}?`,
     );
   } else if (category === undefined && !COMMAND.test(rule)) {
     // These prefixes mark password rules, which must not appear in an error message.
@@ -176,7 +176,7 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
 }
 
 /** Checks that no two users share a name or a Secret key. */
-function* pairRules(auth: Auth, users: readonly ApplicationUser[], topology: string): Generator<Violation> {
+function* uniquenessRules(auth: Auth, users: readonly ApplicationUser[], topology: string): Generator<Violation> {
   const names = new Set<string>();
   const taken = new Map<string, string>();
   const { servers } = secretsOf(topology, auth);

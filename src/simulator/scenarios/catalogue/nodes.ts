@@ -35,7 +35,7 @@ export const NODES: readonly NamedFault[] = [
     name: 'node of the master isolated',
     also: ['master cut off with a client', 'partition'],
     does: "the master's node, and a client on it, cannot reach the others for 30 s",
-    prepare: (target) => target.clientBeside(target.master),
+    prepare: (target) => target.startClientOnNode(target.master),
     inject: (target) => isolate(target, target.nodeOf(target.master)),
   },
   {

@@ -11,12 +11,12 @@ export const SIDECARS: readonly NamedFault[] = [
   {
     name: 'sentinel killed',
     does: "SIGKILL to the master's Sentinel",
-    inject: (target) => target.kill('sentinel', sentinelBeside(target)),
+    inject: (target) => target.kill('sentinel', masterSentinelHost(target)),
   },
   {
     name: 'sentinel hangs',
     does: "SIGSTOP to the master's Sentinel for 12 s, then SIGCONT",
-    inject: (target) => target.hang('sentinel', sentinelBeside(target), HANG_MS),
+    inject: (target) => target.hang('sentinel', masterSentinelHost(target), HANG_MS),
   },
   {
     name: 'agent killed',
@@ -68,7 +68,7 @@ export const SIDECARS: readonly NamedFault[] = [
   },
 ];
 
-function sentinelBeside(target: FaultTarget): number {
+function masterSentinelHost(target: FaultTarget): number {
   const { pods, sentinels } = target.world;
   const { master } = target;
   return pods[master]?.sentinel?.host ?? (sentinels[0]?.host as number);

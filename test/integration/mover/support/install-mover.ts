@@ -6,23 +6,23 @@ import type { Endpoint } from '../../../../src/redis/endpoint.js';
 import { freePort } from '../../../support/free-port.js';
 
 /** Writes the bundled mover and its passwords into a folder. Returns the program and the environment of its pod. */
-export async function installMover(folder: string, { sites }: Rehearsal, source: Endpoint) {
+export async function installMover(folder: string, { endpoints }: Rehearsal, source: Endpoint) {
   const write = (name: string, content = '') => {
     writeFileSync(join(folder, name), content);
     return join(folder, name);
   };
-  const at = (port: number) => sites.servers.map((pod) => `${sites.addressOf(pod)}:${port}`).join(',');
+  const at = (port: number) => endpoints.servers.map((pod) => `${endpoints.addressOf(pod)}:${port}`).join(',');
   const env = {
     PORT: `${await freePort()}`,
     FEED_PORT: `${await freePort()}`,
-    AGENT_PORT: `${sites.agentPort}`,
+    AGENT_PORT: `${endpoints.agentPort}`,
     POD_IP: '127.0.0.1',
     SOCKET: join(folder, 'socket'),
     DIRECTION: 'from',
-    TOPOLOGY_SERVERS: at(sites.redisPort),
-    TOPOLOGY_SENTINELS: at(sites.sentinelPort),
-    TOPOLOGY_MASTER_NAME: sites.masterName,
-    ...(sites.password !== undefined && { TOPOLOGY_PASSWORD_FILE: write('topology', sites.password) }),
+    TOPOLOGY_SERVERS: at(endpoints.redisPort),
+    TOPOLOGY_SENTINELS: at(endpoints.sentinelPort),
+    TOPOLOGY_MASTER_NAME: endpoints.masterName,
+    ...(endpoints.password !== undefined && { TOPOLOGY_PASSWORD_FILE: write('topology', endpoints.password) }),
     EXTERNAL_SERVER: `${source.host}:${source.port}`,
     ...(source.password !== undefined && { EXTERNAL_PASSWORD_FILE: write('external', source.password) }),
   };

@@ -59,8 +59,8 @@ export function plainSide(name: string, { endpoint: { host, port, password } }: 
 }
 
 /** @param mainPassword the password of a topology with ACL users, from which the mover derives its own */
-export function topologySide(name: string, { sites }: Rehearsal, mainPassword?: string): SideConnection {
-  const { masterName, sentinels, server } = discoveryOf(sites, 2000, ownLogin(mainPassword));
+export function topologySide(name: string, { endpoints }: Rehearsal, mainPassword?: string): SideConnection {
+  const { masterName, sentinels, server } = discoveryOf(endpoints, 2000, ownLogin(mainPassword));
   const { user, password, tls } = server('', 0);
   return new SideConnection({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
 }
@@ -70,8 +70,8 @@ function ownLogin(mainPassword?: string) {
 }
 
 /** A client of one server of a topology. */
-export function podOf({ view, sites }: Rehearsal, pod = 'cache-0'): Client & Reachable {
-  const endpoint = discoveryOf(sites, 2000).server(sites.addressOf(pod), sites.redisPort);
+export function podOf({ view, endpoints }: Rehearsal, pod = 'cache-0'): Client & Reachable {
+  const endpoint = discoveryOf(endpoints, 2000).server(endpoints.addressOf(pod), endpoints.redisPort);
   return { endpoint, ask: (...command) => view.redis(pod, ...command) };
 }
 
@@ -100,10 +100,10 @@ export class RunningMover {
     direction: 'from' | 'to' = 'from',
     mainPassword?: string,
   ) {
-    const { sites } = rehearsal;
+    const { endpoints } = rehearsal;
     const [externalName, topologyName] = direction === 'from' ? ['source', 'target'] : ['target', 'source'];
-    const { server } = discoveryOf(sites, 2000, ownLogin(mainPassword));
-    const hosts = sites.servers.map((pod) => sites.addressOf(pod));
+    const { server } = discoveryOf(endpoints, 2000, ownLogin(mainPassword));
+    const hosts = endpoints.servers.map((pod) => endpoints.addressOf(pod));
     const options: MoverOptions = {
       migration: { direction, external: 'external.example.com' },
       sides: {
@@ -111,15 +111,15 @@ export class RunningMover {
         external: external instanceof SideConnection ? external : plainSide(externalName, external),
       },
       topology: {
-        agents: hosts.map((host) => ({ host, port: sites.agentPort })),
-        servers: hosts.map((host) => server(host, sites.redisPort)),
-        password: mainPassword ?? sites.password,
+        agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
+        servers: hosts.map((host) => server(host, endpoints.redisPort)),
+        password: mainPassword ?? endpoints.password,
       },
       host: '127.0.0.1',
       feed: {
         port: 0,
         host: '127.0.0.1',
-        password: mainPassword === undefined ? sites.password : derivedPassword(mainPassword, 'replication'),
+        password: mainPassword === undefined ? endpoints.password : derivedPassword(mainPassword, 'replication'),
       },
     };
     this.mover = new Mover(options, this.log);

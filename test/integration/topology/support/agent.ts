@@ -4,7 +4,7 @@ import { parseLog } from '../../../../src/contract/log.js';
 
 /** Returns the HTTP status of an agent's endpoint, or 0 if there is no response. */
 export async function httpGet(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {
-  const url = `http://${rehearsal.sites.addressOf(pod)}:${rehearsal.sites.agentPort}${path}`;
+  const url = `http://${rehearsal.endpoints.addressOf(pod)}:${rehearsal.endpoints.agentPort}${path}`;
   const answer = await fetch(url, { signal: AbortSignal.timeout(2000) }).catch(() => undefined);
   return answer?.status ?? 0;
 }

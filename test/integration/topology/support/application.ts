@@ -20,11 +20,11 @@ export class Application {
   readonly failed: string[] = [];
 
   /** Starts the client against a rehearsal, optionally as an ACL user. */
-  static of({ sites }: Rehearsal, counting: Counting, user?: string): Application {
-    const password = (user === undefined ? sites.password : SECRET[user]) ?? '';
-    const sentinels = sites.sentinels.map((pod) => `${sites.addressOf(pod)}:${sites.sentinelPort}`);
-    const authorities = sites.tls && String(sites.tls.ca);
-    return Application.start({ sentinels, masterName: sites.masterName, password, user, authorities }, counting);
+  static of({ endpoints }: Rehearsal, counting: Counting, user?: string): Application {
+    const password = (user === undefined ? endpoints.password : SECRET[user]) ?? '';
+    const sentinels = endpoints.sentinels.map((pod) => `${endpoints.addressOf(pod)}:${endpoints.sentinelPort}`);
+    const authorities = endpoints.tls && String(endpoints.tls.ca);
+    return Application.start({ sentinels, masterName: endpoints.masterName, password, user, authorities }, counting);
   }
 
   /** Starts the client, and kills it when the test finishes. */
@@ -61,9 +61,9 @@ export class Application {
   /** Sends a signal to the master, and expects the client's later writes to be on the new master. */
   async survives(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals): Promise<void> {
     const { next, before } = await this.resumes(rehearsal, master, signal);
-    const { sites } = rehearsal;
-    const { user, password, tls, redisPort: port } = sites;
-    const kept = await ask({ host: sites.addressOf(next), port, user, password, tls }, ['GET', 'count']);
+    const { endpoints } = rehearsal;
+    const { user, password, tls, redisPort: port } = endpoints;
+    const kept = await ask({ host: endpoints.addressOf(next), port, user, password, tls }, ['GET', 'count']);
     expect(kept.kind === 'reply' ? Number(kept.reply) : this.failed.slice(-5).join('\n')).toBeGreaterThan(before);
   }
 

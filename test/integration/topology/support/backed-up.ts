@@ -16,7 +16,7 @@ export async function backedUpRehearsal(props: RedisSentinelProps = {}) {
   closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
-  const { masterName, sentinels, sentinelPort, addressOf } = rehearsal.sites;
+  const { masterName, sentinels, sentinelPort, addressOf } = rehearsal.endpoints;
   const source = new SentinelSource({
     masterName,
     sentinels: sentinels.map((pod) => ({ host: addressOf(pod), port: sentinelPort })),

@@ -22,7 +22,7 @@ export class RehearsedExporter {
   private readonly address: string;
 
   constructor(rehearsal: Rehearsal, objects: readonly PlainObject[], pod: string) {
-    this.address = rehearsal.sites.addressOf(pod);
+    this.address = rehearsal.endpoints.addressOf(pod);
     const child = own(
       spawn(EXPORTER as string, this.flags(rehearsal, objects, pod), { stdio: ['ignore', 'ignore', 'pipe'] }),
     );

@@ -10,7 +10,7 @@ export async function misdirectSentinel(
   master: string,
   replica: string,
 ): Promise<void> {
-  const { sites, view, sentinels } = rehearsal;
+  const { endpoints, view, sentinels } = rehearsal;
   const ids = await Promise.all(sentinels.map((name) => view.sentinel(name, 'SENTINEL', 'MYID')));
   // Exceed every Sentinel's epoch. Just after a start, some have not received the first one yet.
   const known = await Promise.all(sentinels.map((name) => view.sentinelView(name)));
@@ -18,8 +18,8 @@ export async function misdirectSentinel(
   await Promise.all(
     sentinels.map((name, place) => {
       const sender = (place + 1) % sentinels.length;
-      const from = [sites.addressOf(sentinels[sender] ?? ''), sites.sentinelPort, ids[sender], epoch];
-      const named = [sites.addressOf(name === pod ? replica : master), sites.redisPort, epoch];
+      const from = [endpoints.addressOf(sentinels[sender] ?? ''), endpoints.sentinelPort, ids[sender], epoch];
+      const named = [endpoints.addressOf(name === pod ? replica : master), endpoints.redisPort, epoch];
       return view.sentinel(name, 'PUBLISH', '__sentinel__:hello', [...from, 'mymaster', ...named].join(','));
     }),
   );

@@ -11,12 +11,12 @@ export const startWithOld = (props: RedisSentinelProps = {}, testContext = {}) =
   healthyRehearsal({ ...props, auth: Auth.literal(OLD), allowInsecureAuth: true }, testContext);
 
 /** Counts the servers and Sentinels that accept a password. */
-export async function accepting({ sites }: Rehearsal, password: string): Promise<number> {
-  const endpoints = [
-    ...sites.servers.map((pod) => ({ host: sites.addressOf(pod), port: sites.redisPort })),
-    ...sites.sentinels.map((pod) => ({ host: sites.addressOf(pod), port: sites.sentinelPort })),
+export async function accepting({ endpoints }: Rehearsal, password: string): Promise<number> {
+  const targets = [
+    ...endpoints.servers.map((pod) => ({ host: endpoints.addressOf(pod), port: endpoints.redisPort })),
+    ...endpoints.sentinels.map((pod) => ({ host: endpoints.addressOf(pod), port: endpoints.sentinelPort })),
   ];
-  const outcomes = await Promise.all(endpoints.map((endpoint) => ask({ ...endpoint, password }, ['PING'])));
+  const outcomes = await Promise.all(targets.map((endpoint) => ask({ ...endpoint, password }, ['PING'])));
   return outcomes.filter(({ kind }) => kind === 'reply').length;
 }
 

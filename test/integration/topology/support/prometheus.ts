@@ -127,9 +127,9 @@ export class RehearsedPrometheus {
   }
 
   private targets(port: string): { readonly pod: string; readonly at: string }[] {
-    const { sites, pods } = this.rehearsal;
-    const ofPods = (number: number) => pods.map((pod) => ({ pod, at: `${sites.addressOf(pod)}:${number}` }));
-    if (port === 'agent') return ofPods(sites.agentPort);
+    const { endpoints, pods } = this.rehearsal;
+    const ofPods = (number: number) => pods.map((pod) => ({ pod, at: `${endpoints.addressOf(pod)}:${number}` }));
+    if (port === 'agent') return ofPods(endpoints.agentPort);
     if (port === 'exporter') return EXPORTER ? ofPods(EXPORTER_PORT) : [];
     return this.proxy ? [{ pod: 'proxy', at: `${this.proxy.address}:${PROXY_STATUS_PORT}` }] : [];
   }
@@ -140,11 +140,11 @@ export class RehearsedPrometheus {
   }
 
   private export(pod: string): ChildProcess {
-    const { sites } = this.rehearsal;
+    const { endpoints } = this.rehearsal;
     const flags = [
-      `-redis.addr=redis://${sites.addressOf(pod)}:${sites.redisPort}`,
+      `-redis.addr=redis://${endpoints.addressOf(pod)}:${endpoints.redisPort}`,
       `-redis.password-file=${this.rehearsal.container(pod, 'agent').plan.env.EXPORTER_PASSWORDS}`,
-      `-web.listen-address=${sites.addressOf(pod)}:${EXPORTER_PORT}`,
+      `-web.listen-address=${endpoints.addressOf(pod)}:${EXPORTER_PORT}`,
     ];
     return own(spawn(EXPORTER as string, flags, { stdio: 'ignore' }));
   }

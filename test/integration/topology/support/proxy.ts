@@ -46,12 +46,14 @@ export class RehearsedProxy {
    */
   static async of(
     objects: readonly KubeObject[],
-    { sites, servers }: Rehearsal,
+    { endpoints, servers }: Rehearsal,
     known = true,
   ): Promise<RehearsedProxy> {
     const [first = ''] = servers;
-    const address = sites.addressOf(first).replace(/\d+$/, '250');
-    const addresses = servers.map((server) => [`${server}.cache.svc.cluster.local.`, sites.addressOf(server)] as const);
+    const address = endpoints.addressOf(first).replace(/\d+$/, '250');
+    const addresses = servers.map(
+      (server) => [`${server}.cache.svc.cluster.local.`, endpoints.addressOf(server)] as const,
+    );
     const hosts = Object.fromEntries(addresses.map(([name], ordinal) => [`SERVER_${ordinal}`, name]));
     const names = await DnsServer.serve(address, known ? Object.fromEntries(addresses) : {});
     return new RehearsedProxy(objects, hosts, names, address);

@@ -17,8 +17,8 @@ export async function receivingRehearsal(props: RedisSentinelProps = {}, context
 }
 
 /** Starts a plain server that acts as the feeder. It sends no PINGs, so its offset only changes with writes. */
-export async function startFeeder({ sites }: Rehearsal, config: readonly string[] = []): Promise<PlainServer> {
-  const options = { password: sites.password, config: ['--repl-ping-replica-period', '3600', ...config] };
+export async function startFeeder({ endpoints }: Rehearsal, config: readonly string[] = []): Promise<PlainServer> {
+  const options = { password: endpoints.password, config: ['--repl-ping-replica-period', '3600', ...config] };
   const feeder = await PlainServer.start(PROGRAMS[0] as Program, options);
   onTestFinished(() => feeder.remove());
   return feeder;

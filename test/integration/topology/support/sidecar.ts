@@ -53,11 +53,11 @@ export class RehearsedSidecar {
   /** Creates the proxy without starting it. */
   static async of(
     objects: readonly KubeObject[],
-    { sites, servers }: Rehearsal,
+    { endpoints, servers }: Rehearsal,
     { host = 251, verified }: SidecarChanges = {},
   ): Promise<RehearsedSidecar> {
-    const address = sites.addressOf(servers[0] ?? '').replace(/\d+$/, String(host));
-    const hosts = servers.map((server) => [`${server}.caches.svc.cluster.local.`, sites.addressOf(server)]);
+    const address = endpoints.addressOf(servers[0] ?? '').replace(/\d+$/, String(host));
+    const hosts = servers.map((server) => [`${server}.caches.svc.cluster.local.`, endpoints.addressOf(server)]);
     const names = await DnsServer.serve(address, Object.fromEntries(hosts));
     const sidecar = new RehearsedSidecar(objects, address, (text) => {
       // Give each proxy its own address and DNS server. Otherwise they would share 127.0.0.1 and query the machine's
@@ -68,13 +68,13 @@ export class RehearsedSidecar {
         .replaceAll('init-addr libc,none', 'init-addr none');
       // A rehearsal's certificate has different hostnames than a cluster's.
       return here.replace(/verifyhost "([\w-]+)[^"]*" sni "[^"]*"/g, (_, server: string) => {
-        const name = verified ?? (servers.includes(server) ? nameOf(sites.addressOf(server)) : server);
+        const name = verified ?? (servers.includes(server) ? nameOf(endpoints.addressOf(server)) : server);
         return `verifyhost ${name} sni str(${name})`;
       });
     });
-    if (sites.tls) {
+    if (endpoints.tls) {
       mkdirSync(join(sidecar.folder, 'tls'));
-      writeFileSync(join(sidecar.folder, 'tls', 'ca.crt'), String(sites.tls.ca));
+      writeFileSync(join(sidecar.folder, 'tls', 'ca.crt'), String(endpoints.tls.ca));
     }
     return sidecar;
   }

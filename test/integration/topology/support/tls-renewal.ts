@@ -3,10 +3,10 @@ import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../../src/redis/connection.js';
 
 /** Expects a pod's server and Sentinel to require TLS and a client certificate. */
-export async function refusesOthers({ sites }: Rehearsal, pod: string): Promise<void> {
-  const { password, tls } = sites;
-  for (const port of [sites.redisPort, sites.sentinelPort]) {
-    const at = { host: sites.addressOf(pod), port, password };
+export async function refusesOthers({ endpoints }: Rehearsal, pod: string): Promise<void> {
+  const { password, tls } = endpoints;
+  for (const port of [endpoints.redisPort, endpoints.sentinelPort]) {
+    const at = { host: endpoints.addressOf(pod), port, password };
     expect((await ask(at, ['PING'])).kind, 'without TLS').toMatch(/refused|silent/);
     expect(await ask({ ...at, tls: { ca: tls?.ca } }, ['PING']), 'without a certificate').toMatchObject({
       kind: 'untrusted',

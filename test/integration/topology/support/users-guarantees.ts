@@ -49,7 +49,8 @@ export function permissions(engine: Engine, skip = false): void {
       // If the old master resumed earlier, it could confirm writes that are then lost (docs/simulation.md). This test
       // is only about users.
       const other = rehearsal.servers.find((pod) => pod !== third && pod !== heir) ?? '';
-      const follows = async () => (await rehearsal.view.info(other)).master_host === rehearsal.sites.addressOf(heir);
+      const follows = async () =>
+        (await rehearsal.view.info(other)).master_host === rehearsal.endpoints.addressOf(heir);
       await rehearsal.until(follows, 'the other replica does not follow the new master');
       rehearsal.signalAgent(third, 'SIGCONT');
       rehearsal.killServer(third, 'SIGCONT');

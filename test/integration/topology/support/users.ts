@@ -38,14 +38,14 @@ export function loginOf(who: UserName): { user?: string; password?: string } {
 
 /** Sends one command to a pod's server or Sentinel with these credentials. */
 export function sendAs(
-  { sites }: Rehearsal,
+  { endpoints }: Rehearsal,
   part: 'server' | 'sentinel',
   pod: string,
   login: { user?: string; password?: string },
   command: readonly string[],
 ): Promise<Outcome> {
-  const port = part === 'server' ? sites.redisPort : sites.sentinelPort;
-  return ask({ host: sites.addressOf(pod), port, ...login }, command);
+  const port = part === 'server' ? endpoints.redisPort : endpoints.sentinelPort;
+  return ask({ host: endpoints.addressOf(pod), port, ...login }, command);
 }
 
 /** Counts the servers and Sentinels that accept these credentials. */

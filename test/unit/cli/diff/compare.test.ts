@@ -78,7 +78,7 @@ describe('immutable fields', () => {
         { apiVersion: 'v1', kind: field.split(' ')[0] ?? '', metadata: { name: 'x' }, ...own } as KubeObject,
       ]);
       const refused = (from = before, to = after) =>
-        compare({ topology: 'x', before: from, after: to, given: 'x' }).findings.filter(
+        compare({ topology: 'x', before: from, after: to, operand: 'x' }).findings.filter(
           ({ kind }) => kind === 'refused',
         );
       expect(refused()).toMatchObject([{ field, advice: expect.any(String) }]);
@@ -91,7 +91,7 @@ describe('immutable fields', () => {
       { apiVersion: 'v1', kind: 'Service', metadata: { name: 'x' }, spec } as KubeObject,
     ];
     const of = (before: object, after: object) =>
-      compare({ topology: 'x', before: service(before), after: service(after), given: 'x' }).findings;
+      compare({ topology: 'x', before: service(before), after: service(after), operand: 'x' }).findings;
     expect(of({ clusterIP: '10.0.0.1' }, {})).toEqual([]);
     expect(of({ type: 'ClusterIP' }, { type: 'LoadBalancer', loadBalancerClass: 'a' })).toEqual([]);
   });
@@ -99,11 +99,14 @@ describe('immutable fields', () => {
 
 test('removing a topology is dangerous, and adding one is not', () => {
   const objects = objectsOf('');
-  expect(compare({ topology: 'cache', before: objects, given: 'cache' })).toMatchObject({
+  expect(compare({ topology: 'cache', before: objects, operand: 'cache' })).toMatchObject({
     change: 'gone',
     findings: [{ kind: 'danger', message: expect.stringContaining('leaves their volumes') }],
   });
-  expect(compare({ topology: 'cache', after: objects, given: 'cache' })).toMatchObject({ change: 'new', findings: [] });
+  expect(compare({ topology: 'cache', after: objects, operand: 'cache' })).toMatchObject({
+    change: 'new',
+    findings: [],
+  });
 });
 
 // templates.json was recorded with `kubectl create --dry-run=server -o json` on Kubernetes 1.34.2.

@@ -9,5 +9,5 @@ export function objectsOf(text: string) {
 
 /** Compares two versions of a topology file. */
 export function changed(before: string, after: string): Comparison {
-  return compare({ topology: 'cache', before: objectsOf(before), after: objectsOf(after), given: 'cache.yaml' });
+  return compare({ topology: 'cache', before: objectsOf(before), after: objectsOf(after), operand: 'cache.yaml' });
 }

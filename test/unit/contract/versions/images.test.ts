@@ -64,10 +64,10 @@ describe('the version table', () => {
     'for %s has sorted release lines, a release line for each fix, and valid dates',
     (_, known) => {
       const lines = Object.keys(known.until);
-      const fixes = known.holes.flatMap(({ fixedIn }) => fixedIn);
+      const fixes = known.vulnerabilities.flatMap(({ fixedIn }) => fixedIn);
       const byNumber = new Intl.Collator('en', { numeric: true }).compare;
       expect(lines).toEqual([...lines].sort(byNumber));
-      for (const { fixedIn } of known.holes) expect(fixedIn).toEqual([...fixedIn].sort(byNumber));
+      for (const { fixedIn } of known.vulnerabilities) expect(fixedIn).toEqual([...fixedIn].sort(byNumber));
       for (const fix of fixes) expect(lines.filter((line) => fix.startsWith(`${line}.`))).toHaveLength(1);
       for (const day of Object.values(known.until)) {
         if (day !== undefined) expect(new Date(day).toISOString()).toBe(`${day}T00:00:00.000Z`);

@@ -16,8 +16,8 @@ function eventsOf(
 ): string[] {
   const lines: string[] = [];
   const listener = (at: number, note: Note) => lines.push(line(at, note));
-  const play = ScenarioRun.of({ shape: strict, seed: 3, load: UNCONFIRMED, acts, listener });
-  while (play.now < 20_000) play.runTo(play.now + looksEvery);
+  const scenario = ScenarioRun.of({ shape: strict, seed: 3, load: UNCONFIRMED, acts, listener });
+  while (scenario.now < 20_000) scenario.runTo(scenario.now + looksEvery);
   return lines;
 }
 

@@ -25,7 +25,7 @@ describe('a session', () => {
     const session = new InteractiveSession({ ...DEFAULT_URL_STATE, time: 9000 });
     session.act('kill-server:0');
     session.seek(12_000);
-    expect(session.address.acts).toEqual(KILLED.acts);
+    expect(session.urlState.acts).toEqual(KILLED.acts);
     expect(session.lines).toEqual(new InteractiveSession(KILLED).lines);
   });
 
@@ -44,9 +44,9 @@ describe('a session', () => {
   it('reproduces a run of the CLI, event by event', () => {
     const strict = shape('name: strict\nprofile: strict');
     const { notes } = rerun({ shape: strict, fault: 'node lost', load: UNCONFIRMED }, 4);
-    const { address } = parseUrlState(urlStateOfRun({ profile: 'strict' }, 'node lost', 4));
+    const { urlState } = parseUrlState(urlStateOfRun({ profile: 'strict' }, 'node lost', 4));
     const last = notes.at(-1)?.at as number;
-    expect(new InteractiveSession({ ...address, time: last }).notes).toEqual(notes);
+    expect(new InteractiveSession({ ...urlState, time: last }).notes).toEqual(notes);
   });
 
   it('reproduces a schedule of npm run simulate, event by event', () => {
@@ -70,8 +70,8 @@ describe('a session', () => {
 
 describe('the view', () => {
   const partsAt = (time: number) => {
-    const { play } = new InteractiveSession({ ...KILLED, time });
-    return viewOf(play).nodes.flatMap(({ pods }) => pods);
+    const { scenario } = new InteractiveSession({ ...KILLED, time });
+    return viewOf(scenario).nodes.flatMap(({ pods }) => pods);
   };
 
   it('describes the master, the replicas and the Sentinels in text', () => {
@@ -88,11 +88,11 @@ describe('the view', () => {
   });
 
   it('has a ledger that counts the lost writes', () => {
-    const { play } = new InteractiveSession({
-      ...(STORIES.find(({ name }) => name === 'default') as (typeof STORIES)[0]).address,
+    const { scenario } = new InteractiveSession({
+      ...(STORIES.find(({ name }) => name === 'default') as (typeof STORIES)[0]).urlState,
       time: 45_000,
     });
-    const { acknowledged, losses, gap } = ledgerOf(play, 9000);
+    const { acknowledged, losses, gap } = ledgerOf(scenario, 9000);
     expect(acknowledged).toBeGreaterThan(3000);
     expect(losses?.acknowledged).toBeGreaterThan(50);
     expect(losses?.confirmed).toBe(0);
@@ -103,7 +103,7 @@ describe('the view', () => {
 describe('the stories', () => {
   const lossOf = (name: string) => {
     const story = STORIES.find((one) => one.name === name) as (typeof STORIES)[0];
-    return ledgerOf(new InteractiveSession({ ...story.address, time: 45_000 }).play, 9000);
+    return ledgerOf(new InteractiveSession({ ...story.urlState, time: 45_000 }).scenario, 9000);
   };
 
   it('are accurate: a partition loses fewer writes in strict than in default, and a switchover loses none', () => {
@@ -119,6 +119,6 @@ describe('the stories', () => {
   });
 
   it.each(STORIES)('$title has a narration from its start', (story) => {
-    expect(narrationAt(story, story.address.time)).not.toBe('');
+    expect(narrationAt(story, story.urlState.time)).not.toBe('');
   });
 });

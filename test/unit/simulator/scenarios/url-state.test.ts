@@ -28,10 +28,10 @@ describe('the URL fragment of the simulator', () => {
   it.each([
     ['all fields', FULL],
     ['the defaults', DEFAULT_URL_STATE],
-  ] as const)('round-trips %s', (_, address) => {
-    const { address: read, problems } = parseUrlState(`#${formatUrlState(address)}`);
+  ] as const)('round-trips %s', (_, urlState) => {
+    const { urlState: read, problems } = parseUrlState(`#${formatUrlState(urlState)}`);
     expect(problems).toEqual([]);
-    expect(read).toEqual(address);
+    expect(read).toEqual(urlState);
   });
 
   it.each([
@@ -43,8 +43,8 @@ describe('the URL fragment of the simulator', () => {
     ['yaml=%', "'yaml' is not percent-encoded, got '%'"],
     ['faults=%@9000', "'faults' is not percent-encoded, got '%@9000'"],
   ])('with %s reports the error and keeps the other fields', (hash, problem) => {
-    const { address, problems } = parseUrlState(`#zones=2&${hash}`);
-    expect(address.zones).toBe(2);
+    const { urlState, problems } = parseUrlState(`#zones=2&${hash}`);
+    expect(urlState.zones).toBe(2);
     expect(problems).toHaveLength(1);
     if (typeof problem === 'string') expect(problems[0]).toBe(problem);
     else expect(problems[0]).toMatch(problem);

@@ -15,7 +15,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
 
   it.each([
     ['a failover', KILLED],
-    ['a partition', formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 20_000 })],
+    ['a partition', formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).urlState, time: 20_000 })],
     [
       'a custom topology',
       formatUrlState({
@@ -29,7 +29,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     ['a schedule from the test suite', 'test=many&seed=42&t=30000'],
   ])('produces the same events as Node.js: %s', { tags: 'long' }, async (_, hash) => {
     const { page, errors } = await open(hash);
-    const session = new InteractiveSession(parseUrlState(hash).address);
+    const session = new InteractiveSession(parseUrlState(hash).urlState);
     const expected = session.notes
       .slice(-200)
       .reverse()
@@ -94,7 +94,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   });
 
   it('plays a story, and the ledger shows the writes that default loses in a partition', { tags: 'long' }, async () => {
-    const { page } = await open(formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 45_000 }));
+    const { page } = await open(formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).urlState, time: 45_000 }));
     const value = (name: string) =>
       page
         .locator('dl.ledger div', { has: page.getByText(name, { exact: true }) })

@@ -8,9 +8,9 @@ export const NAME = '{{ .Values.name }}';
 const NAMESPACE = '{{ .Release.Namespace }}';
 
 /** Placeholders for the topology's name and namespace. These strings occur nowhere else in a manifest. */
-const OTHER_NAME = 'in-place-of-the-name';
-const OTHER_NAMESPACE = 'in-place-of-the-namespace';
-const OTHERS = new RegExp(`${OTHER_NAMESPACE}|${OTHER_NAME}`, 'g');
+const NAME_PLACEHOLDER = 'in-place-of-the-name';
+const NAMESPACE_PLACEHOLDER = 'in-place-of-the-namespace';
+const PLACEHOLDERS = new RegExp(`${NAMESPACE_PLACEHOLDER}|${NAME_PLACEHOLDER}`, 'g');
 
 /** Matches the content hash in an object's name. */
 const HASH = /-[0-9a-f]{8}(?![0-9a-z])/g;
@@ -22,7 +22,7 @@ const HASH = /-[0-9a-f]{8}(?![0-9a-z])/g;
  * replace would also change unrelated text that happens to contain the name.
  */
 export function templateObjects({ name, namespace = '', objects, renamed }: ManifestFile): KubeObject[] {
-  const others = renamed(OTHER_NAME, OTHER_NAMESPACE);
+  const others = renamed(NAME_PLACEHOLDER, NAMESPACE_PLACEHOLDER);
   return objects.map((object, i) => merge(object, others[i]) as KubeObject);
 
   function merge(plain: unknown, other: unknown): unknown {
@@ -37,7 +37,7 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
   }
 
   function named(text: string): string {
-    return text.replaceAll(OTHERS, (found) => (found === OTHER_NAME ? name : namespace));
+    return text.replaceAll(PLACEHOLDERS, (found) => (found === NAME_PLACEHOLDER ? name : namespace));
   }
 
   function mergeText(plain: string, other: string): string {
@@ -51,7 +51,7 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
     if (named(withHashes) !== plain) {
       throw new Error(`Cannot generate the chart's template: '${plain}' does not match '${other}'. This is a bug.`);
     }
-    return escaped(withHashes).replaceAll(OTHERS, (found) => (found === OTHER_NAME ? NAME : NAMESPACE));
+    return escaped(withHashes).replaceAll(PLACEHOLDERS, (found) => (found === NAME_PLACEHOLDER ? NAME : NAMESPACE));
   }
 }
 

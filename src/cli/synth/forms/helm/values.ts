@@ -54,26 +54,26 @@ function useCpu(
   component: string,
   found: Record<string, Record<string, object>>,
 ): void {
-  const given: Record<string, string> = {};
+  const defaults: Record<string, string> = {};
   for (const kind of ['requests', 'limits'] as const) {
     const amounts = resources?.[kind];
     if (amounts?.cpu === undefined) continue;
-    given[kind] = amounts.cpu;
-    amounts.cpu = `{{ ${place('resources', component, name, kind, 'cpu')} }}`;
+    defaults[kind] = amounts.cpu;
+    amounts.cpu = `{{ ${valueExpression('resources', component, name, kind, 'cpu')} }}`;
   }
-  if (Object.keys(given).length > 0) found[component] = { ...found[component], [name]: given };
+  if (Object.keys(defaults).length > 0) found[component] = { ...found[component], [name]: defaults };
 }
 
 function useStorage({ spec }: Pvc, component: string): { size: string; className: string } {
   const { requests = {} } = spec.resources ?? {};
-  const given = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
-  requests.storage = `{{ ${place('storage', component, 'size')} }}`;
-  spec.storageClassName = `{{ with ${place('storage', component, 'className')} }}`;
-  return given;
+  const defaults = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
+  requests.storage = `{{ ${valueExpression('storage', component, 'size')} }}`;
+  spec.storageClassName = `{{ with ${valueExpression('storage', component, 'className')} }}`;
+  return defaults;
 }
 
 /** Returns the Helm expression for the value at a path. It uses `index` if a key contains a hyphen or similar. */
-function place(...keys: readonly string[]): string {
+function valueExpression(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
 }
