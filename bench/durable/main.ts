@@ -11,6 +11,7 @@ import { Profile, RedisSentinel } from '../../src/index.js';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
 import { acknowledged } from '../../test/integration/topology/support/master-terms.js';
 import { runLoad, type Workload } from './load.js';
+import { type PlainProxy, startPlainProxies } from './plain-proxies.js';
 
 const MAX_ADDED_LATENCY_MS = 0.3;
 const MAX_ADDED_GAP_MS = 100;
@@ -23,7 +24,9 @@ const GET = ['GET', 'key'];
 const WAIT = ['WAIT', '1', '0'];
 const PIPELINE = Array<string[]>(16).fill(SET);
 
-const OPERATIONS: readonly (readonly [ProfileName, string, Workload['requests']])[] = [
+type Operation = readonly [ProfileName, string, Workload['requests'], PlainProxy?];
+
+const OPERATIONS: readonly Operation[] = [
   ['strict', 'SET', [[SET]]],
   ['strict', 'SET, then WAIT', [[SET], [WAIT]]],
   ['strict', 'SET and WAIT in a pipeline', [[SET, WAIT]]],
@@ -49,15 +52,20 @@ export async function main(args: readonly string[]): Promise<number> {
   progress('starting both topologies');
   const [strict, durable] = await Promise.all([start(Profile.STRICT), start(Profile.DURABLE)]);
   const topologies = { strict, durable };
+  const proxies = startPlainProxies(strict.endpoints.addressOf(await strict.healthy()), strict.folder);
+  const proxied = proxies.map(
+    (proxy): Operation => ['strict', `SET through a plain ${proxy.name} proxy`, [[SET]], proxy],
+  );
   try {
     const goals = [
-      ...(await compareLoads(topologies, Number(values.rounds), Number(values.seconds))),
+      ...(await compareLoads(topologies, [...OPERATIONS, ...proxied], Number(values.rounds), Number(values.seconds))),
       await compareGaps(topologies, 'failover', Number(values.switches)),
       await compareGaps(topologies, 'switchover', Number(values.switches)),
     ];
     console.log(`${topologies.strict.engine} ${topologies.strict.version}, load average ${loadavg()[0]?.toFixed(1)}`);
     return goals.every(Boolean) ? 0 : 1;
   } finally {
+    for (const proxy of proxies) proxy.process.kill();
     await Promise.all(Object.values(topologies).map((rehearsal) => rehearsal.close()));
   }
 }
@@ -75,14 +83,19 @@ async function start(profile: Profile): Promise<Rehearsal> {
   return rehearsal;
 }
 
-async function compareLoads(topologies: Topologies, rounds: number, seconds: number): Promise<boolean[]> {
+async function compareLoads(
+  topologies: Topologies,
+  operations: readonly Operation[],
+  rounds: number,
+  seconds: number,
+): Promise<boolean[]> {
   const results = new Map<string, Result[]>();
   // Round 0 warms up the JIT compilers, and is not counted.
   for (let round = 0; round <= rounds; round++) {
     for (const connections of [50, 1]) {
-      for (const [profile, operation, requests] of OPERATIONS) {
+      for (const [profile, operation, requests, proxy] of operations) {
         const duration = round > 0 ? seconds : seconds / 4;
-        const result = await measure(topologies[profile], profile, { connections, requests }, duration);
+        const result = await measure(topologies[profile], profile, { connections, requests }, duration, proxy);
         const figures = `${result.perSecond.toFixed(0)} per second, ${result.medianMs.toFixed(2)} ms`;
         progress(`round ${round} of ${rounds}, ${profile}, ${connections} × ${operation}: ${figures}`);
         const key = [connections, profile, operation].join('|');
@@ -112,12 +125,15 @@ async function measure(
   profile: ProfileName,
   workload: Workload,
   seconds: number,
+  proxy?: PlainProxy,
 ): Promise<Result> {
   const master = (await rehearsal.view.master()) ?? (await rehearsal.healthy());
   const { addressOf, password } = rehearsal.endpoints;
-  const port = profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT;
-  const relay = () => (profile === 'durable' ? cpuMicroseconds(rehearsal, master, 'gateway') : 0);
-  const servers = () => rehearsal.servers.reduce((sum, pod) => sum + cpuMicroseconds(rehearsal, pod, 'redis'), 0);
+  const port = proxy?.port ?? (profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT);
+  const gateway = profile === 'durable' ? rehearsal.container(master, 'gateway').processes : [];
+  const relay = () => cpuMicroseconds(proxy ? [proxy.process] : gateway);
+  const servers = () =>
+    cpuMicroseconds(rehearsal.servers.flatMap((pod) => rehearsal.container(pod, 'redis').processes));
   const before = { relay: relay(), servers: servers() };
   const latencies = await runLoad({ host: addressOf(master), port, password }, workload, seconds);
   return {
@@ -128,9 +144,9 @@ async function measure(
   };
 }
 
-function cpuMicroseconds(rehearsal: Rehearsal, pod: string, container: string): number {
+function cpuMicroseconds(processes: readonly { readonly pid?: number }[]): number {
   // The fields utime and stime, in ticks of 10 ms.
-  const ticks = rehearsal.container(pod, container).processes.flatMap(({ pid }) => {
+  const ticks = processes.flatMap(({ pid }) => {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
     return fields.slice(11, 13).map(Number);
   });
