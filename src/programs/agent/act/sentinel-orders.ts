@@ -15,8 +15,8 @@ const COMMAND_TIMEOUT_MS = 1000;
 const ANNOUNCE_TIMEOUT_MS = 2000;
 /** A Sentinel never votes in epoch 0, so a request in this epoch only returns its last vote. */
 const NO_EPOCH = 0;
-/** The run ID for such a request. Any value except `*` works. It is split because the prose linter rejects the word. */
-const NO_CANDIDATE = ['no', 'body'].join('');
+/** The run ID for such a request. Any value except `*` works. */
+const NO_CANDIDATE = 'none';
 
 /** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
 export class SentinelOrders {
