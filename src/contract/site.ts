@@ -173,7 +173,9 @@ export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | u
   if (peerRole === 'active' || !peer.isSettled) return 'Not all servers of the other site are known to be read-only.';
   if (!site.isSettled) return 'Not all servers and Sentinels of this site are ready.';
   if (peerRole === 'demoted') {
-    return includesPosition(site.commonPosition, peer.position) ? undefined : 'This site lacks the last writes.';
+    return includesPosition(site.commonPosition, peer.position)
+      ? undefined
+      : 'This site lacks the last writes of the other site.';
   }
   if (site.keys === 0 && peer.keys === 0) return undefined;
   if (role !== 'demoted' || peerRole !== 'standby' || site.keys === 0) {

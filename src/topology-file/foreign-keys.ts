@@ -66,7 +66,7 @@ const ADVICE: readonly Advice[] = [
   ...same(['imagePullSecrets', 'pullSecrets', 'imagePullSecret'], advise("'pod: { imagePullSecrets: […] }'")),
   {
     key: 'imagePullPolicy',
-    advice: 'Remove it. The Kubernetes default applies, which pulls any tag except latest only once.',
+    advice: "Remove it. The Kubernetes default applies, which pulls any tag except 'latest' only once.",
   },
   {
     key: 'global',
@@ -214,7 +214,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['podManagementPolicy', 'updateStrategy', 'statefulset'],
-    'Remove it. Switchovers and recovery from a full outage require Parallel and RollingUpdate.',
+    'Remove it. Switchovers and recovery from a full outage require the policies Parallel and RollingUpdate.',
   ),
   ...same(
     ['pdb', 'podDisruptionBudget'],

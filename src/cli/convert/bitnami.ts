@@ -17,7 +17,7 @@ function prepare(draft: TopologyDraft): void {
   else if (!hasSentinel && replicas === 3)
     draft.drop(
       '$replicas',
-      'a master with 3 replicas is the default of the chart, so the default of 3 servers is used instead',
+      "3 replicas is only the chart's default, so the topology uses its own default of 3 servers",
     );
   else if (replicas !== undefined) draft.move('$replicas', 'servers', hasSentinel ? replicas : replicas + 1);
   if (!hasSentinel) draft.setDefault('$wantsMaster', true);

@@ -9,7 +9,7 @@ export const convert: Command = {
   usage: 'FILE|- [-o FILE] [--from CHART]',
   notes: [
     "Reads the values of Bitnami's Redis and Valkey charts, the official Valkey chart and redis-ha. The values may be nested under a parent chart's key, or in a HelmRelease or Application. Also reads the custom resources of the Spotahome and Opstree operators.",
-    'A report on standard error lists the keys that were not converted, with the reason and what to do, and the changes that applications need. Plain-text passwords are never copied.',
+    'A report on standard error lists the keys that were not converted, with the reason and what to do. It also lists the changes that applications need. Plain-text passwords are never copied.',
   ],
   operands: { kind: 'file', min: 1, max: 1 },
   options: [

@@ -73,7 +73,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   appendonly: sets('$appendOnly', isYes),
   appendfsync(draft, value, key) {
     if (value === 'no')
-      return "'no' is not supported; the append-only file is synced every second, or on every write with 'always'";
+      return "'no' is not supported; the append-only file is synced every second, or on every write with the value 'always'";
     draft.put('$fsync', value, key);
     return undefined;
   },

@@ -20,7 +20,7 @@ import {
 
 const RESTRICTED = 'not needed: the containers always meet the restricted Pod Security Standard';
 export const PULL_POLICY = not(
-  'not needed: the Kubernetes default applies, which is IfNotPresent for any tag but latest',
+  "not needed: the Kubernetes default applies, which is IfNotPresent for any tag except 'latest'",
 );
 export const WITHOUT_POLICY =
   "a NetworkPolicy is created by default; set 'network: open' to allow all clients, or 'network: none' to omit it";

@@ -11,7 +11,7 @@ export const cutover: Command = {
   usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE]',
   notes: [
     "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, names the context and the namespace, and asks for confirmation. It then pauses writes until the target has all of them, makes the source read-only, and lets the target accept writes. A cutover that fails is undone or completed, and the command can be repeated.",
-    'After the cutover, the mover copies new writes to the source, so that --back can roll back.',
+    "After the cutover, the mover (the migration's pod) copies new writes to the source, so that --back can roll back.",
     'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
@@ -42,13 +42,14 @@ export const cutover: Command = {
     },
     {
       name: '--force',
-      meaning: 'continue even if the side that accepts writes is lost or differs from its copy; this can lose writes',
+      meaning:
+        'continue even if the side that accepts writes is lost, or differs from the other side; this can lose writes',
     },
     {
       name: '--discard',
       value: 'SIDE',
       choices: MIGRATION_SIDES,
-      meaning: 'instead of a cutover, delete the data of this side and copy the other side again',
+      meaning: 'instead of a cutover, delete the data of the named side, and copy the other side again',
     },
     YES,
   ],

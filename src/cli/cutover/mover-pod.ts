@@ -16,7 +16,7 @@ export class MoverPod {
     const deployment = await pod.deployment();
     if (deployment) return new MoverPod(pod, topology, deployment);
     throw new Error(
-      `The topology ${topology} has no mover in this namespace. Add 'migrateFrom' or 'migrateTo', and apply it.`,
+      `The topology ${topology} has no mover (the migration's pod) in this namespace. Add 'migrateFrom' or 'migrateTo', and apply it.`,
     );
   }
 

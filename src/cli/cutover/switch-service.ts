@@ -120,7 +120,7 @@ function assertSwitchable({ metadata: { name, namespace }, spec }: Service, move
   });
   if (isUsedByMover) {
     throw new Error(
-      `The mover reaches the source through the Service ${name}, so that Service cannot be switched. Set 'migrateFrom' to another address of the same servers, such as their headless Service.`,
+      `The mover (the migration's pod) reaches the source through the Service ${name}, so that Service cannot be switched. Set 'migrateFrom' to another address of the same servers, such as their headless Service.`,
     );
   }
 }

@@ -58,7 +58,7 @@ export const GUARANTEES: readonly DiffRule[] = [
   settingRule('WHEN_ABANDONED', (to) =>
     to === 'promote'
       ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
-      : 'If the last master does not return after a full outage, you must choose the new master, unless a server is certain to have every confirmed write',
+      : 'If the last master does not return after a full outage, a server takes over only if it is certain to have every confirmed write. Otherwise, you must choose the new master',
   ),
   rule(
     'StatefulSet spec.template.spec.affinity',

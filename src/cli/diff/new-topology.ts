@@ -19,7 +19,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       to && {
         kind: 'danger',
         message:
-          '`restore` and `migrateFrom` only load data into a new topology. This one keeps its data, and nothing is loaded',
+          '`restore` and `migrateFrom` only load data into a new topology. The existing topology keeps its data, and nothing is loaded',
         advice: `Set the key in a topology with another name. ${RESTORE_IN_PLACE}`,
       },
   },

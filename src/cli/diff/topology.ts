@@ -14,7 +14,7 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
     describe: (to, from) => ({
       kind: 'danger',
-      message: `The topology is in the namespace ${to} instead of ${from}: if they differ, this creates a new, empty topology, and pruning deletes the one with the data`,
+      message: `The topology is in the namespace ${to} instead of ${from}. If these are different namespaces, a new, empty topology is created, and pruning deletes the old topology`,
       advice: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
     }),
   },

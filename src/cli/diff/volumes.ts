@@ -110,7 +110,7 @@ function persistenceChange(
     kind: 'refused',
     message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
     advice:
-      'Delete the StatefulSet without its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each',
+      'Delete the StatefulSet without its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
     commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],
   };
 }

@@ -8,12 +8,14 @@ export const follow: Command = {
   summary: "Replaces a site's data with that of the active site, and makes it the standby",
   usage: 'FILE|NAME [--context CONTEXT] [--skip-dump] [--yes]',
   notes: [
-    "For topologies with 'standbyOf'. A site never replaces data that only it has, for example after a forced promotion of the other site. This command allows that. It first writes a dump of the data to a server's volume, and prints the path.",
+    "For topologies with 'standbyOf'. A site may have writes that the other site lacks, for example after a forced promotion of the other site. Such data is never replaced automatically, so you must run this command. The command first writes a dump of the data to a server's volume, and prints the path.",
     'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods, and to create pods/exec.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [...IN_CLUSTER, { name: '--skip-dump', meaning: 'do not keep a dump of the data that is replaced' }, YES],
-  examples: [{ command: 'follow cache --context east', meaning: 'east has returned after a forced promotion of west' }],
+  examples: [
+    { command: 'follow cache --context east', meaning: 'make east the standby after a forced promotion of west' },
+  ],
   async run(call) {
     const { runOnSite } = await import('../promote/run.js');
     await runOnSite(requireConfirmation(call), { do: 'follow', skipDump: call.has('--skip-dump') });

@@ -75,9 +75,12 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
   const sentences = [`This site has ${site?.keys ?? 0} keys.`];
   if (lagSeconds === undefined) sentences.push("It may not have the other site's data.");
   else {
-    sentences.push(`The writes of the last ${lagSeconds} s may be missing, and any that the other site still accepts.`);
+    sentences.push(
+      `The writes of the last ${lagSeconds} s may be missing, as well as any writes that the other site still accepts.`,
+    );
     // The lag was measured on server 0, and a restart can take that server back to older files.
-    if (!site?.position) sentences.push('Server 0 is down or has restarted since then, so more may be missing.');
+    if (!site?.position)
+      sentences.push('Server 0 is down or has restarted since the lag was measured, so more writes may be missing.');
   }
   if (peer?.record.role === 'active') {
     sentences.push(`The other site is still active, and has ${peer.keys} keys.`);

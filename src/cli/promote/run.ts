@@ -40,7 +40,8 @@ export async function runOnSite({ operands, json, value, has }: Call, operation:
       const options = { timeout: Number.POSITIVE_INFINITY };
       await bridge.send({ command: 'follow', skipDump: operation.skipDump }, progressTo(report), options);
     } else {
-      if (status.site?.record.role === 'active') report(`${site} is already active, so its term is not raised.`);
+      if (status.site?.record.role === 'active')
+        report(`${site} is already active, so its term (promotion counter) is not raised.`);
       else await announce(`This promotes ${site}. ${describeLoss(status)}`);
       await bridge.send({ command: 'force-promote' }, progressTo(report));
     }

@@ -54,7 +54,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   if (replace === undefined) return { ...choice, outcome: 'needs-confirmation', running: id, isActive };
   if (selectsPoint(choice.selector) && !selectsPoint(options.selector)) {
     throw new Error(
-      `Choose the point to restore with --backup, --time or --before-flush. The latest state of ${replace} is the data that you are replacing. Nothing was changed.`,
+      `Choose the point to restore with --backup, --time or --before-flush. You must choose one, because the latest state of ${replace} is the data that you are replacing. Nothing was changed.`,
     );
   }
   const env = {
@@ -96,7 +96,7 @@ async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace
   }
   await removeRecoveryConfigMap(jobs);
   throw new Error(
-    `${mismatch} An interrupted run replaced it, so only that run's ConfigMap was deleted now. Check the data, and run 'backup'.`,
+    `${mismatch} An interrupted run replaced it already. This run only deleted the ConfigMap that was left over. Check the data, and run 'backup'.`,
   );
 }
 
@@ -127,7 +127,10 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
     ({ backup } = await taking.catch(unchanged('The current data could not be backed up (see --skip-backup).')));
   }
   const { id, isActive } = await currentIncarnation(jobs);
-  if (!isActive || id !== running) throw new Error('The incarnation has changed. Nothing was deleted.');
+  if (!isActive || id !== running)
+    throw new Error(
+      'The incarnation has changed, so the topology no longer holds the data that you chose to replace. Nothing was deleted.',
+    );
   return backup;
 }
 
@@ -138,11 +141,13 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
-    throw new Error("A mover could overwrite or spread the restored data. Remove 'migrateFrom' or 'migrateTo' first.");
+    throw new Error(
+      "A migration's mover could overwrite or spread the restored data. Remove 'migrateFrom' or 'migrateTo' first.",
+    );
   }
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'bridge')) {
     throw new Error(
-      "The bridge would overwrite the restored data. Set 'standbyOf: none' and delete the bridge's Deployment first.",
+      "The bridge, which replicates from the other site, would overwrite the restored data. Set 'standbyOf: none' and delete the bridge's Deployment first.",
     );
   }
   const members = sets.reduce((sum, { replicas }) => sum + replicas, 0);
@@ -159,11 +164,13 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   // A topology that is waiting for data may have no common ID yet, so any value of --replace confirms its restore.
   if (incarnations.every(({ phase }) => phase === 'receiving')) return { id: id ?? 'receiving', isActive: false };
   if (id !== undefined && incarnations.some(({ phase }) => phase === 'active')) return { id, isActive: true };
-  throw new Error('The servers have not agreed on an incarnation yet. Try again in a few seconds.');
+  throw new Error(
+    'The servers have not agreed on the ID of their data (the incarnation) yet. Try again in a few seconds.',
+  );
 }
 
 /** Takes the first backup after a restore. A failure is only a warning, because the data is already restored. */
 async function takeFirstBackup(jobs: BackupJobs): Promise<void> {
-  jobs.report('The topology accepts writes. Taking the first backup of the new incarnation.');
+  jobs.report('The topology accepts writes. Taking the first backup of the restored data.');
   await jobs.backUp().catch((error: Error) => jobs.report(`Warning: the first backup failed. ${error.message}`));
 }

@@ -28,7 +28,7 @@ export class BridgePod implements SiteBridge {
     const [context, found] = await Promise.all([contextOf(kubectl), this.pod.deployment()]);
     if (found) return `${topology} (context ${context}, namespace ${found.metadata.namespace})`;
     throw new Error(
-      `The topology ${topology} has no bridge in the context ${context}. Check the namespace, or add 'standbyOf'.`,
+      `The topology ${topology} has no bridge (the pod that replicates between sites) in the context ${context}. Check the namespace, or add 'standbyOf'.`,
     );
   }
 

@@ -77,7 +77,7 @@ export function* backupFindings(
   if (running !== undefined && incarnation !== running) {
     yield {
       kind: 'warning',
-      message: `the last good backup belongs to the earlier incarnation ${incarnation}`,
+      message: `the last good backup belongs to the earlier incarnation ${incarnation}, not to the current data`,
       fix: backUp,
     };
   }

@@ -9,7 +9,7 @@ export const status: Command = {
   usage: 'FILE|NAME|-A [-n NAMESPACE] [--context CONTEXT] [--watch] [--timeout TIME]',
   notes: [
     'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause is listed first. It changes nothing, and uses your kubectl (or the program in KUBECTL).',
-    'Exit status: 0 healthy, 1 unhealthy or degraded (backups or the standby are failing), 2 unknown. A topology that is receiving data is read-only, and healthy unless its load has failed.',
+    'Exit status: 0 healthy, 1 unhealthy or degraded (backups or the standby are failing), 2 unknown. A topology that is receiving data from a restore or a migration is read-only, and counts as healthy unless loading has failed.',
   ],
   operands: { kind: 'topology', min: 0, max: 1 },
   options: [

@@ -114,7 +114,7 @@ export function* trustFindings(
       yield {
         kind: 'error',
         message: `${whose} and the agent${by.length > 1 ? 's' : ''} of ${who} reject each other's certificates.`,
-        fix: `A renewed certificate takes up to two minutes to reach all pods. After that, see ${RENEWAL_PAGE}`,
+        fix: `A renewed certificate takes up to two minutes to reach all pods. If the error lasts longer, see ${RENEWAL_PAGE}`,
       };
     }
   }

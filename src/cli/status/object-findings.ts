@@ -132,7 +132,7 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
   const issuer = ['ExternalSecret', 'Certificate'].find(has);
   if (issuer) {
     return {
-      fix: `Find out why it is not issued: kubectl describe ${issuer.toLowerCase()} ${name}`,
+      fix: `Find out why the Secret was not created: kubectl describe ${issuer.toLowerCase()} ${name}`,
       isTransient: true,
     };
   }

@@ -36,12 +36,12 @@ export function* receivingFindings(
     yield {
       kind: 'error',
       message: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
-      fix: 'read the log of the mover or of the restore Job; the topology stays read-only until a load is complete',
+      fix: 'read the log of the mover or of the restore Job; the topology stays read-only until all data is loaded',
     };
   } else if (phase === 'receiving' && !attached && !incarnation?.site) {
     yield {
       kind: 'warning',
-      message: 'no mover or restore Job is attached, so the topology stays read-only',
+      message: 'no mover or restore Job is attached to load data, so the topology stays read-only',
       fix: 'Check their pods. See docs/runbooks.md#redissentinelreceiving',
     };
   }

@@ -109,7 +109,7 @@ export function* connectionFindings(
 function relayFinding(pod: string, problem: string): Finding {
   return {
     kind: 'error',
-    message: `The gateway of ${pod} serves no clients: ${problem}. It is hung or unreachable, or its relay cannot confirm replies.`,
+    message: `The gateway of ${pod} serves no clients: ${problem}. The gateway is hung or unreachable, or its relay cannot confirm replies with the replicas.`,
     fix: `Run kubectl logs ${pod} -c gateway, and see docs/runbooks.md#redissentinelgatewaydown`,
     about: [pod],
     explains: [pod],

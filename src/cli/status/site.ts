@@ -45,7 +45,11 @@ export function* siteFindings(
   if (!bridge) {
     if (!record || record.role === 'active') return;
     const restore = `add 'standbyOf' again, or see docs/disaster-recovery.md#promote-a-site-by-hand`;
-    yield { kind: 'error', message: 'the site is read-only, and has no bridge', fix: restore };
+    yield {
+      kind: 'error',
+      message: 'the site is read-only, and has no bridge to replicate from the other site',
+      fix: restore,
+    };
   } else if ('error' in bridge) yield { kind: 'degraded', message: bridge.error, fix };
   else if (['blocked', 'split-brain', 'no-active-site'].includes(bridge.state)) {
     yield { kind: 'error', message: 'the two sites are in conflict, which you must resolve', fix: bridge.text };

@@ -25,7 +25,7 @@ export const synth: Command = {
   notes: [
     'Writes the folder FOLDER/NAME for each topology FILE, or nothing at all if there is an error. FILE may also be a folder, the name of a topology in charts/, or - for standard input, which must then set name.',
     'Subfolders of charts/ are kept: charts/prod/shop.yaml is written to FOLDER/prod/shop. Files and folders that start with _ are bases for extends, and are skipped.',
-    'Each folder has two files. NAME.k8s.yaml is the one to review, and NAME.programs.k8s.yaml contains the programs that run in the pods. Apply both: kubectl apply -f FOLDER/NAME. Outdated files from earlier runs are removed.',
+    'Each folder has two files. NAME.k8s.yaml is the file to review, and NAME.programs.k8s.yaml contains the programs that run in the pods. Apply both: kubectl apply -f FOLDER/NAME. Outdated files from earlier runs are removed.',
     'Without FILE, all topologies in charts/ are written, and the folders of deleted topologies are removed. The command fails if a topology with volumes disappears while a new one appears. That looks like a renamed file, which would create an empty topology and delete the old one.',
     'Warnings go to standard error. They cover images that have known vulnerabilities or are no longer maintained, and changes that are dangerous or that Kubernetes will reject.',
   ],

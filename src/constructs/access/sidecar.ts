@@ -176,7 +176,7 @@ export class Sidecar {
   private assertCertificate({ certificate }: SidecarOptions, clients: TlsClients | undefined): void {
     if (clients !== 'required' || certificate) return;
     throw new Error(
-      `'sidecar.certificate' must name a Secret with a client certificate for '${this.settings.name}'. Pass { certificate: { name: '…' } } with a Secret that contains tls.crt and tls.key. The topology has 'tls.clients: required'.`,
+      `'sidecar.certificate' must name a Secret with a client certificate for '${this.settings.name}'. Pass { certificate: { name: '…' } } with a Secret that contains tls.crt and tls.key. The certificate is needed because the topology has 'tls.clients: required'.`,
     );
   }
 }

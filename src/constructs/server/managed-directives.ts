@@ -34,9 +34,10 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'replica-announced': 'Sentinel must list every replica.',
   'replica-announce-ip': "The agent sets it to the address of the server's Service.",
   'replica-announce-port': "The agent sets it to the port of the server's Service.",
-  'replica-read-only': 'Writes to a replica would be lost silently.',
+  'replica-read-only': 'Replicas are always read-only, because writes to a replica would be lost silently.',
   'replica-serve-stale-data': 'The agent must be able to query replicas that are disconnected from the master.',
-  'replica-ignore-disk-write-errors': 'A replica that cannot write to its disk could be promoted.',
+  'replica-ignore-disk-write-errors':
+    'If disk errors were ignored, a replica that cannot write to its disk could be promoted.',
   'cluster-enabled': 'A topology uses Sentinel, not Redis Cluster.',
   'cluster-announce-hostname': 'The agent uses it to store the replication offset of a failover candidate.',
   databases: 'A topology has the standard 16 databases. Servers with default settings cannot load data that uses more.',
@@ -68,9 +69,9 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'shutdown-timeout': "Set 'pod.terminationGracePeriod' instead. The timeout is part of the pod's grace period.",
   'shutdown-on-sigterm': 'Every write must be on the volume after all servers have shut down.',
   loadmodule: "Set 'modules' instead.",
-  'enable-debug-command': 'Any client with the password could crash the server.',
-  'enable-module-command': 'Any client with the password could run arbitrary code.',
-  'enable-protected-configs': 'Any client with the password could write arbitrary files.',
+  'enable-debug-command': 'If it were enabled, any client with the password could crash the server.',
+  'enable-module-command': 'If it were enabled, any client with the password could run arbitrary code.',
+  'enable-protected-configs': 'If it were enabled, any client with the password could write arbitrary files.',
 };
 
 /** The fixed values of managed directives. `redisConfig` may repeat these values. */

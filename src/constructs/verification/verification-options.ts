@@ -84,7 +84,7 @@ function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Gen
     yield {
       path,
       message:
-        "'drill' must not be observe together with 'hook'. Use switchover, or remove 'hook'. Each deployment would wait for a failover that never happens, and then fail.",
+        "'drill' must not be 'observe' together with 'hook'. Use 'switchover', or remove 'hook'. Otherwise, each deployment would wait for a failover that never happens, and then fail.",
     };
   }
 }

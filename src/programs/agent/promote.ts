@@ -75,7 +75,9 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
  */
 async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
   if (!settings.hasServer || settings.ordinal !== HEAD_ORDINAL) {
-    throw new Error('The topology is receiving data, and only server 0 can end that. Run promote in its pod.');
+    throw new Error(
+      'The topology is receiving data, and only server 0 can be promoted. Run promote in the pod of server 0.',
+    );
   }
   const { incarnation } = JSON.parse(await status(settings)) as { incarnation?: IncarnationStatus };
   if (incarnation?.phase !== 'receiving') throw new Error('The agent is starting, or is already promoting. Try again.');

@@ -103,7 +103,7 @@ export function activeIncarnation(agents: readonly Address[]): Promise<string> {
 async function incarnationAt(agent: Address): Promise<string> {
   const status = await statusAt(agent);
   if ((status?.phase === 'active' || isSyncedStandby(status)) && status?.id !== undefined) return status.id;
-  throw new Error(`The agent at ${agent.host} does not report an active incarnation yet.`);
+  throw new Error(`The agent at ${agent.host} does not report an active incarnation (a dataset that is in use) yet.`);
 }
 
 async function statusAt({ host, port }: Address): Promise<IncarnationStatus | undefined> {

@@ -70,7 +70,7 @@ export class LocalSite {
       servers.map(({ heartbeats }) => heartbeats),
     );
     this.master = status?.record.role === 'active' ? masterIn(infos) : -1;
-    if (!status) throw new Error("This site's agents have not reported its incarnation ID yet.");
+    if (!status) throw new Error("This site's agents have not reported the ID of its data (the incarnation ID) yet.");
     return { agents, infos, status };
   }
 

@@ -135,7 +135,7 @@ export class CutoverSteps {
   private async mark(): Promise<void> {
     const { hold } = this.connected;
     const { position } = this;
-    if (!position) throw new Error('The position of the copy is unknown.');
+    if (!position) throw new Error('The replication position of the copy is unknown.');
     await hold.disconnect();
     await hold.unpause();
     await query(

@@ -47,7 +47,7 @@ export async function databaseCount(server: Endpoint): Promise<number> {
 
 export function databaseProblem(needed: number, available: number): string | undefined {
   if (needed <= available) return undefined;
-  return `The data uses database ${needed - 1}, but the topology has only ${available} databases. Set redisConfig.databases to at least ${needed}.`;
+  return `The data uses database ${needed - 1}, but the topology has only ${available} databases. On the server that the data comes from, move the keys to a database below ${available}.`;
 }
 
 /**

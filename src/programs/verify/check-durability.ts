@@ -58,7 +58,7 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
       const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
       if (confirmed >= settings.minReplicas) continue;
       throw new Unhealthy(
-        `a client received a reply that ${confirmed} replicas had confirmed`,
+        `a client received a reply that only ${confirmed} replicas had confirmed`,
         `at least ${settings.minReplicas}`,
         "check that the master's pod runs the gateway container, and that its Service has not been edited",
       );

@@ -164,10 +164,7 @@ test(
     ]);
     (await new RunningMover(rehearsal, shard).until('waiting', 'Redis Cluster')).stop();
     await source.lua("r('SELECT', 20) r('SET', 'key', 1)");
-    const migration = await new RunningMover(rehearsal, source).until(
-      'waiting',
-      'redisConfig.databases to at least 21',
-    );
+    const migration = await new RunningMover(rehearsal, source).until('waiting', 'The data uses database 20, but');
     await podOf(rehearsal).ask('CONFIG', 'SET', 'maxmemory', '8mb');
     await source.lua("r('FLUSHALL') r('SETRANGE', 'large', 10000000, 'x')");
     await migration.until('waiting', 'Set dataSize to at least');

@@ -198,7 +198,7 @@ test('a marker is worthless unless it was signed for this migration, side and ep
   ];
   for (const [marker, options] of cases) {
     await target.ask('MSET', 'key', 'target', MARKER_KEY, marker);
-    await expect(copy(source, target, options)).rejects.toThrow('leaves its data unchanged');
+    await expect(copy(source, target, options)).rejects.toThrow(/leaves the data of the \w+ unchanged/);
     expect([await target.ask('GET', 'key'), await acceptsWrites(target)]).toEqual(['target', true]);
   }
 });

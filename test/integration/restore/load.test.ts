@@ -74,7 +74,7 @@ describe('a dump', () => {
     const source = await startServer();
     await source.lua("r('SELECT', 9) r('SET', 'key', 1)");
     const restoring = restored(foreignBackup(await dumpOf(source)), undefined, '--databases', '4');
-    await expect(restoring).rejects.toThrow('Set redisConfig.databases to at least 10');
+    await expect(restoring).rejects.toThrow('The data uses database 9, but');
   });
 
   it('is refused if one bit differs, and the server keeps running with its old data', async () => {

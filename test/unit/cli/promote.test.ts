@@ -34,8 +34,8 @@ test('a switch is refused at once if both contexts lead to the same site', () =>
 
 test('a forced promotion warns that the lag does not cover a restart of server 0', () => {
   const restarted = siteStatus('west', { position: undefined });
-  expect(describeLoss(bridge('disconnected', restarted))).toContain('more may be missing');
-  expect(describeLoss(bridge('disconnected', west))).not.toContain('more may be missing');
+  expect(describeLoss(bridge('disconnected', restarted))).toContain('more writes may be missing');
+  expect(describeLoss(bridge('disconnected', west))).not.toContain('more writes may be missing');
 });
 
 test('a forced promotion only recommends a planned switch if one is possible', () => {

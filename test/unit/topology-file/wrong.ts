@@ -314,7 +314,8 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'servers: 1001',
     by: 'rules',
-    message: "1:10: 'servers' must be at most 99, got 1001. Use 3 or 5. One master has to feed all replicas.",
+    message:
+      "1:10: 'servers' must be at most 99, got 1001. Use 3 or 5. The master has to send every write to each replica.",
   },
   {
     topology: 'sentinels: { separate: { count: 101 } }',
@@ -413,13 +414,13 @@ export const WRONG: readonly Wrong[] = [
     topology: `auth: none\nnetwork: open`,
     by: 'rules',
     message:
-      "1:7: 'auth' must not be none while 'network' is open. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Any client that reaches the servers could read and delete all data.",
+      "1:7: 'auth' must not be 'none' while 'network' is 'open'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Otherwise, any client that reaches the servers could read and delete all data.",
   },
   {
     topology: `auth: { secret: {}, sentinels: none }\nnetwork: none`,
     by: 'rules',
     message:
-      "1:32: 'auth.sentinels' must not be none while 'network' is none. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Any client that reaches a Sentinel could change the master.",
+      "1:32: 'auth.sentinels' must not be 'none' while 'network' is 'none'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. Otherwise, any client that reaches a Sentinel could change the master.",
   },
   {
     topology: 'auth: { secret: {}, sentinels: { secret: {} } }',
@@ -474,13 +475,13 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 95%',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'maxmemory: 10Mi',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. The replication backlog and client buffers would leave too little room for data.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. Otherwise, the replication backlog and client buffers would leave too little room for data.",
   },
   {
     topology: 'maxmemory: 0',
@@ -497,7 +498,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 2Gi',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'redisConfig: { maxmemory: 1gb }',
@@ -608,7 +609,7 @@ export const WRONG: readonly Wrong[] = [
     topology: `profile: strict\nquorum: 2`,
     by: 'rules',
     message:
-      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it; the agents still fail over with a majority. If the Sentinels fail over on their own, they do not check which writes the replicas confirmed last.",
+      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it; the agents still fail over with a majority. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.",
   },
   {
     topology: `profile: strict\npersistence: { snapshots: {} }`,
@@ -830,7 +831,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'network: { clients: any, from: [{ podSelector: {} }] }',
     by: 'rules',
     message:
-      "1:32: 'from' must not be set if all clients are allowed. Remove it, or restrict 'clients'. It would have no effect.",
+      "1:32: 'from' must not be set if all clients are allowed, because it would have no effect. Remove it, or restrict 'clients'.",
   },
   {
     topology: 'access: { master: yes please }',

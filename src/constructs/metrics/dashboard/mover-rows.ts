@@ -19,7 +19,11 @@ export function moverRows(monitored: MonitoredTopology): DashboardRow[] {
     phase,
     graph({ title: 'Keys copied', ...over('copied_keys') }),
     graph({ title: 'Bytes behind', unit: 'bytes', ...over('behind_bytes') }),
-    graph({ title: 'Keys behind', description: 'The keys that have to be copied again.', ...over('behind_keys') }),
+    graph({
+      title: 'Keys behind',
+      description: 'The number of keys that have changed and still have to be copied.',
+      ...over('behind_keys'),
+    }),
   ];
   return [{ title: 'Migration', panels }];
 }

@@ -24,7 +24,11 @@ export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
       ...over('lag_seconds', 'lag'),
     }),
     graph({ title: 'Other site reachable', ...over('peer_reachable', 'reachable') }),
-    graph({ title: 'Term', description: 'The term rises with each promotion.', ...over('term', 'term') }),
+    graph({
+      title: 'Term',
+      description: 'The term is a counter that rises each time a site is promoted.',
+      ...over('term', 'term'),
+    }),
   ];
   return [{ title: 'Disaster recovery', panels }];
 }

@@ -170,7 +170,7 @@ function serverStateAlerts(
       isPerPod: true,
       summary: 'runs on a node whose clock is {{ $value | humanizeDuration }} off',
       description:
-        'The clock of a server differs from those of the others. A replica whose clock is ahead deletes keys too early once it is promoted, and one that is behind keeps them too long.',
+        'The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.',
     },
     {
       name: 'MemoryLimitLowered',

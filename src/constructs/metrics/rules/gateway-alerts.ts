@@ -37,7 +37,7 @@ export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
       isPerPod: true,
       summary: 'is a master whose relay cannot confirm replies',
       description:
-        "The master's relay closes every connection, because it cannot confirm replies. All reads and writes on the master fail.",
+        "The master's relay closes every connection, because it cannot confirm replies with the replicas. All reads and writes on the master fail.",
     },
   ];
 }

@@ -134,7 +134,7 @@ export function* authRules(settings: AuthSettings & NamingSettings & NetworkSett
         yield {
           path: ['auth', 'literal'],
           message:
-            "'auth' must not be a literal password. Use a Secret, an ExternalSecret or a generated password, or set 'allowInsecureAuth: true' for development. The password would be readable in the manifests.",
+            "'auth' must not be a literal password. Use a Secret, an ExternalSecret or a generated password, or set 'allowInsecureAuth: true' for development. A literal password would be readable in the manifests.",
         };
       }
       if (!/^[^\p{Cc}]{1,512}$/u.test(source.password)) {
@@ -166,11 +166,11 @@ function* unauthenticatedAccessRules({
   const isOpen = auth.source.kind === 'none';
   if (!isOpen && (auth.sentinels === undefined || auth.sentinels.secret)) return;
   const risk = isOpen
-    ? 'Any client that reaches the servers could read and delete all data.'
-    : 'Any client that reaches a Sentinel could change the master.';
+    ? 'Otherwise, any client that reaches the servers could read and delete all data.'
+    : 'Otherwise, any client that reaches a Sentinel could change the master.';
   yield {
     path: isOpen ? ['auth'] : ['auth', 'sentinels'],
-    message: `'${isOpen ? 'auth' : 'auth.sentinels'}' must not be none while 'network' is ${network.mode === 'none' ? 'none' : 'open'}. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. ${risk}`,
+    message: `'${isOpen ? 'auth' : 'auth.sentinels'}' must not be 'none' while 'network' is '${network.mode === 'none' ? 'none' : 'open'}'. Set a password, restrict access with 'network: { clients: {} }', or set 'allowInsecureAuth: true'. ${risk}`,
   };
 }
 
@@ -199,7 +199,7 @@ function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Vio
       ['auth', 'generated', 'length'],
       "'length' must be a whole number from 22 to 512",
       length,
-      'Remove it to use 43. Fewer than 22 characters provide less than 128 bits of entropy.',
+      'Remove it to use 43 characters. Fewer than 22 characters provide less than 128 bits of entropy.',
     );
   }
   yield* imageRules(['auth', 'generated', 'image'], image, 'node:24');

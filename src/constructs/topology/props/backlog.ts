@@ -43,7 +43,7 @@ export function* backlogRules(
     `'replicationBacklog' must be 1Mi to ${Math.floor(max / MIB)}Mi with ${memory.asString()} of memory`,
     replicationBacklog.asString(),
     configured > max
-      ? `Choose a smaller backlog, or increase '${limit}'. The backlog would leave too little room for data.`
+      ? `Choose a smaller backlog, or increase '${limit}'. Otherwise, the backlog would leave too little room for data.`
       : 'Increase it, or remove it to use the default.',
   );
 }

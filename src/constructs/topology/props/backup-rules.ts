@@ -48,7 +48,7 @@ function* scheduleRules({ schedule, restoreTest, timeoutSeconds }: ResolvedBacku
   }
   if (restoreTest !== undefined && !Schedule.parse(restoreTest)) {
     const fix = 'Remove it to run the test on Sundays at 05:00 UTC.';
-    yield violation(['backup', 'restoreTest'], `'backup.restoreTest' must be never, or ${CRON}`, restoreTest, fix);
+    yield violation(['backup', 'restoreTest'], `'backup.restoreTest' must be 'never', or ${CRON}`, restoreTest, fix);
   }
   if (timeoutSeconds < MIN_TIMEOUT_SECONDS) {
     const rule = `'backup.timeout' must be at least ${MIN_TIMEOUT_SECONDS}s`;
@@ -117,7 +117,7 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
   yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');
   yield* nameRule([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'ServiceAccount');
   if (serviceAccount?.name !== undefined && serviceAccount.annotations) {
-    const message = `'${prop}.serviceAccount.annotations' must not be combined with 'name'. Annotate the existing ServiceAccount yourself. The manifests do not change it.`;
+    const message = `'${prop}.serviceAccount.annotations' must not be combined with 'name'. Annotate the existing ServiceAccount yourself. The manifests do not change an existing ServiceAccount.`;
     yield { path: [prop, 'serviceAccount', 'annotations'], message };
   }
   for (const [index, rule] of egress.entries()) {

@@ -103,7 +103,7 @@ export function* memberRules(settings: MemberSettings & ProfileSettings): Genera
       message: `'servers' must be a whole number of at least 2, got ${servers}. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.`,
     };
   } else if (servers > MAX_COUNT) {
-    yield tooMany(['servers'], 'servers', servers, 'One master has to feed all replicas.');
+    yield tooMany(['servers'], 'servers', servers, 'The master has to send every write to each replica.');
   } else if (!hasSeparateSentinels && !isOddFrom3(servers)) {
     yield {
       path: ['servers'],

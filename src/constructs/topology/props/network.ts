@@ -95,7 +95,7 @@ export function* networkRules({ network }: NetworkSettings): Generator<Violation
     yield {
       path: ['network', 'from'],
       message:
-        "'from' must not be set if all clients are allowed. Remove it, or restrict 'clients'. It would have no effect.",
+        "'from' must not be set if all clients are allowed, because it would have no effect. Remove it, or restrict 'clients'.",
     };
   }
   yield* kubernetesRules(['network', 'from'], peers, network.from);

@@ -179,8 +179,8 @@ function* budgetRules(settings: RedisSettings & ResourceSettings, props: RedisPr
   const mebibytes = (amount: number) => `${Math.floor(amount / 2 ** 20)}Mi`;
   const why =
     maxmemory > max
-      ? `A full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
-      : 'The replication backlog and client buffers would leave too little room for data.';
+      ? `Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
+      : 'Otherwise, the replication backlog and client buffers would leave too little room for data.';
   yield {
     path: ['maxmemory'],
     message: `'maxmemory' must be ${mebibytes(min + 2 ** 20 - 1)} to ${mebibytes(max)} with ${sizeText(bytes(memory))} of memory, got ${props.maxmemory} (${mebibytes(maxmemory)}). Remove it to use the default. ${why}`,

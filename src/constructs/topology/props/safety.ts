@@ -112,13 +112,13 @@ export function* strictRules(
   if (!settings.hasSeparateSentinels && settings.quorum < settings.sentinels) {
     yield {
       path: ['quorum'],
-      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it; the agents still fail over with a majority. If the Sentinels fail over on their own, they do not check which writes the replicas confirmed last.`,
+      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it; the agents still fail over with a majority. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.`,
     };
   }
   if (!settings.storage) {
     yield {
       path: ['persistence'],
-      message: `'persistence' must not be none in the ${name} profile. Remove it, or choose the default or cache profile. A power failure would lose confirmed writes.`,
+      message: `'persistence' must not be 'none' in the ${name} profile. Remove it, or choose the default or cache profile. Without persistence, a power failure would lose confirmed writes.`,
     };
   } else if (settings.fsync === 'none') {
     yield {
@@ -128,7 +128,7 @@ export function* strictRules(
   } else if (settings.fsync !== 'always') {
     yield {
       path: ['persistence', 'appendOnly', 'fsync'],
-      message: `'fsync' must be always in the ${name} profile, got ${settings.fsync}. Remove it, or choose the default profile. A power failure would lose the last second of confirmed writes.`,
+      message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or choose the default profile. Otherwise, a power failure would lose the last second of confirmed writes.`,
     };
   }
   const needed = majorityOfReplicas(servers);
@@ -153,6 +153,6 @@ export function* durableRules({ profile, tls }: ProfileSettings & TlsSettings): 
   if (!profile.values.holdsReplies || !tls?.transition) return;
   yield {
     path: ['tls', 'transition'],
-    message: `'transition' cannot be used with the durable profile, got ${tls.transition}. Turn TLS on or off with 'profile: strict', and switch to durable afterwards.`,
+    message: `'transition' cannot be used with the durable profile, got '${tls.transition}'. Turn TLS on or off with 'profile: strict', and switch to durable afterwards.`,
   };
 }

@@ -95,9 +95,9 @@ function* conflicts(settings: TopologySettings): Generator<string> {
     yield `'standbyOf' must not be combined with '${key}'. Finish that operation first, and then replace '${key}' with 'standbyOf'. Both control which servers accept writes.`;
   }
   if (settings.storage === undefined) {
-    yield "'standbyOf' needs volumes. Set 'persistence: { size: 8Gi }'. A site stores its role and term on them.";
+    yield "'standbyOf' needs volumes. Set 'persistence: { size: 8Gi }'. A site stores its role (active or standby) on the volumes.";
   }
   if (settings.auth.source.kind === 'none') {
-    yield "'standbyOf' needs a password. Remove 'auth: none'. The bridge serves all data to its clients.";
+    yield "'standbyOf' needs a password. Remove 'auth: none'. Otherwise, any client of the bridge (the pod that replicates between sites) could read all data.";
   }
 }

@@ -69,7 +69,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     yield {
       path: ['auth', 'users'],
       message:
-        "'auth.users' must not be set if 'auth' is none. Use a Secret for 'auth'. The topology's internal users need passwords.",
+        "'auth.users' must not be set if 'auth' is 'none'. Use a Secret for 'auth'. The topology's internal users need passwords.",
     };
     return;
   }
@@ -139,14 +139,14 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
   } else if (prop === 'keys' && allowsWritingMark(pattern)) {
     yield {
       path,
-      message: `The key pattern '${pattern}' matches ${MARK_KEY}, which controls failovers. Use a narrower pattern, or "*": it excludes that key.`,
+      message: `The key pattern '${pattern}' matches ${MARK_KEY}, which controls failovers. Use a narrower pattern, or "*", from which that key is excluded automatically.`,
     };
   } else if (prop === 'channels' && pattern !== '*') {
     const channel = controlChannelMatching(pattern);
     if (channel === undefined) return;
     yield {
       path,
-      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*": it excludes that channel for PUBLISH.`,
+      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*", which does not allow PUBLISH to that channel.`,
     };
   }
 }
@@ -169,7 +169,7 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
     yield {
       path,
       message: isSecret
-        ? "'commands' must not contain a password. Put it in the user's Secret. It would be readable in the manifests."
+        ? "'commands' must not contain a password, because it would be readable in the manifests. Put it in the user's Secret."
         : `'commands' must contain lower-case ACL rules that begin with + or -, got '${rule}'. Write a command as +get, a subcommand as +config|get, and a category as -@dangerous.`,
     };
   }

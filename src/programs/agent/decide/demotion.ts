@@ -88,7 +88,7 @@ function follow(
       memory: {},
       orders: [],
       needs: {},
-      why: `the Sentinels report ${master} as master, but it is not a member`,
+      why: `the Sentinels report ${master} as master, but it is not a member of this topology`,
     };
   const isStaleView = wasMaster && lastPromotion?.from === master && reported.epoch <= lastPromotion.epoch;
   if (isStaleView && now - lastPromotion.at < plan.failoverTimeout)

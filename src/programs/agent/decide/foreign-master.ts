@@ -96,9 +96,10 @@ function repairBlocker(observed: ObservedState, since: number, notBefore = since
   const replies = otherServers(observed).flatMap(
     (address) => freshInfo(observed.servers.get(address), askedSince) ?? [],
   );
-  if (replies.some(({ master }) => master !== plan.me)) return 'a server does not replicate from this one';
+  if (replies.some(({ master }) => master !== plan.me))
+    return 'at least one other server is not a replica of this server';
   const linked = replies.filter(({ linkUp }) => linkUp).length;
-  return linked + 1 < majority(plan.servers.length) ? 'too few servers replicate from this one' : undefined;
+  return linked + 1 < majority(plan.servers.length) ? 'too few servers replicate from this server' : undefined;
 }
 
 function repair(

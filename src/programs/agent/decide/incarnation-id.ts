@@ -33,10 +33,10 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
   const info = runningInfo(observed);
   const record = incarnation?.record;
   if (!incarnation || record?.phase !== 'active' || !info) return idle(EMPTY_MEMORY, 'no active server');
-  if (incarnation.isSaving) return idle(memory, 'writing the ID to the volume');
+  if (incarnation.isSaving) return idle(memory, 'writing the ID of the data (the incarnation ID) to the volume');
   const idOf = (address: MemberAddress) => incarnation.peers.get(address)?.record.id;
   if (info.role === 'master') {
-    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an incarnation ID');
+    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an ID for its data (the incarnation ID)');
     const askingSince = memory.askingSince ?? now;
     const id = otherServers(observed).map(idOf).find(Boolean);
     const isAnswered = otherServers(observed).every((address) => incarnation.peers.has(address));

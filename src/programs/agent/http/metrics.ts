@@ -115,7 +115,7 @@ function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily
   return [
     gauge(
       'phase',
-      'The phase that is recorded on the volume of this pod: 1 for the current phase.',
+      'The phase of the topology (such as receiving or active), as recorded on the volume of this pod: 1 for the current phase.',
       PHASES.map((phase): MetricSample => [{ phase }, flag(record?.phase === phase)]),
     ),
     gauge(

@@ -166,7 +166,7 @@ function checkUsage({ keyUsage }: X509Certificate, asClient: boolean): void {
   if (asClient && !keyUsage.includes(CLIENT_AUTH)) {
     throw new Error(
       "the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. " +
-        'With that setting, replicas and Sentinels use it as their client certificate',
+        "With 'tls.clients', replicas and Sentinels use it as their client certificate",
     );
   }
 }

@@ -143,7 +143,7 @@ export class Archiver {
 
   private startChain(): void {
     if (this.position) {
-      const message = `The archive has a gap: no replica's backlog continues at offset ${this.position.offset}.`;
+      const message = `The archive has a gap: no replica's backlog contains offset ${this.position.offset}.`;
       this.options.log({ event: 'gap', message });
     }
     this.last = undefined;

@@ -80,7 +80,8 @@ class RestoreJob {
     if (status.phase === 'active') return this.resultWhenActive(status);
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
-    if (isOtherLoad && this.hasAttached) throw new RestoreRefused(`Another load has taken over: ${load.source}.`);
+    if (isOtherLoad && this.hasAttached)
+      throw new RestoreRefused(`Another load has taken over, from a restore or a migration: ${load.source}.`);
     if (isOtherLoad && load.state === 'complete' && !load.source.startsWith(SOURCE_PREFIX)) {
       throw new RestoreRefused('The topology holds a complete copy from a migration. Restore into a new topology.');
     }

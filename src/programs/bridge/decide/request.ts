@@ -10,7 +10,8 @@ export type RequestStep =
   | { readonly do: 'save'; readonly text: string; readonly record: SiteChange; readonly needsDump?: boolean };
 
 const UNREACHABLE = 'The other site cannot be reached.';
-const BOTH_ACTIVE = "The other site is still active too. Check with 'cdkrs status' that it gets fenced.";
+const BOTH_ACTIVE =
+  "The other site is still active too. Check with 'cdkrs status' that it gets fenced (made read-only).";
 
 /**
  * Decides the next step of a user's command. To switch sites in a planned way, the user runs `promote` on one site and
@@ -79,7 +80,8 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
   if (role === 'active') {
-    if (outranks(site, peer)) return refuse("The other site is about to be fenced. Check it with 'cdkrs status'.");
+    if (outranks(site, peer))
+      return refuse("The other site is about to be fenced (made read-only). Check it with 'cdkrs status'.");
     return save('Stopping writes.', fenced(site, peer));
   }
   const isFollowing = role === 'standby' && follows === peer.id && !riskOfFollowing(site, peer);

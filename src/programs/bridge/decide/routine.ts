@@ -83,9 +83,10 @@ function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineS
 export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | undefined {
   const { role, follows, syncedAt } = site.record;
   if (site.isSettled && site.keys === 0) return undefined;
-  if (role === 'fenced') return 'This site was fenced, and may have writes that the other site lacks.';
+  if (role === 'fenced') return 'This site was fenced (made read-only), and may have writes that the other site lacks.';
   if (includesPosition(peer.position, site.position)) return undefined;
-  if (role === 'demoted' && peer.record.isForced) return 'The other site was promoted without the last writes.';
+  if (role === 'demoted' && peer.record.isForced)
+    return 'The other site was promoted without the last writes of this site.';
   // The other site's status is older than this site's, so a standby that receives writes is often ahead of it.
   const isAhead = includesPosition(site.position, peer.position);
   // The user's command `follow` clears `syncedAt`, so that any data is accepted.
@@ -102,7 +103,8 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
 function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefined {
   const ofPeer = new Map(peer.heartbeats);
   const shared = Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
-  if (shared === 0) return 'The other site may have lost data, because the sites share no heartbeat.';
+  if (shared === 0)
+    return 'The other site may have lost data, because the sites share no heartbeat (a timestamp that is replicated with the data).';
   const lost = lastSecond(site.heartbeats) - shared;
   return lost > MAX_LOST_SECONDS ? `The other site lacks the last ${lost} s of this site's data.` : undefined;
 }

@@ -53,7 +53,15 @@ export function frontMetrics(fronts: Fronts): MetricFamily[] {
     Object.entries(front.dropped).map(([reason, count]): MetricSample => [{ clients, reason }, count]),
   );
   return [
-    gauge('front_connections', 'Open client connections to Sentinel through the front.', connections),
-    counter('front_dropped_connections_total', 'Client connections that the front has closed, by reason.', dropped),
+    gauge(
+      'front_connections',
+      "Open client connections to Sentinel through the front (the gateway's Sentinel proxy).",
+      connections,
+    ),
+    counter(
+      'front_dropped_connections_total',
+      "Client connections that the front (the gateway's Sentinel proxy) has closed, by reason.",
+      dropped,
+    ),
   ];
 }

@@ -97,7 +97,7 @@ function needsOperator({ ownership, followerName }: Roles, problem: string): Nee
     ownership.record.writer === 'topology'
       ? `To delete the data on the ${followerName} and copy it again, run 'cdkrs cutover --discard ${followerName}'.`
       : 'A topology that has accepted writes is never loaded again, so create a new topology to copy the data into.';
-  return new NeedsOperator(`${problem} The mover leaves its data unchanged. ${fix}`);
+  return new NeedsOperator(`${problem} The mover leaves the data of the ${followerName} unchanged. ${fix}`);
 }
 
 async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommands>, task: Task): Promise<void> {

@@ -54,7 +54,8 @@ export function decideChain(observed: ReceivingState, memory: ChainMemory): Step
   const isMisplaced = info.role === 'master' || (info.master !== headOf(plan) && !isAttached(observed, info));
   // A feeder that attaches again restarts the timeout.
   const hasLostFeeder = isAttached(observed, info) && !info.linkUp && !info.syncing && !observed.incarnation.pending;
-  if (!isMisplaced && !hasLostFeeder) return idle({}, 'the server follows the feeder or server 0');
+  if (!isMisplaced && !hasLostFeeder)
+    return idle({}, 'the server replicates from server 0, or from the process that imports data');
   const faultySince = memory.faultySince ?? now;
   if (isMisplaced) {
     if (role && isDraining(observed, info, faultySince)) return idle({ faultySince }, 'draining', { servers: 200 });

@@ -23,7 +23,7 @@ import { isHead, isPastReceiving, type ReceivingState } from './state.js';
  * the reply is `promoting`, and the sender repeats its order.
  */
 const REPLY_TIMEOUT_MS = 4000;
-const NO_FEEDER = 'Server 0 has no link to the feeder.';
+const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports data).';
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the mover, the restore Job or
@@ -69,16 +69,17 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
   const { order, hasCurrentNonce } = pending;
   const isMigration = order.order === 'migration' && (record.phase === 'active' || record.phase === 'receiving');
   if (!isMigration && !isSiteOrder(order)) {
-    if (record.phase !== 'receiving') return `The topology is ${record.phase}. Only a receiving topology accepts data.`;
+    if (record.phase !== 'receiving')
+      return `The topology is ${record.phase}. Data can only be imported in the phase 'receiving'.`;
     if (!isHead(observed.plan)) return 'Only the agent of server 0 accepts this order.';
     const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
     if (active) return `The member at ${active} is active, so it may hold live data.`;
     const { site } = record;
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
-      return 'The topology is a site, and only accepts data from the incarnation that it follows.';
+      return "The topology is a site (it has 'standbyOf'), and only accepts data from the other site's dataset that it follows.";
     }
   }
-  if (order.id !== record.id) return 'The order is for another incarnation of the topology.';
+  if (order.id !== record.id) return 'The order is for another incarnation (dataset) of the topology.';
   return hasCurrentNonce ? undefined : 'The nonce is stale: another order was accepted, or the agent has restarted.';
 }
 
@@ -106,7 +107,7 @@ function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
     if (load.source !== source) {
       return reply(
         order,
-        `The topology holds a complete copy of ${load.source}. Replacing it needs an explicit order.`,
+        `The topology holds a complete copy of ${load.source}. Replacing it needs an explicit order to discard it.`,
       );
     }
   } else if (load?.state !== 'loading' || load.source !== source) return saveLoad(record, { source, state: 'loading' });

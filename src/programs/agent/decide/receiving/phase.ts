@@ -32,7 +32,7 @@ import {
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {
   const { record, isSaving } = observed.incarnation;
-  if (isSaving) return idle(undefined, 'writing the phase to the volume', WATCH_PEERS);
+  if (isSaving) return idle(undefined, "writing the topology's phase to the volume", WATCH_PEERS);
   if (record?.phase === 'receiving') return whileReceiving(observed, record);
   if (hasHistory(observed)) return save({ phase: 'active' }, 'volume-in-use');
   if (record) return whileNew(observed, record);
@@ -62,14 +62,20 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
   if (!expectsToReceive(observed)) return idle(undefined, 'no data is expected', WATCH_PEERS);
   const missing = unconfirmedMembers(observed);
   if (missing.length > 0)
-    return wait(`the volume is empty, and the agents at ${missing.join(' ')} must report the phase`);
+    return wait(
+      `the volume is empty, and the agents at ${missing.join(' ')} must report whether the topology already has data`,
+    );
   if (!isHead(plan))
-    return joinHead(observed, record) ?? wait('the agent of server 0 has not proposed an incarnation ID');
+    return (
+      joinHead(observed, record) ??
+      wait('waiting for the agent of server 0 to propose an ID for the new data (the incarnation ID)')
+    );
   if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
   // Wait until all members have adopted the new ID. They then ignore a delayed promotion that server 0 made with its
   // previous volume.
   const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
-  if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the incarnation ID`);
+  if (behind.length > 0)
+    return wait(`the agents at ${behind.join(' ')} have not accepted the ID of the new data (the incarnation ID)`);
   const loads = peers.map(({ load }) => load);
   const load = loads.find((one) => one?.state === 'complete') ?? loads.find((one) => one !== undefined);
   const site = newestSite(peers);

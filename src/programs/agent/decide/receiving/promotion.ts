@@ -69,7 +69,7 @@ export function decidePromotion(
   const activate = (reason: string) => ({ ...save({ ...record, phase: 'active' }, reason), memory });
   // Clear an operator's `promote` request. Once the topology is active, it would be taken as consent to lose data.
   if (observed.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
-  if (observed.incarnation.isSaving) return wait('writing the phase to the volume');
+  if (observed.incarnation.isSaving) return wait("writing the topology's phase to the volume");
   const info = runningInfo(observed);
   // Become active at once, because a master needs the normal decisions, especially if it has just been isolated.
   if (info?.role === 'master') return activate('promoted');
@@ -127,7 +127,13 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
   const info = freshInfo(localServer(observed), now - VIEW_MAX_AGE_MS);
   const wait = { ...idle(undefined, 'promoting', { own: 20 }), again: 20 };
   if (!isHead(plan) || info?.linkUp || info?.syncing) {
-    const log = [event('order-refused', { order: 'promote' }, 'This is not server 0, or a feeder is connected.')];
+    const log = [
+      event(
+        'order-refused',
+        { order: 'promote' },
+        'This is not server 0, or a feeder is connected and still importing data.',
+      ),
+    ];
     return { ...wait, orders: [{ do: 'forget-promote' }], log };
   }
   if (observed.server.state === 'running' && (!info || info.loading)) return wait;

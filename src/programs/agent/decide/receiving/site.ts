@@ -10,7 +10,7 @@ import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS }
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =
-  "this volume belongs to a site, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
+  "this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
 
 /**
  * Adopts the newest site record of any other member, and changes this pod's phase to match it. The record holds the
@@ -69,6 +69,6 @@ export function holdStart<Memory>(observed: ObservedState, memory: Memory): Step
   if (startAllowedAt >= server.since || now - server.since >= BRIDGE_TIMEOUT_MS) return undefined;
   if (otherServers(observed).some((address) => freshInfo(observed.servers.get(address), now - REPLY_MAX_AGE_MS)))
     return undefined;
-  const why = `all servers are down, so the bridge gets ${BRIDGE_TIMEOUT_MS / 1000} s to check the term of the other site`;
+  const why = `all servers are down, so the bridge gets ${BRIDGE_TIMEOUT_MS / 1000} s to check whether the other site was promoted`;
   return { ...idle(memory, why, { servers: 200 }), again: 100 };
 }

@@ -1,7 +1,7 @@
 # Converted from the values of the official Valkey chart.
 # Defaults that differ:
 # - the memory limit of a server is 1Gi (`memory`); the chart set no limit
-# - each server needs a node of its own; `spread: preferred` lets them share
+# - each server needs a node of its own; `spread: preferred` lets servers share a node
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 servers: 5
 engine: { valkey: 8.1.9 }

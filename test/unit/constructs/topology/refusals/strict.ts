@@ -10,13 +10,13 @@ export const STRICT: readonly Refusal[] = [
     fault: 'no persistence',
     props: { profile: Profile.STRICT, persistence: Persistence.none() },
     path: ['persistence'],
-    message: /must not be none in the strict profile/,
+    message: /must not be 'none' in the strict profile/,
   },
   {
     fault: 'an fsync policy other than always',
     props: { profile: Profile.STRICT, persistence: Persistence.appendOnly({ fsync: 'everysec' }) },
     path: ['persistence', 'appendOnly', 'fsync'],
-    message: /must be always in the strict profile, got everysec/,
+    message: /must be 'always' in the strict profile, got 'everysec'/,
   },
   {
     fault: 'writes without a replica',
