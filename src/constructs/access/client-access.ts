@@ -29,8 +29,8 @@ export class ClientAccess {
   ) {}
 
   /**
-   * Binds a workload or a single container. Only a workload can have a sidecar, and gets the pod label that the
-   * topology's NetworkPolicy requires of clients.
+   * Binds a workload or a single container. A workload also gets the pod label that the topology's NetworkPolicy
+   * requires of clients. The `sidecar` option needs a workload.
    */
   bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
     if (isWorkload(target)) {
@@ -65,7 +65,6 @@ export class ClientAccess {
     );
   }
 
-  /** Adds the proxy sidecar, unless the workload already has it. */
   private addSidecar(workload: BindableWorkload, { sidecar, caSecret }: BindOptions): void {
     const sidecarOptions = { caSecret, ...(sidecar === true ? {} : sidecar) };
     const spec = this.sidecar.container(sidecarOptions);
@@ -125,7 +124,9 @@ export class ClientAccess {
     return this.volumeOf({ name: volume, secret: { secretName: name, items: [{ key, path: file }] } });
   }
 
-  /** Returns the same volume object for equal specs, because two containers of a pod must mount the same object. */
+  /**
+   * Returns the cached volume for `spec`. If two containers of a pod share a volume, they must mount the same object.
+   */
   private volumeOf(spec: SidecarVolume): PlainVolume {
     const id = JSON.stringify(spec);
     const existing = this.volumes.get(id) ?? new PlainVolume(spec);

@@ -160,7 +160,6 @@ function keyOf(secret: SecretKey | undefined): ClientFacts['password'] {
   return secret && { name: secret.name, key: secret.key };
 }
 
-/** Returns the directory in a client's container in which the password is mounted. */
 function clientDirectory(topology: string): string {
   return `/etc/redis-sentinel/${topology}`;
 }

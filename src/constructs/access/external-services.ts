@@ -46,7 +46,7 @@ export class ExternalServices extends Construct {
         spec: {
           type,
           ...loadBalancer,
-          // Sentinel can name a new master before the kubelet reports its pod as ready.
+          // Sentinel can report a new master before the kubelet reports its pod as ready.
           publishNotReadyAddresses: true,
           selector: { ...selector(topology, component), [POD_NAME_LABEL]: pod },
           ports: portsOf(pod, props).map((port) => ({

@@ -11,7 +11,6 @@ export function sectionsText(sections: readonly (readonly string[])[]): string {
   return `${sections.map((lines) => lines.join('\n  ')).join('\n\n')}\n`;
 }
 
-/** Returns the `defaults` section. */
 export function defaults(...more: readonly string[]): string[] {
   return [
     'defaults',
@@ -34,9 +33,9 @@ export function defaults(...more: readonly string[]): string[] {
 }
 
 /**
- * Returns the `resolvers` section. HAProxy keeps using a server's last address during a DNS outage. It switches as soon
- * as DNS returns a different address, because a recreated Service has a new ClusterIP. `hold obsolete` is not set,
- * because it would prevent that switch.
+ * Returns the `resolvers` section. HAProxy keeps using a server's last address during a DNS outage. If DNS returns a
+ * different address, as it does for a recreated Service, HAProxy switches to that address at once. `hold obsolete` is
+ * not set, because it would prevent the switch.
  */
 export function resolvers(...more: readonly string[]): string[] {
   return [

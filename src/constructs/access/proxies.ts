@@ -29,8 +29,8 @@ export function proxyListeners(roles: readonly ProxyRole[]): Listener[] {
 }
 
 /**
- * Returns the egress rule that allows connections to the proxy pods. The verification Job needs the rule, and so do
- * agents when they test the proxies for `cdkrs status`.
+ * Returns the egress rule that allows connections to the proxy pods. The verification Job needs the rule. The agents
+ * also need it, to test the proxies for `cdkrs status`.
  */
 export function proxyEgress(topology: string, roles: readonly ProxyRole[]): EgressTarget[] {
   const to = [{ podSelector: { matchLabels: selector(topology, 'proxy') } }];
@@ -46,8 +46,8 @@ export interface ProxiesProps extends PartProps {
   readonly replicas: number;
   readonly downAfterMs: number;
   /**
-   * Whether the topology may start read-only and without a master, while a migration, restore or other site loads its
-   * data.
+   * Whether the topology may start read-only and without a master, while it receives data from a migration, a restore
+   * or the other site.
    * @default false
    */
   readonly mayReceive?: boolean;
@@ -176,7 +176,7 @@ function containerOf(props: ProxiesProps): ContainerSpec {
       },
     },
     // A new proxy gets no clients until it has found a server. After that, it stays ready even without a master,
-    // because the kubelet would notice a new master later than the proxy does.
+    // because the readiness probe would lag behind the proxy's own detection of a new master.
     startupProbe: probe('/startedz', {
       periodSeconds: 1,
       timeoutSeconds: 1,

@@ -11,8 +11,8 @@ export interface ProxyConfigProps {
   /** The topology's `downAfter`. It determines how many failed health checks mark a server as down. */
   readonly downAfterMs: number;
   /**
-   * Whether the topology may start read-only and without a master, while a migration, restore or other site loads its
-   * data.
+   * Whether the topology may start read-only and without a master, while it receives data from a migration, a restore
+   * or the other site.
    * @default false
    */
   readonly mayReceive?: boolean;
@@ -20,7 +20,7 @@ export interface ProxyConfigProps {
   readonly ports: ServerPorts;
   /** The maximum number of client connections. */
   readonly clients: number;
-  /** The number of seconds after a soft stop at which the remaining connections are closed. */
+  /** How long HAProxy waits after a graceful (soft) stop before it closes the remaining connections, in seconds. */
   readonly hardStopAfter: number;
 }
 
@@ -45,7 +45,7 @@ const STATUS_CONNECTIONS = 32;
  * The interval between health checks of an agent. HAProxy also uses it as the connect timeout of a check.
  *
  * The checks are long polls: a healthy agent delays its reply until something changes, or for 250 ms
- * (src/programs/agent/http/long-polls.ts). HAProxy therefore notices a change at most this much later.
+ * (src/programs/agent/http/long-polls.ts). HAProxy can therefore miss a change only for the length of this interval.
  */
 const CHECK_INTERVAL_MS = 100;
 /** The interval between health checks while a server has failed some checks, but is not yet marked as down. */
@@ -55,13 +55,13 @@ const CHECK_TIMEOUT_MS = 500;
 const MIN_FAILURES = 3;
 const MAX_FAILURES = 7;
 /**
- * The number of failed checks after which the proxy stops routing to the last known master if that master's agent is
- * down. The checks take at least six minutes, which outlasts the kubelet's restart backoff of at most five minutes.
+ * How many health checks of the last known master's agent must fail before the proxy stops routing to that master.
+ * These checks take at least six minutes, so the kubelet has time to restart the agent (its backoff is at most five).
  */
 const LAST_MASTER_FAILURES = 1200;
 /**
- * The timeout of the checks that track the last known master. The agent delays its replies to them for up to 4 s
- * (long-polls.ts).
+ * The timeout of the checks that track the last known master. It exceeds the 4 s for which the agent may delay its
+ * reply (long-polls.ts).
  */
 const LONG_CHECK_TIMEOUT_MS = 5000;
 
@@ -73,13 +73,13 @@ export function hostVariable(ordinal: number): string {
  * The proxies' `haproxy.cfg`. HAProxy forwards bytes unchanged, so authentication and TLS are between client and
  * server.
  *
- * Each agent reports the role of its server. A server that has certainly lost its role gets no new connections from
- * that moment. If an agent only stops responding, its server stays in use for about `downAfter`, so that an agent
- * restart does not affect clients.
+ * Each agent reports the role of its server. As soon as an agent reports that its server has lost a role, that server
+ * gets no new connections for the role. If an agent only stops responding, its server stays in use for about
+ * `downAfter`, so that an agent restart does not affect clients.
  *
  * An agent in a crash loop can be down for minutes while its server keeps working. The `master` backend therefore has a
  * second entry for each server, `<server>-last`. That entry is up if the agent's most recent reply, however old,
- * reported the role master. HAProxy uses it only while no agent currently reports a master.
+ * reported the role master. HAProxy uses these entries only while no agent currently reports a master.
  */
 export class ProxyConfig {
   constructor(private readonly props: ProxyConfigProps) {}
@@ -117,8 +117,8 @@ export class ProxyConfig {
     return [
       `frontend to-${role}`,
       ...binds(PORTS[role]),
-      // Clients above this limit have to wait. Without it, clients could exhaust the global limit, and liveness probes
-      // would have to wait too.
+      // Clients above this limit have to wait. Without the limit, clients could exhaust the global limit, and liveness
+      // probes would have to wait too.
       `maxconn ${Math.floor(clients / roles.length)}`,
       `default_backend ${role}`,
     ];
@@ -167,9 +167,9 @@ export class ProxyConfig {
   }
 
   /**
-   * Returns a backend that is up while a migration, restore or other site is loading the topology's data. No client is
-   * routed to it. It lets the proxy pass its startup probe without a master, so that the Services already have
-   * endpoints at the cutover.
+   * Returns a backend that is up while the topology receives data from a migration, a restore or the other site. No
+   * client is routed to this backend. It lets the proxy pass its startup probe without a master, so that the Services
+   * already have endpoints at the cutover.
    */
   private receiving(): string[] {
     return [
@@ -195,8 +195,8 @@ export class ProxyConfig {
 
   /**
    * The number of consecutive failed checks that mark a server as down. It is chosen so that a lost node is detected
-   * after about `downAfter`: the first check times out on the reply, and the others on connecting. `MIN_FAILURES`
-   * ensures that an agent restart does not mark its server as down.
+   * after about `downAfter`: the first check times out waiting for the reply, and the later checks time out while
+   * connecting. `MIN_FAILURES` ensures that an agent restart does not mark its server as down.
    */
   private get failures(): number {
     const extraChecks = Math.round(

@@ -15,9 +15,9 @@ import type { Profile } from '../topology/profile.js';
 import type { ProxyRole } from './proxy-config.js';
 
 /**
- * The ports that the Services can have. Kubernetes resolves a named `targetPort` separately for each pod. `master` and
- * `members` use names, so that they reach both old and new pods during a rolling update between the strict and durable
- * profiles.
+ * The ports that the Services can have. `master` and `members` refer to their `targetPort` by name, which Kubernetes
+ * resolves separately for each pod. They therefore reach both old and new pods during a rolling update between the
+ * strict and durable profiles.
  */
 const PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },
@@ -118,7 +118,9 @@ export class SentinelService extends Construct {
   }
 }
 
-/** The `master` or `read` Service. It exposes port 6379, and routes to the proxy pods' port of the same name. */
+/**
+ * The `master` or `read` Service. It exposes port 6379, and routes to the proxy pods' port named `master` or `read`.
+ */
 export class ProxyService extends Construct {
   constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly role: ProxyRole }) {
     super(scope, id);

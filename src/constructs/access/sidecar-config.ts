@@ -80,8 +80,8 @@ function frontend(role: ProxyRole): string[] {
 function backend(role: ProxyRole, { servers, ports, clusterDomain, downAfterMs, tls }: SidecarConfigProps): string[] {
   return [
     `backend ${role}`,
-    // The proxy retries a server that refuses connections until its agent reports it as down, because rejected clients
-    // back off for longer each time.
+    // Retry a server that refuses connections, until its agent reports it as down. Rejecting the client instead would
+    // make it back off for longer each time.
     'timeout connect 200ms',
     'retries 4',
     // Each retry selects a server again. Otherwise the connection stays assigned to a disabled server, HAProxy 3.0
@@ -112,7 +112,7 @@ function variable(name: keyof SidecarVariables): string {
   return `\${${name}}`;
 }
 
-/** Wraps the text in double quotes, because HAProxy expands environment variables only within them. */
+/** Wraps the text in double quotes, because HAProxy expands environment variables only within double quotes. */
 function quoted(text: string): string {
   return `"${text}"`;
 }

@@ -4,8 +4,8 @@ import { type ClientFacts, clientEnvironment, userOf } from './client-facts.js';
 import { portsOf } from './sidecar.js';
 
 /**
- * Returns the environment variables and Secrets of an application that connects through the sidecar. It needs no
- * Sentinel or TLS settings, because the sidecar handles both.
+ * Returns the environment variables and Secrets of an application that connects through the sidecar. The application
+ * needs no Sentinel or TLS settings, because the sidecar handles both.
  */
 export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}) {
   const { prefix = 'REDIS', user } = options;

@@ -51,8 +51,8 @@ export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
 }
 
 /**
- * The number of extra server names in the sidecar's configuration. The topology can grow by this many servers, such as
- * from 3 to 5, without a restart of the application pods.
+ * The number of servers that the sidecar's configuration lists in addition to the existing servers. The topology can
+ * grow by this many servers, such as from 3 to 5, without a restart of the application pods.
  */
 const SPARE_SERVERS = 2;
 const DEFAULT_MEMORY = Size.mebibytes(64);
@@ -96,7 +96,6 @@ export class Sidecar {
     return { [`redis-sentinel.cdk8s.io/sidecar-${this.settings.name}`]: contentHash(this.data) };
   }
 
-  /** Returns the sidecar's container, for the pod's `initContainers`. */
   container(options: SidecarOptions = {}) {
     const { port, readPort } = portsOf(options);
     const memory = options.memory ?? DEFAULT_MEMORY;
@@ -132,7 +131,6 @@ export class Sidecar {
     };
   }
 
-  /** Returns the sidecar's volume mounts, each with its volume. */
   mounts(options: SidecarOptions = {}): { readonly mount: VolumeMount; readonly volume: SidecarVolume }[] {
     const { tls } = this.facts;
     this.assertCertificate(options, tls?.clients);

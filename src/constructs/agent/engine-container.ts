@@ -25,9 +25,9 @@ export interface MemberSetProps
  * Returns the container of a server or Sentinel. scripts/launch.sh starts the process when the agent allows it. The
  * container does not mount the password's Secret, because the agent writes the password into the configuration.
  *
- * The agent answers the readiness probe. There is no liveness or startup probe. If such a probe queried the agent, it
- * would kill a healthy server while the agent is down. If it queried the server, it would need the password, and would
- * kill a server that is loading a large file. Instead, the agent kills a server that has not replied for a minute.
+ * The agent answers the readiness probe. There is no liveness or startup probe. A probe of the agent would kill a
+ * healthy server while the agent is down. A probe of the server would need the password, and would kill a server that
+ * is loading a large file. Instead, the agent kills a server that has not replied for a minute.
  */
 export function engineContainer(
   part: 'redis' | 'sentinel',

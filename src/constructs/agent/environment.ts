@@ -37,9 +37,7 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
    */
   readonly holdsReplies: boolean;
   readonly persistent: 'yes' | 'snapshots' | 'no';
-  /**
-   * Whether a new topology starts read-only, and waits for a migration, a restore or the other site to load its data.
-   */
+  /** Whether a new topology starts read-only, and waits for data from a migration, a restore or the other site. */
   readonly mayReceive: boolean;
   /**
    * Whether the topology is one site of an active-standby pair (`standbyOf`), so that it may be demoted to standby.
@@ -49,7 +47,7 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** Whether the topology has left an active-standby pair (`standbyOf: none`). @default false */
   readonly isFormerSite?: boolean;
   /**
-   * Whether `cdkrs restore` can make the topology wait for its data as with `mayReceive`, by creating a ConfigMap.
+   * Whether `cdkrs restore` can turn on `mayReceive` in the cluster by creating a ConfigMap.
    * @default false
    */
   readonly mayRecover?: boolean;
@@ -69,7 +67,7 @@ export interface AuthFacts {
   readonly sentinels: 'same' | 'own' | 'none';
   /** The value of `auth.defaultUser`. Undefined if the topology has no ACL users. */
   readonly users?: 'closed' | 'open' | 'used';
-  /** Whether the ACL user `backup` exists. It does not depend on `users`. @default false */
+  /** Whether the ACL user `backup` exists. It can exist even if `users` is undefined. @default false */
   readonly hasBackupUser?: boolean;
 }
 
@@ -79,17 +77,17 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 }
 
 /**
- * How long a Sentinel waits to be elected as the leader of a failover. Sentinel's default is 10 s, but an election
- * either succeeds within milliseconds or fails. For example, if one of three Sentinels is lost with the master's node,
- * one survivor may vote for itself and the other for an agent. The agents can continue the failover as soon as the
- * Sentinel gives up.
+ * How long a Sentinel waits to be elected as the leader of a failover. An election either succeeds within milliseconds
+ * or fails, so Sentinel's default of 10 s only delays the agents, which continue the failover once the Sentinel gives
+ * up. An election can fail if one of three Sentinels is lost with the master's node, and the two others split their
+ * votes between a Sentinel and an agent.
  */
 const ELECTION_TIMEOUT = Duration.seconds(1);
 
 /** The processes that run in an agent's pod. */
 export type PodProcesses = 'server sentinel' | 'server' | 'sentinel';
 
-/** Returns the agent's environment variables. NAMESPACE comes first, because the host names refer to it. */
+/** Returns the agent's environment variables. NAMESPACE comes first, because later values contain `$(NAMESPACE)`. */
 export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar[] {
   const { pollPeriods } = facts;
   const debug = {
@@ -170,7 +168,6 @@ function passwordFiles({ servers, sentinels, users, hasBackupUser }: AuthFacts):
   return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
 }
 
-/** Returns the variables with the password file and the port of the exporter in the agent's pod. */
 export function exporterEnvironment(): EnvVar[] {
   return variables({ EXPORTER_PASSWORDS, EXPORTER_PORT });
 }

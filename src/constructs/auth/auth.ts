@@ -10,8 +10,8 @@ import type { ApplicationUser, DefaultUser } from './users.js';
  */
 export class SentinelAuth {
   /**
-   * No password, for clients that cannot log in to a Sentinel, such as Harbor's jobservice. Validation rejects this if
-   * the NetworkPolicy does not restrict clients, unless `allowInsecureAuth` is set.
+   * No password, for clients that cannot log in to a Sentinel, such as Harbor's jobservice. Requires either a
+   * NetworkPolicy that restricts clients, or `allowInsecureAuth`.
    */
   static none(): SentinelAuth {
     return new SentinelAuth(undefined);
@@ -59,8 +59,8 @@ export interface AuthOptions {
    */
   readonly sentinels?: SentinelAuth;
   /**
-   * ACL users for applications. If set, the topology's own components also log in as least-privilege users. Their
-   * passwords are derived from the topology's password.
+   * ACL users for applications. If set, the topology's own components also log in as least-privilege users. The
+   * components' passwords are derived from the topology's password.
    * @default - all clients log in as the `default` user, with all permissions
    */
   readonly users?: readonly ApplicationUser[];
@@ -134,8 +134,8 @@ export type AuthSource =
  */
 export class Auth {
   /**
-   * No password. Every client that can connect may read, write and delete all data, so validation rejects this if the
-   * NetworkPolicy does not restrict clients, unless `allowInsecureAuth` is set.
+   * No password. Every client that can connect may read, write and delete all data. Requires either a NetworkPolicy
+   * that restricts clients, or `allowInsecureAuth`.
    */
   static none(): Auth {
     return new Auth({ kind: 'none' }, { sentinels: SentinelAuth.none() });

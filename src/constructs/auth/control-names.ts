@@ -2,7 +2,7 @@
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
 
 /**
- * The Pub/Sub channel on the servers on which Sentinels announce themselves and the master. Sentinels trust every
+ * The Pub/Sub channel that Sentinels use on each server to announce themselves and the master. Sentinels trust every
  * message on this channel.
  */
 export const HELLO_CHANNEL = '__sentinel__:hello';
@@ -21,8 +21,8 @@ export function allowsPublish(commands: readonly string[]): boolean {
 
 /**
  * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`. ACLs cannot deny a channel, so an ACL
- * selector lists patterns that match all other channels. Subscriptions stay outside the selector, because `PSUBSCRIBE`
- * needs the literal pattern `&*`.
+ * selector lists patterns that match all other channels. The selector covers only PUBLISH, because `PSUBSCRIBE` would
+ * refuse patterns unless the user has `&*` itself.
  */
 export function publishExceptControlChannels(): string[] {
   const patterns = complementOf(CONTROL_CHANNELS, '').map((pattern) => `&${pattern}`);
@@ -36,9 +36,9 @@ function parseKeyPattern(pattern: string): { readonly access: string; readonly g
 }
 
 /**
- * Returns the ACL rules for one of a user's key patterns. Write access to `*` excludes `MARK_KEY`, in which agents
- * record the replication position, because a forged value could get a stale replica promoted. Read access keeps the
- * literal `*`, which `SORT … BY` and search modules require.
+ * Returns the ACL rules for one of a user's key patterns. For the pattern `*`, write access excludes `MARK_KEY`. Agents
+ * record the replication position in that key, so a forged value could get a stale replica promoted. Read access keeps
+ * the literal `*`, which `SORT … BY` and search modules require.
  */
 export function keyRules(pattern: string): string[] {
   const { access, glob } = parseKeyPattern(pattern);
@@ -49,15 +49,18 @@ export function keyRules(pattern: string): string[] {
   return access === 'RW' ? ['%R~*', ...writable] : writable;
 }
 
-/** Whether a key pattern other than `*` allows writing `MARK_KEY`, in which agents record the replication position. */
+/**
+ * Whether a key pattern allows writing `MARK_KEY`, in which agents record the replication position. False for `*`, from
+ * which `keyRules()` excludes that key.
+ */
 export function allowsWritingMark(pattern: string): boolean {
   const { access, glob } = parseKeyPattern(pattern);
   return access !== 'R' && glob !== '*' && matches(glob, MARK_KEY);
 }
 
 /**
- * Returns glob patterns that match every name that starts with `prefix`, except `names`. Each of `names` must start
- * with `prefix`.
+ * Returns glob patterns that together match all names that start with `prefix`, except those in `names`. Each of
+ * `names` must start with `prefix`.
  */
 function complementOf(names: readonly string[], prefix: string): string[] {
   if (names.includes(prefix)) return [`${prefix}?*`];
@@ -75,8 +78,8 @@ export function controlChannelMatching(pattern: string): string | undefined {
 }
 
 /**
- * Whether a Redis glob pattern matches a name. It tracks all reachable positions in the name at once, so that a pattern
- * with many `*` cannot cause exponential backtracking.
+ * Whether a Redis glob pattern matches a name. It does not backtrack, so a pattern with many `*` cannot take
+ * exponential time.
  */
 function matches(glob: string, name: string): boolean {
   // Redis also accepts a character class that is never closed.

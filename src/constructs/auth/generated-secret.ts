@@ -29,8 +29,8 @@ export interface GeneratedSecretPartProps extends PartProps {
 /**
  * A Job that creates a Secret with random passwords. If the Secret exists, the Job succeeds without changing it.
  *
- * Its ServiceAccount may create any Secret in the namespace, because RBAC cannot restrict `create` to a name. It cannot
- * read Secrets. The Secret has no owner, so it outlives the topology, like the volumes.
+ * Its ServiceAccount may create any Secret in the namespace, because RBAC cannot restrict `create` to a name. The
+ * ServiceAccount cannot read Secrets. The Secret has no owner, so it outlives the topology, like the volumes.
  */
 export class GeneratedSecret extends Construct {
   constructor(scope: Construct, id: string, props: GeneratedSecretPartProps) {

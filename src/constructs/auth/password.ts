@@ -73,7 +73,6 @@ export function listedUsers(topology: string, auth: Auth, withVerification: bool
   return withVerification ? [...listed, verification] : listed;
 }
 
-/** Returns the Secret keys with the passwords of the servers and the Sentinels. */
 export function secretsOf(topology: string, { source, sentinels }: Auth): Secrets {
   const servers = secretOf(topology, source);
   // A Secret that the user provides may lack the key. The pods then start anyway, and log what is missing.
@@ -116,8 +115,7 @@ function externalSecret(
     target: { name, creationPolicy: 'Owner', deletionPolicy: 'Retain' },
     data: [
       { secretKey: key, remoteRef: remoteRef(property) },
-      // Each user's password comes from the same entry in the secret store, from the property that has the name of the
-      // user's Secret key.
+      // The entry in the secret store has one property for each user's password, named like the user's Secret key.
       ...userKeys.map((each) => ({ secretKey: each, remoteRef: remoteRef(each) })),
     ],
   };

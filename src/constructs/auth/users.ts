@@ -10,15 +10,15 @@ export interface ApplicationUser {
   readonly name: string;
   /**
    * The key patterns that the user may read and write, such as `shop:*`. The prefix `%R~` makes a pattern read-only.
-   * Applications must not write the key `redis-sentinel:agent:mark`, which controls failovers. `*` therefore excludes
-   * that key from writes, and validation rejects any other writable pattern that matches it.
+   * Applications must not write the key `redis-sentinel:agent:mark`, which controls failovers. The pattern `*`
+   * therefore gives no write access to that key, and validation rejects any other writable pattern that matches it.
    * @default ['*']
    */
   readonly keys?: readonly string[];
   /**
    * The Pub/Sub channel patterns that the user may access. Applications must not publish on the channels that Sentinels
-   * and agents use. `*` therefore excludes those channels from publishing, and validation rejects any other pattern
-   * that matches one of them.
+   * and agents use. The pattern `*` therefore does not allow publishing on those channels, and validation rejects any
+   * other pattern that matches one of them.
    * @default ['*']
    */
   readonly channels?: readonly string[];

@@ -15,7 +15,7 @@ export interface ArchiveProps extends BackupPodProps {
 
 /**
  * The environment of the archiver's rclone sidecar. Each segment (a file of archived writes) is uploaded in one
- * request. rclone gives up early, because the archiver itself retries and reports the error.
+ * request. rclone has short timeouts and few retries, because the archiver itself retries and reports errors.
  */
 const RCLONE = {
   RCLONE_STREAMING_UPLOAD_CUTOFF: '16M',

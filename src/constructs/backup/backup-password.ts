@@ -14,8 +14,8 @@ export interface BackupPasswordOptions {
 
 /**
  * Returns the Secret with the password of the ACL user `backup`. Also adds a Job that generates the Secret, unless
- * `backup.passwordSecret` is set. The password is independent of the topology's password, so backup pods never hold a
- * password that allows writes.
+ * `backup.passwordSecret` is set. The password is independent of the topology's password, so that the pods that take
+ * backups hold no password that allows writes.
  */
 export function addBackupPassword(scope: Construct, part: PartProps, options: BackupPasswordOptions): SecretKey {
   const existing = options.backup?.passwordSecret;

@@ -19,13 +19,13 @@ import { restoreTestTemplate, type TestServer } from './restore-test.js';
 /** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
 const CATCH_UP_SECONDS = 12 * 3600;
 /**
- * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so three
- * attempts outlast a bucket outage of ten minutes.
+ * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so the
+ * Job's three attempts outlast a bucket outage of ten minutes.
  */
 const RETRIES = 2;
 /** The deadline of a restore test. It is long, because the pod may have to wait for a node with enough free memory. */
 const RESTORE_TEST_TIMEOUT_SECONDS = 6 * 3600;
-/** A placeholder schedule for suspended CronJobs, for which Kubernetes still requires a valid one. */
+/** The placeholder schedule of suspended CronJobs. Kubernetes requires a valid schedule even for those. */
 const UNUSED_SCHEDULE = '0 0 1 1 *';
 
 export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
@@ -39,8 +39,8 @@ export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
  * The CronJobs that take and test backups, the Deployment that archives writes for point-in-time recovery, and the Job
  * that loads a backup into a new topology.
  *
- * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. `cdkrs restore` uses these CronJobs
- * as templates for its Jobs. A CronJob that has no schedule is therefore still created, but suspended.
+ * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. A CronJob without a schedule is still
+ * created, but suspended, because `cdkrs restore` uses the CronJobs as templates for its Jobs.
  */
 export class Backups extends Construct {
   constructor(scope: Construct, id: string, props: BackupsProps) {
@@ -87,8 +87,8 @@ export class Backups extends Construct {
   }
 
   /**
-   * Adds a CronJob, which is suspended if `schedule` is undefined. Its runs never overlap, so a scheduled Job needs a
-   * deadline. Otherwise, one stuck Job would block all later runs.
+   * Adds a CronJob, which is suspended if `schedule` is undefined. A scheduled `job` needs a deadline: runs never
+   * overlap, so one stuck Job would block all later runs.
    */
   private addCronJob(
     id: string,

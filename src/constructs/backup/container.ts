@@ -21,8 +21,8 @@ export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
   /** Whether the topology's own components log in as ACL users. A restore then logs in as the user `mover`. */
   readonly hasUsers: boolean;
   /**
-   * Whether the topology is one site of an active-standby pair (`standbyOf`). A standby runs no Sentinels, so backups
-   * then get the address of server 0 too.
+   * Whether the topology is one site of an active-standby pair (`standbyOf`). A standby runs no Sentinels, so the
+   * backup pods of a site are also given the address of server 0.
    */
   readonly isSite: boolean;
   /** The labels that let the pods through the topology's NetworkPolicy. */
@@ -69,7 +69,6 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
   };
 }
 
-/** The container that runs one command of the backup program. */
 export function backupContainer(
   props: BackupPodProps,
   location: BackupLocation,

@@ -43,7 +43,10 @@ export function rcloneSidecar(image: string, location: BackupLocation, props: Pa
   };
 }
 
-/** The sidecar's volumes. The whole Secret is mounted, so `rclone.conf` can refer to other keys such as a key file. */
+/**
+ * The sidecar's volumes. The whole Secret is mounted, so `rclone.conf` can refer to other files in the Secret, such as
+ * a private key.
+ */
 export function rcloneVolumes(location: BackupLocation, props: PartProps): Volume[] {
   const secretName = secretOf(location, props);
   return [

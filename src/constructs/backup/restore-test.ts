@@ -9,7 +9,7 @@ import { resourcesSpec } from '../kube/resources.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import type { BackupLocation } from './resolved.js';
 
-/** The directory in which the test server, acting as a replica, stores the dump before it loads it. */
+/** The directory in which the test server stores the dump that it receives as a replica. */
 const DUMP_DIR = '/dump';
 
 /** The disposable server of a restore test. It has the image and the configuration of the topology's servers. */
@@ -31,7 +31,7 @@ export interface RestoreTestProps extends BackupPodProps {
 
 /**
  * Returns the template of a pod that restores a backup into a disposable server. The pod has no password. It contacts
- * the topology only to ask the agents for the ID of the installation whose backups it should test.
+ * the topology only to ask the agents for the ID of the current installation, which selects the backups to test.
  */
 export function restoreTestTemplate(props: RestoreTestProps, location: BackupLocation): PodTemplate {
   const { server, servers = [] } = props;

@@ -8,7 +8,8 @@ const BASE_BYTES = 64 * MIB;
 /** The memory for the buffers of the relay, the gateway's proxy in front of the server in the `durable` profile. */
 const RELAY_BYTES = 64 * MIB;
 /**
- * The memory of one subscribed client with its connection to Sentinel. Measured: 14 KiB, and about 100 KiB with TLS.
+ * The memory that the gateway uses for one subscribed client and that client's connection to Sentinel. Measured: 14
+ * KiB, and about 100 KiB with TLS.
  */
 const CONNECTION_BYTES = { plain: 16 * KIB, tls: 128 * KIB };
 

@@ -53,9 +53,6 @@ export interface ContainerProps {
   readonly volumes: readonly (keyof typeof MOUNTS)[];
 }
 
-/**
- * Returns a container of a server or Sentinel pod, with the restricted security context and the named volume mounts.
- */
 export function container({ name, image, command, env, resources, volumes }: ContainerProps): ContainerSpec {
   return {
     name,
@@ -69,7 +66,6 @@ export function container({ name, image, command, env, resources, volumes }: Con
   };
 }
 
-/** Converts a record to a list of environment variables. */
 export function variables(values: Readonly<Record<string, string | number>>): EnvVar[] {
   return Object.entries(values).map(([name, value]) => ({ name, value: String(value) }));
 }

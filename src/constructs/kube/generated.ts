@@ -17,13 +17,13 @@ const KINDS = {
 } as const;
 
 /**
- * The fields that the generated classes would drop, as they are for Kubernetes 1.27. They are patched into the rendered
- * manifest.
+ * The fields that the generated classes would drop, because the classes describe Kubernetes 1.27. These fields are
+ * patched into the rendered manifest.
  */
 const PATCHED_FIELDS = [
   // Native sidecars are enabled by default since Kubernetes 1.29.
   /\.initContainers\.\d+\.restartPolicy$/,
-  // The API server adds both fields, so GitOps tools report a permanent difference without them.
+  // The API server adds both fields, so GitOps tools report a permanent difference if the manifest omits them.
   /\.volumeClaimTemplates\.\d+\.(apiVersion|kind)$/,
 ];
 
@@ -79,8 +79,8 @@ export function isBuiltIn(kind: string): kind is BuiltInKind {
 }
 
 /**
- * Marks an object so that it is copied into the manifest unchanged. An object from the user then bypasses the generated
- * classes, and may use fields of any Kubernetes version.
+ * Marks an object so that it is copied into the manifest unchanged. It is meant for objects from the user, which then
+ * bypass the generated classes, and may use fields of any Kubernetes version.
  */
 export function verbatim<T extends object>(value: T): T {
   return { ...value, [VERBATIM]: true };

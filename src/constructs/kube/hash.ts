@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 
 /**
- * The length, in characters, from which a string's digest is cached, so that each bundled program is hashed only once.
+ * The minimum length of a string whose digest is cached, in characters. The cache avoids hashing a bundled program more
+ * than once.
  */
 const LONG_TEXT = 4096;
 const digests = new Map<string, string>();

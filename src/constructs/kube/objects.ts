@@ -199,8 +199,8 @@ export function addObject<K extends keyof Bodies>(
 }
 
 /**
- * Declares each port of a Service as plain TCP. A service mesh then skips protocol detection, which delays connections,
- * and does not retry the agents' HTTP requests.
+ * Declares each port of a Service as plain TCP. A service mesh then neither delays connections to detect their
+ * protocol, nor retries the agents' HTTP requests.
  */
 function withOpaquePorts({ spec }: Bodies['Service']): Bodies['Service'] {
   return { spec: { ...spec, ports: spec?.ports?.map((port) => ({ appProtocol: 'tcp', ...port })) } };
@@ -218,7 +218,6 @@ function protectedFromFlux(metadata: Metadata, { data = {} }: { readonly data?: 
   };
 }
 
-/** Returns the metadata of an object, with the standard labels and the user's labels and annotations. */
 export function metadata(part: PartProps, name: string, component?: Component): Metadata {
   return {
     name,

@@ -87,8 +87,8 @@ export interface PodOptions {
    */
   readonly securityContext?: 'none' | PodUser;
   /**
-   * The time that servers and Sentinels have to shut down, in whole seconds. The minimum is 45 s, which covers a
-   * switchover, lagging replicas and the final write to disk.
+   * The time that servers and Sentinels have to shut down, in whole seconds. The minimum is 45 s, which leaves time to
+   * switch over, to wait for lagging replicas and to write the data to disk.
    * @default Duration.seconds(60)
    */
   readonly terminationGracePeriod?: Duration;

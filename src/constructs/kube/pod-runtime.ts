@@ -39,7 +39,6 @@ export function withRuntime(pod: PodSpec, { programs, shell, nodeDirectory }: Ru
   return mapContainers(withShell, (one) => (one.command?.[0] === 'node' ? withPath(one, nodeDirectory) : one));
 }
 
-/** Returns a pod in which each container and init container is replaced by the result of `change`. */
 export function mapContainers(pod: PodSpec, change: (container: ContainerSpec) => ContainerSpec): PodSpec {
   return { ...pod, initContainers: pod.initContainers?.map(change), containers: pod.containers.map(change) };
 }

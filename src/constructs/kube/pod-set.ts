@@ -13,7 +13,7 @@ import { type TlsSecret, tlsVolume } from './tls-volume.js';
 
 /** A Secret key that a pod mounts. */
 export interface SecretKey extends NamedSecret {
-  /** Whether the pod starts without the Secret or key, so that it can log what is missing. @default false */
+  /** Whether the pod starts without the Secret or key, so that the pod can log what is missing. @default false */
   readonly optional?: boolean;
 }
 
@@ -57,15 +57,15 @@ export interface PodSetProps extends PartProps {
   readonly container: ContainerSpec;
   /** The native sidecars. They start in this order before the main container, and stop in reverse order after it. */
   readonly sidecars: readonly ContainerSpec[];
-  /** Additional regular containers. The main container starts even if they do not. @default - none */
+  /** Additional regular containers. The main container starts even if these fail to start. @default - none */
   readonly extraContainers?: readonly ContainerSpec[];
-  /** The volumes that only the `extraContainers` containers need. @default - none */
+  /** The volumes that only the `extraContainers` need. @default - none */
   readonly extraVolumes?: readonly Volume[];
 }
 
 /**
- * A StatefulSet and its PodDisruptionBudget. Only one pod at a time is stopped voluntarily, and the pods are spread
- * across nodes and zones.
+ * A StatefulSet and its PodDisruptionBudget. Rolling updates and node drains stop only one pod at a time, and the pods
+ * are spread across nodes and zones.
  */
 export class PodSet extends Construct {
   constructor(scope: Construct, id: string, props: PodSetProps) {
@@ -144,8 +144,8 @@ export function secretVolume(name: string, secret: SecretKey | undefined, { pod 
 }
 
 /**
- * Returns a volume with one password file per user, and an in-memory volume that only the agent mounts. A missing key
- * does not stop the pod from starting: the agent logs it, and rejects logins as that user.
+ * Returns a volume with one password file per user, and an in-memory volume that only the agent mounts. If a user's
+ * Secret key is missing, the pod still starts. The agent logs the missing key, and rejects logins as that user.
  */
 function usersVolume({ secrets: { users = {} }, pod }: PodSetProps): Volume[] {
   const items = new Map<string, { key: string; path: string }[]>();

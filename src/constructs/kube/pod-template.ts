@@ -31,8 +31,8 @@ export interface PodTemplateProps extends PartProps {
   /** The spreading of the component's pods across nodes and zones. @default - no spreading */
   readonly spread?: SpreadOptions;
   /**
-   * Whether the spreading counts only pods of the same Deployment revision. Otherwise, a new pod could wait forever for
-   * a node that has no old pod.
+   * Whether the spreading counts only pods of the same Deployment revision. If old pods counted too, a rolling update
+   * could wait forever for a node without an old pod.
    * @default false
    */
   readonly spreadByRevision?: boolean;
@@ -89,7 +89,8 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
   const spreadConstraint = (topologyKey: string, choice: Spread) => ({
     maxSkew: 1,
     topologyKey,
-    // Unless spreading is required, the pods must also be schedulable in a cluster with one zone or none.
+    // Unless spreading is required, the pods must also be schedulable in a cluster with only one zone, or without
+    // zones.
     whenUnsatisfiable: choice === Spread.REQUIRED ? ('DoNotSchedule' as const) : ('ScheduleAnyway' as const),
     labelSelector: { matchLabels },
     // A lost node is tainted, and must not count as a place to spread pods to.
@@ -113,8 +114,8 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
 const RESTRICTED_POD = { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } } as const;
 
 /**
- * Returns a pod's security context. `OnRootMismatch` skips volumes that already belong to the group, because changing
- * the owner of every file delays the start of a server with much data.
+ * Returns a pod's security context. With `OnRootMismatch`, the kubelet changes the group of a volume's files only if
+ * the volume does not belong to `fsGroup` yet. Doing that at every start would delay a server with much data.
  */
 function securityContext(user: number, choice: PodOptions['securityContext'] = {}): PodSpec['securityContext'] {
   if (choice === 'none') return RESTRICTED_POD;

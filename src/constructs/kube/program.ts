@@ -5,8 +5,8 @@ import type { Volume } from './pod.js';
 
 /**
  * The maximum size of the program text in one ConfigMap, in bytes of JSON. `kubectl apply` copies each object into an
- * annotation, and the API server accepts 256 KiB of annotations. The remainder is for scripts and for the user's own
- * labels and annotations.
+ * annotation, and the API server accepts 256 KiB of annotations. The difference is reserved for scripts and for the
+ * user's own labels and annotations.
  */
 const MAX_PART_BYTES = 192 * 1024;
 
@@ -72,7 +72,6 @@ export function scriptsFor(part: PartProps, scripts: Readonly<Record<string, str
   return part.runtime?.programs === undefined ? scripts : {};
 }
 
-/** Returns the data of each ConfigMap that holds a part of a program. */
 export function configMapData({ file, text, scripts }: ProgramFiles): Record<string, string>[] {
   const parts = partsByText.get(text) ?? split(text);
   partsByText.set(text, parts);
@@ -107,8 +106,8 @@ function jsonBytes(text: string): number {
 }
 
 /**
- * Returns the source of a script that joins and runs the parts of a program. It contains the program's hash, so
- * `cdkrs diff` can detect a changed program by comparing only this file.
+ * Returns the source of a script that joins and runs the parts of a program. The script contains the program's hash, so
+ * `cdkrs diff` can detect a changed program by comparing only that script.
  */
 function loader(parts: number, hash: string): string {
   return `// Joins and runs the ${parts} parts of program ${hash}, which is too large for one ConfigMap.

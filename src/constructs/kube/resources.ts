@@ -10,7 +10,6 @@ export interface ContainerResources {
   readonly ephemeralStorage?: Size;
 }
 
-/** Converts resources to the `resources` field of a container spec. */
 export function resourcesSpec({ requests, limits, ephemeralStorage }: ContainerResources) {
   const storage = ephemeralStorage && { [EPHEMERAL_STORAGE]: ephemeralStorage.asString() };
   return {

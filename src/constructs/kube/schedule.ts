@@ -26,7 +26,9 @@ const MACROS: Readonly<Record<string, string>> = {
 };
 
 const DAY_SECONDS = 24 * 3600;
-/** The number of years that are searched for the longest gap between runs. They include at least two leap days. */
+/**
+ * The number of years that are searched for the longest gap between runs. The period includes at least two leap days.
+ */
 const YEARS = 9;
 
 /** The schedule of a CronJob, in UTC. It is parsed only to find the longest time between two runs. */

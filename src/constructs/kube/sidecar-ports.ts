@@ -1,7 +1,7 @@
 import type { ContainerSpec, PodSpec, Probe } from './pod.js';
 
 /**
- * Declares the ports of native sidecars on the pod's main container. Before Kubernetes 1.33, a Service's named
+ * Moves the port declarations of native sidecars to the pod's main container. Before Kubernetes 1.33, a Service's named
  * `targetPort` does not match a sidecar's port, so the Service would have no endpoints.
  * @see https://github.com/kubernetes/kubernetes/issues/128850
  */

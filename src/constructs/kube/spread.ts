@@ -1,6 +1,6 @@
 /** The strictness with which pods are spread across nodes or zones. */
 export enum Spread {
-  /** A pod stays pending if it would otherwise share a node, or make the distribution across zones uneven. */
+  /** A pod stays pending instead of sharing a node, or of making the distribution across zones uneven. */
   REQUIRED = 'required',
   /** Pods may share a node or a zone if there are too few nodes or zones, as in a one-node test cluster. */
   PREFERRED = 'preferred',
@@ -9,12 +9,13 @@ export enum Spread {
 /** The spreading of pods across nodes and across zones. */
 export interface SpreadOptions {
   /**
-   * Whether running pods of the same kind, such as servers, on different nodes is required or only preferred.
+   * Whether pods of the same kind, such as servers, must run on different nodes, or whether that is only preferred.
    * @default Spread.REQUIRED
    */
   readonly nodes: Spread;
   /**
-   * Whether spreading pods of the same kind, such as servers, evenly across zones is required or only preferred.
+   * Whether pods of the same kind, such as servers, must be spread evenly across zones, or whether that is only
+   * preferred.
    * @default Spread.PREFERRED
    */
   readonly zones: Spread;

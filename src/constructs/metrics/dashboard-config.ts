@@ -8,7 +8,8 @@ import type { MonitoredTopology } from './monitored-topology.js';
 /** Options for the ConfigMap with the Grafana dashboard. */
 export interface DashboardOptions {
   /**
-   * Labels for the dashboard's ConfigMap. They are added to the default label, and can override it.
+   * Labels for the dashboard's ConfigMap. They are merged with the default label `grafana_dashboard`, and can override
+   * its value.
    * @default { grafana_dashboard: '1' }
    */
   readonly labels?: Labels;
@@ -26,7 +27,6 @@ export interface DashboardConfigProps extends PartProps {
 /** The label by which Grafana's sidecar discovers dashboards. */
 export const GRAFANA_LABEL = { grafana_dashboard: '1' };
 
-/** The ConfigMap with the Grafana dashboard. */
 export class DashboardConfig extends Construct {
   constructor(scope: Construct, id: string, props: DashboardConfigProps) {
     super(scope, id);

@@ -8,14 +8,14 @@ import { TLS_FILES } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';
 
 /**
- * The exporter's port. Only metrics collectors may connect, because the exporter reports the size of any key that a
- * request names.
+ * The exporter's port. Only metrics collectors may connect, because a request can ask the exporter for the size of any
+ * key.
  */
 export const EXPORTER_LISTENERS: readonly Listener[] = [{ port: EXPORTER_PORT, audience: ['metrics'] }];
 
 /**
- * Returns the URL at which the exporter reaches the server or Sentinel in its pod. The URL is also the key in the
- * password file. With TLS, the certificate includes this address.
+ * Returns the URL at which the exporter reaches the server or Sentinel in its pod. The exporter also looks up the
+ * password by this URL in its password file. The TLS certificate includes 127.0.0.1.
  */
 export function exporterTarget(port: number, tls: boolean): string {
   return `${tls ? 'rediss' : 'redis'}://127.0.0.1:${port}`;
@@ -42,7 +42,7 @@ export interface ExporterProps extends Omit<ExporterContainerOptions, 'sentinels
   readonly withUser: boolean;
 }
 
-/** Returns the exporter's container, and the volume in which the agent writes its passwords. */
+/** Returns the exporter's container, and the volume in which the agent writes the exporter's passwords. */
 export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraContainers' | 'extraVolumes'> {
   const passwords: Volume = { name: VOLUMES.exporter, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } };
   return { extraContainers: [exporterContainer(props)], extraVolumes: props.withPassword ? [passwords] : [] };
@@ -52,13 +52,13 @@ export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraCon
  * Returns the redis_exporter container for the server or Sentinel in its pod.
  *
  * It is a regular container instead of a native sidecar, so that the server starts even if the exporter's image cannot
- * be pulled. It has no probes, so it is ready whenever it runs. While it is down, the pod is not ready, but the per-pod
- * Services still route to it.
+ * be pulled. It has no probes, so it is ready whenever it runs. While the exporter is down, the pod is not ready, but
+ * the pod's own Service still routes to the pod.
  *
- * Passwords come from a file. Arguments and environment variables are visible to anyone who can read pods, and cannot
- * change after the start. The file maps addresses to passwords, so it cannot be a mounted Secret. The agent writes the
- * file, and makes the exporter reload it after a change. The exporter sends a password only to an address in that file,
- * even if a scrape names another target.
+ * Passwords come from a file, because arguments and environment variables are visible to anyone who can read pods, and
+ * cannot change after the start. The file maps addresses to passwords, so it cannot be a mounted Secret. The agent
+ * writes the file, and makes the exporter reload it after a change. The exporter sends a password only to an address in
+ * that file, even if a scrape names another target.
  * @see https://github.com/oliver006/redis_exporter/blob/master/README.md
  */
 function exporterContainer(props: ExporterProps): ContainerSpec {
@@ -71,12 +71,12 @@ function exporterContainer(props: ExporterProps): ContainerSpec {
     // The exporter's user may not run CONFIG GET, which would reveal passwords.
     ...(withUser ? ['-redis.user=exporter', '-config-command=-'] : []),
     `-web.listen-address=:${EXPORTER_PORT}`,
-    // This is shorter than Prometheus' scrape timeout of 10 s, so that a hung server is reported instead of failing the
-    // scrape.
+    // This is shorter than Prometheus' scrape timeout of 10 s, so that the exporter reports a hung server before the
+    // scrape times out.
     '-connection-timeout=5s',
     // A scrape may name keys to inspect. It may see their sizes, but not their values.
     '-disable-exporting-key-values',
-    // The exporter has only one target.
+    // Without a Sentinel to scrape, the exporter has only one target, and needs no `/scrape` endpoint.
     ...(withSentinel ? [] : ['-disable-scrape-endpoint']),
   ];
   const base = container({ name: EXPORTER, image, command, env: [], resources, volumes: tls ? ['tls'] : [] });

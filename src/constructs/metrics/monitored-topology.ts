@@ -60,7 +60,6 @@ export function selectorOf(
   return `{${[...(isAny ? ['topology!=""'] : []), ...pairs].join(', ')}}`;
 }
 
-/** Builds PromQL selectors for a topology's metrics. */
 export class SeriesSelectors {
   constructor(
     private readonly monitored: MonitoredTopology,

@@ -31,8 +31,8 @@ export interface MonitorsProps extends PartProps {
 }
 
 /**
- * A PodMonitor or ServiceMonitor for each component. A ServiceMonitor gets its own headless Service. That Service
- * includes pods that are not ready, whose metrics matter most.
+ * A PodMonitor or ServiceMonitor for each component. A ServiceMonitor gets its own headless Service. That Service also
+ * includes pods that are not ready, because their metrics matter most.
  *
  * Every series gets two labels in addition to `namespace` and `pod`. `topology` distinguishes the topologies in a
  * namespace, and `endpoint` distinguishes two URL paths on the same port.
@@ -77,7 +77,6 @@ export class Monitors extends Construct {
  */
 const METRICS_LABEL = 'redis-sentinel.cdk8s.io/metrics';
 
-/** Returns the Service ports for these endpoints, without duplicates. */
 function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {
   const ports = new Map(endpoints.map(({ port, number }) => [port, number]));
   return [...ports].map(([name, port]) => ({ name, port, targetPort: name }));

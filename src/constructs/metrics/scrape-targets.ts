@@ -14,7 +14,7 @@ import { exporterTarget } from './exporter-container.js';
 export interface ScrapeEndpoint {
   /**
    * The process that the metrics describe, such as `agent` or `redis`. It becomes the label `endpoint`, which
-   * distinguishes two URL paths on the same port.
+   * distinguishes the series of two URL paths on the same port.
    */
   readonly of: string;
   /** The name of the container's port. */
@@ -38,7 +38,6 @@ export interface ScrapeTarget {
 const AGENT_ENDPOINT: ScrapeEndpoint = { of: 'agent', port: 'agent', number: AGENT_PORT, path: '/metrics' };
 const GATEWAY_ENDPOINT: ScrapeEndpoint = { of: 'gateway', port: 'gateway', number: GATEWAY_PORT, path: '/metrics' };
 
-/** The metrics of the proxies. */
 export const PROXY_TARGET: ScrapeTarget = {
   component: 'proxy',
   endpoints: [{ of: 'haproxy', port: 'status', number: PROXY_STATUS_PORT, path: '/metrics' }],
@@ -60,7 +59,7 @@ const EXPORTER_ENDPOINT = { port: EXPORTER, number: EXPORTER_PORT };
 const SERVER_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'redis', path: '/metrics' };
 /** The metrics of a Sentinel that runs in its own pod, with its own exporter. */
 const SENTINEL_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'sentinel', path: '/metrics' };
-/** Returns the endpoint of a Sentinel in a server's pod. The server's exporter scrapes it. */
+/** Returns the endpoint of a Sentinel in a server's pod. The server's exporter scrapes that Sentinel. */
 function colocatedSentinelEndpoint({ sentinelPort, tls }: MembersProps): ScrapeEndpoint {
   return {
     ...EXPORTER_ENDPOINT,
@@ -80,7 +79,6 @@ export interface MembersProps {
   readonly hasGateway: boolean;
 }
 
-/** Returns the endpoints of the server and Sentinel pods. */
 export function memberTargets(props: MembersProps): ScrapeTarget[] {
   const { hasSeparateSentinels, exporter, hasGateway } = props;
   const serverEndpoints = exporter ? [SERVER_ENDPOINT] : [];

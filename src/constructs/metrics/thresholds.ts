@@ -7,8 +7,8 @@ const THRESHOLD_METRIC = 'redis_sentinel:threshold';
 const BY_TOPOLOGY = '(namespace, topology)';
 
 /**
- * The functions that return each setting that an alert depends on. A function returns undefined if its alert does not
- * apply to the topology.
+ * For each setting that an alert depends on, a function that returns the topology's value. The function returns
+ * undefined if the alert does not apply to the topology.
  */
 const THRESHOLDS = {
   servers: ({ servers }) => servers,

@@ -9,7 +9,7 @@ export interface ExternalRedisOptions {
    * @default - there is no password
    */
   readonly password?: { readonly secret: NameOrResource } & SecretKeyOptions;
-  /** The ACL user to log in as. It needs all permissions. @default - the `default` user */
+  /** The ACL user to log in as. The user needs all permissions. @default - the `default` user */
   readonly user?: string;
   /** Connects with TLS. @default - no TLS */
   readonly tls?: ExternalTlsOptions;
@@ -19,7 +19,7 @@ export interface ExternalRedisOptions {
 export interface ExternalSentinelOptions extends ExternalRedisOptions {
   /** The master name that the external Sentinels use. @default mymaster */
   readonly masterName?: string;
-  /** Whether the Sentinels require the servers' password too. @default true */
+  /** Whether the external Sentinels require the same password as the external servers. @default true */
   readonly sentinelPassword?: boolean;
 }
 

@@ -26,8 +26,8 @@ const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
 const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
 
 /**
- * The directory of the Unix socket on which the program accepts commands. Only the program's container mounts it, so
- * other containers cannot send commands.
+ * The directory of the Unix socket on which the program accepts commands. Only the program's container mounts this
+ * directory, so other containers cannot send commands.
  */
 const SOCKET_DIR = '/run/mover';
 
@@ -82,7 +82,7 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
 
 /**
  * Returns the labels that the pod needs if the external Redis is another topology. That topology's NetworkPolicy admits
- * only pods with its client label.
+ * only pods that have the topology's client label.
  */
 function labelsFor({ server, sentinels }: ExternalRedis): Labels {
   const topologies = [server ?? [], sentinels].flat().flatMap((host) => topologyOfService(host) ?? []);
@@ -160,10 +160,6 @@ function volumesOf(props: FeederProps, config: readonly string[]): Volume[] {
   ];
 }
 
-/**
- * Returns the volume with the TLS files for the external Redis. It contains only the Secret keys that are listed in
- * `tls.keys`.
- */
 function externalTls({ external: { tls }, pod }: FeederProps): Volume[] {
   if (!tls) return [];
   const files = Object.keys(TLS_FILES) as TlsFile[];

@@ -6,14 +6,17 @@ import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 
-/** The settings with which a migration (mover), standby (bridge) or backup pod connects to its own topology. */
+/**
+ * The settings that a pod needs to connect to its own topology. The migration (mover), bridge and backup pods use them.
+ */
 export interface TopologySide {
   /** The `host:port` of each Sentinel. With TLS, the names are fully qualified and may contain `$(NAMESPACE)`. */
   readonly sentinelAddresses: readonly string[];
   /** The host name of each server and its agent, by ordinal. @default - the pod only needs the Sentinels */
   readonly servers?: readonly string[];
   /**
-   * Whether the pod loads data by acting as the master of server 0. It then needs the certificate's private key.
+   * Whether the pod loads data by acting as the master of server 0. With TLS, such a pod also needs the certificate's
+   * private key.
    * @default false
    */
   readonly isFeeder?: boolean;
@@ -27,7 +30,6 @@ export interface TopologySide {
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** Adds a prefix to the name of each variable. */
 export function prefixed(prefix: string, variables: Variables): Variables {
   return Object.fromEntries(Object.entries(variables).map(([name, value]) => [`${prefix}${name}`, value]));
 }

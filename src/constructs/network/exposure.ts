@@ -22,8 +22,8 @@ export interface Listener {
 
 /**
  * A destination that a pod may connect to, or a custom egress rule.
- * - `members`, `as-feeder`, `as-client`, `as-proxy`: the server and Sentinel ports that are open to the `Audience`
- *   `members`, `feeders`, `clients` or `proxies`, respectively.
+ * - `members`, `as-feeder`, `as-client`, `as-proxy`: the ports of the server and Sentinel pods that accept connections
+ *   from one `Audience`. In the same order, these are `members`, `feeders`, `clients` and `proxies`.
  * - `feeders`: the replication port of the mover, bridge and restore pods.
  * - `dns`: the DNS servers.
  * - `api`: the Kubernetes API server.

@@ -47,8 +47,8 @@ export interface OpenNetworkOptions {
 /** Options for a network that is restricted to selected clients. */
 export interface ClientNetworkOptions extends OpenNetworkOptions {
   /**
-   * Additional namespaces from which clients may connect. Their pods still need the topology's client label, which
-   * `bind()` sets.
+   * Additional namespaces from which clients may connect. Client pods in those namespaces still need the topology's
+   * client label, which `bind()` sets.
    * @default - only the topology's namespace
    */
   readonly namespaces?: readonly string[];
@@ -68,8 +68,8 @@ export interface ClientNetworkOptions extends OpenNetworkOptions {
  */
 export class Network {
   /**
-   * Allows pods that have the topology's client label, and are in the topology's namespace or in `namespaces`. `bind()`
-   * sets that label.
+   * Allows connections from pods that have the topology's client label, which `bind()` sets. The pods must be in the
+   * topology's namespace or in one of `namespaces`.
    */
   static clients(props: ClientNetworkOptions = {}): Network {
     return new Network('clients', props);

@@ -27,7 +27,8 @@ export interface TopologyNetworkPolicyProps extends PartProps {
   /** Whether the topology has proxy pods. @default false */
   readonly hasProxies?: boolean;
   /**
-   * Whether the pods of the audience `feeders` need access, such as those for migrations, backups and restores.
+   * Whether the policy admits the pods that copy data in or out (the audience `feeders`), such as for migrations,
+   * backups and restores.
    * @default false
    */
   readonly hasFeeders?: boolean;
@@ -39,8 +40,8 @@ export interface TopologyNetworkPolicyProps extends PartProps {
 }
 
 /**
- * The DNS ports. A NetworkPolicy applies to the DNS pod's port instead of the Service's port, and the pod's port is
- * 5353 on OpenShift.
+ * The DNS ports. 5353 is the port of the DNS pods on OpenShift. It is listed because a NetworkPolicy matches the pod's
+ * port, not the Service's port.
  */
 const DNS: readonly NetworkPort[] = [53, 5353].flatMap((port) => [
   { protocol: 'UDP', port },
@@ -51,8 +52,8 @@ const DNS: readonly NetworkPort[] = [53, 5353].flatMap((port) => [
 const API: readonly NetworkPort[] = [443, 6443].map((port) => ({ protocol: 'TCP', port }));
 
 /**
- * A NetworkPolicy for some of a topology's pods, computed from the ports that they listen on and the destinations that
- * they need. The kubelet's probes come from the node, which a policy never blocks.
+ * A NetworkPolicy for some of a topology's pods, computed from those pods' listening ports and destinations. The
+ * kubelet's probes come from the node, which a policy never blocks.
  *
  * The rules select pods even though connections go to Services, because a policy applies after the Service's address
  * has been translated. The verification Job connects like any client, so it also detects a policy that blocks clients.
@@ -64,7 +65,7 @@ export class TopologyNetworkPolicy extends Construct {
     const spec: NetworkPolicySpec = {
       podSelector: podsOf(props.topology, props.components),
       policyTypes: ['Ingress', 'Egress'],
-      // The API server drops an empty list, so every server-side apply would change the object.
+      // An empty list is omitted. The API server would drop it, so every server-side apply would count as a change.
       ...(allowed.length > 0 && { ingress: allowed }),
       egress: [...props.reaches.map((reach) => egress(props, reach)), ...props.network.egress],
     };
@@ -145,7 +146,6 @@ function dnsServers(dns: DnsServers): readonly NetworkPeer[] | undefined {
   return [{ namespaceSelector: {}, podSelector: { matchLabels: { 'k8s-app': 'kube-dns' } } }];
 }
 
-/** Selects the topology's server and Sentinel pods. */
 function members(topology: string): LabelSelector {
   return podsOf(topology, ['server', 'sentinel']);
 }
@@ -167,7 +167,6 @@ function collectors({ namespaces = [], from = [] }: MetricsNetworkOptions): Netw
   return [...(namespaces.length > 0 ? [{ namespaceSelector: named(namespaces) }] : []), ...from];
 }
 
-/** Selects namespaces by the name label that Kubernetes sets on each. */
 function named(namespaces: readonly string[]): LabelSelector {
   return { matchExpressions: [{ key: 'kubernetes.io/metadata.name', operator: 'In', values: namespaces }] };
 }

@@ -61,7 +61,6 @@ function withSpace(typed: string): string | undefined {
   return key === undefined ? undefined : `Add a space after the colon: '${key}: ${value}'.`;
 }
 
-/** Reads the known keys of a mapping, and reports missing and unknown keys. */
 function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown>>, at: ReadContext, example: string) {
   const values: Record<string, unknown> = {};
   const tooShallow = keysOfEmptyMappings(entries, input);
@@ -85,8 +84,8 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
 }
 
 /**
- * Finds keys that are indented too little. Such a key is unknown at its level, follows a key without a value, and would
- * be valid below that key. Returns a map from each misplaced key to its intended parent.
+ * Finds keys that are indented too little. Such a key is unknown at its own level, but would be valid as a child of an
+ * earlier key that has no value. Returns a map from each misplaced key to its intended parent.
  */
 function keysOfEmptyMappings(
   entries: AnyEntries,
@@ -172,8 +171,8 @@ export interface Alternatives<T> extends ValueKind<T> {
   readonly alternatives: readonly string[];
   readonly entries: AnyEntries;
   /**
-   * Parses the input like `read`. `keywords` lists the keywords that are allowed instead of a mapping, for the error
-   * message.
+   * Parses the input like `read`. `keywords` is only used in the error message, and lists the words that are allowed
+   * instead of a mapping.
    */
   choose(input: unknown, at: ReadContext, keywords: readonly string[]): T | undefined;
 }

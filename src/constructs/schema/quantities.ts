@@ -9,8 +9,8 @@ const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
 };
 
 /**
- * The smallest duration without a unit for which the error message suggests milliseconds. A number this large is
- * unlikely to mean seconds.
+ * If a duration has no unit and is at least this number, the error message suggests milliseconds. A number this large
+ * is unlikely to mean seconds.
  */
 const MIN_MILLISECONDS = 100;
 
@@ -28,7 +28,6 @@ export function duration(example: string): ValueKind<Duration> {
   };
 }
 
-/** Returns the error message for a duration without a unit. */
 function missingUnitMessage(input: number, example: string): string {
   const must = `must have a unit, such as ${example}, got the bare number ${input}`;
   if (!Number.isSafeInteger(input) || input < MIN_MILLISECONDS) return must;

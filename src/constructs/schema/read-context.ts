@@ -74,7 +74,7 @@ export class ReadContext {
     this.errors.push({ path: this.path, isInKey: true, message });
   }
 
-  /** Returns the result of `read`, or undefined if it recorded an error. */
+  /** Returns the result of `read`, or undefined if `read` recorded an error. */
   valid<T>(read: () => T | undefined): T | undefined {
     const before = this.errors.length;
     const value = read();

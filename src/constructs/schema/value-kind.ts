@@ -12,11 +12,10 @@ export interface ValueKind<T> {
   readonly example: string;
   readonly required?: true;
   schema(): JsonSchema;
-  /** Parses the input. If it is invalid, records the errors in `at`. */
+  /** Parses the input. If the input is invalid, records the errors in `at`. */
   read(input: unknown, at: ReadContext): T | undefined;
 }
 
-/** Marks a key that must be present in its mapping. */
 export function required<T>(kind: ValueKind<T>): ValueKind<T> {
   return { ...kind, required: true };
 }
@@ -38,7 +37,6 @@ export function mapped<W extends ValueKind<unknown>, U>(
   };
 }
 
-/** Describes an input value briefly, for an error message. */
 export function describeValue(input: unknown): string {
   if (input === null || input === undefined) return 'nothing';
   if (Array.isArray(input)) return 'a list';
@@ -53,7 +51,6 @@ export function anyOf(allowed: readonly string[]): string {
   return allowed.length < 2 ? allowed.join('') : `${allowed.slice(0, -1).join(', ')} or ${allowed.at(-1)}`;
 }
 
-/** Whether the input is a YAML mapping, and not a list or a scalar. */
 export function isMapping(input: unknown): input is Readonly<Record<string, unknown>> {
   return typeof input === 'object' && input !== null && !Array.isArray(input);
 }

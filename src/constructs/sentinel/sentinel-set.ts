@@ -11,8 +11,8 @@ import { exporterParts } from '../metrics/exporter-container.js';
 /**
  * The StatefulSet of Sentinels that run in their own pods, each with an agent.
  *
- * A Sentinel stores its vote and the current master on its volume. Without a volume, a recreated pod queries the other
- * Sentinels.
+ * A Sentinel stores its vote and the current master on its volume. Without a volume, a recreated pod asks the other
+ * Sentinels for the master.
  */
 export class SentinelSet extends Construct {
   constructor(scope: Construct, id: string, props: MemberSetProps) {

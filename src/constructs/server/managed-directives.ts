@@ -1,8 +1,8 @@
 import type { EngineKind } from '../../contract/engine/engine.js';
 
 /**
- * The directives that `redisConfig` may not set, each with the reason or the alternative. The agent manages them,
- * another prop sets them, or a different value would break the topology's guarantees.
+ * The directives that `redisConfig` may not set, each with the reason or the alternative. A directive is listed if the
+ * agent manages it, if another prop sets it, or if a different value would break the topology's guarantees.
  */
 const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   bind: "Use 'network' to restrict who can connect.",
@@ -103,8 +103,8 @@ const FIXED_VALUES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the directives for certificate files and client authentication. The user may still configure ciphers and
- * sessions.
+ * Returns the TLS directives that `redisConfig` may not set, such as those for certificate files and client
+ * authentication. The user may still configure ciphers and sessions.
  */
 function tlsDirectives(): Record<string, string> {
   const names = [
@@ -150,8 +150,8 @@ export function whyManaged(directive: string): string | undefined {
 }
 
 /**
- * Whether `redisConfig` sets a directive that the topology manages to the same value that the topology uses. This is
- * allowed, so that users need not remove the directive from an existing configuration.
+ * Whether `value` equals the value that the topology itself sets for a managed directive. Such a repetition in
+ * `redisConfig` is allowed, so that users need not remove the directive from an existing configuration.
  * @param chosen the directives that other props set, with their values
  */
 export function repeatsFixedValue(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {

@@ -5,9 +5,9 @@ const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
 /**
- * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The fixed reserve covers the
- * empty process and the writes during a fork, which do not shrink with the limit. Check a change to either constant
- * with `npm run bench:memory`.
+ * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The reserve is fixed,
+ * because an empty process and the writes during a fork need memory even if the limit is small. Check a change to
+ * either constant with `npm run bench:memory`.
  */
 const MAXMEMORY_SHARE = 0.76;
 const MAXMEMORY_RESERVE = 28 * MIB;
@@ -16,30 +16,37 @@ const MAXMEMORY_RESERVE = 28 * MIB;
  * for data, and a full sync of little data is cheap.
  */
 const BACKLOG_SHARE = 1 / 32;
-/** A backlog size, in bytes, that lets a replica avoid a full sync after a minute's absence at 1 MiB/s of writes. */
+/**
+ * An ample replication backlog, in bytes. At 1 MiB/s of writes, a replica can be gone for a minute without needing a
+ * full sync.
+ */
 const AMPLE_BACKLOG = 64 * MIB;
 /**
  * The minimum default backlog, as a fraction of the memory limit. It lets the backlog of a large server grow beyond
  * `AMPLE_BACKLOG`, because a full sync of much data is expensive.
  */
 const MIN_BACKLOG_SHARE = 0.01;
-/** The largest backlog, as a fraction of `maxmemory`. It is half of the 90% that remain after `MIN_CLIENTS_SHARE`. */
+/**
+ * The largest backlog, as a fraction of `maxmemory`. It is half of the 90% that client buffers (`MIN_CLIENTS_SHARE`)
+ * leave free.
+ */
 const MAX_BACKLOG_SHARE = 0.45;
 /**
- * The smallest `maxmemory` that a user may set, in bytes. With it, the client buffers have room for about 600 clients
- * that reconnect at once.
+ * The smallest `maxmemory` that a user may set, in bytes. At this size, the client buffers have room for about 600
+ * clients that reconnect at once.
  */
 const MIN_MAXMEMORY = 64 * MIB;
 /**
- * The fraction of the memory limit that must stay free for a fork. `maxmemory` must leave the same fraction free a
- * second time, for the replicas' buffers. With less, a full sync or AOF rewrite would exceed the limit.
+ * The fraction of the memory limit that must stay free for a fork. The largest allowed `maxmemory` leaves twice this
+ * fraction free: once for the fork, and once for the replicas' buffers. With less free memory, a full sync or AOF
+ * rewrite would exceed the limit.
  */
 const MIN_FORK_SHARE = 0.05;
 /** The minimum budget for client buffers, as a fraction of `maxmemory`. */
 const MIN_CLIENTS_SHARE = 0.1;
 /**
- * The maximum budget for client buffers, as a fraction of `maxmemory`. A small server uses up to this fraction, so that
- * `MIN_CLIENTS` clients can reconnect at once.
+ * The maximum budget for client buffers, as a fraction of `maxmemory`. It applies if the buffers of `MIN_CLIENTS`
+ * reconnecting clients would need a larger fraction, as on a small server.
  */
 const MAX_CLIENTS_SHARE = 0.35;
 const MIN_CLIENTS = 2000;
@@ -48,8 +55,8 @@ const DEFAULT_MAX_CLIENTS = 10_000;
 /** Redis' default for `proto-max-bulk-len`. */
 const DEFAULT_MAX_VALUE = 512 * MIB;
 /**
- * The size limit of a Redis value, as a fraction of the size limit of a client's unread replies. The allocator rounds
- * sizes up by at most a quarter.
+ * The ratio of the largest allowed Redis value to the limit on one client's unread replies. It is below 1, because the
+ * allocator can round a value's size up by a quarter.
  */
 const VALUE_SHARE = 0.8;
 /**
@@ -58,19 +65,19 @@ const VALUE_SHARE = 0.8;
  */
 const NEW_CLIENT_BYTES = 38 * KIB;
 /**
- * The memory of an established client with short commands and replies. Before Redis 8.0, such a client keeps one of its
- * two initial 16 KiB buffers.
+ * The memory of an established client with short commands and replies. Before Redis 8.0, a client needs more, because
+ * it keeps one of its two initial 16 KiB buffers.
  */
 const CLIENT_BYTES = 2.5 * KIB;
 const CLIENT_BYTES_BEFORE_8 = 23 * KIB;
 /**
- * The fraction of the memory limit for buffering writes that arrive during a full sync. If they need more, the sync is
- * aborted, so that the master does not run out of memory.
+ * The fraction of the memory limit for buffering writes that arrive during a full sync. If the writes exceed the
+ * buffer, the sync is aborted, so that the master does not run out of memory.
  */
 const REPLICAS_SHARE = 0.2;
 /**
- * The desired buffer for writes during a full sync, in bytes: about 30 s of writes at 2 MiB/s. A small server uses up
- * to `MAX_REPLICAS_SHARE` of its memory limit to get close to this size.
+ * The desired buffer for writes during a full sync, in bytes: about 30 s of writes at 2 MiB/s. On a small server, the
+ * buffer is limited to `MAX_REPLICAS_SHARE` of the memory limit.
  */
 const AMPLE_REPLICA_BUFFER = 64 * MIB;
 const MAX_REPLICAS_SHARE = 0.25;
@@ -84,7 +91,10 @@ const FRAGMENTATION = 0.05;
 /** `memoryForData` rounds up to a multiple of this size. */
 const MEMORY_STEP = 64 * MIB;
 
-/** The minimum memory limit of a server. With less, the default `maxmemory` would soon fall below `MIN_MAXMEMORY`. */
+/**
+ * The minimum memory limit of a server. With a much lower limit, the default `maxmemory` would fall below
+ * `MIN_MAXMEMORY`.
+ */
 export const MIN_MEMORY = 128 * MIB;
 
 /**
@@ -93,10 +103,11 @@ export const MIN_MEMORY = 128 * MIB;
  *     memory    = maxmemory + replicas + fork + process
  *     maxmemory = data + backlog + clients
  *
- * Redis counts the backlog and client buffers towards `maxmemory`, but not the replicas' buffers beyond the backlog.
+ * Redis counts the backlog and client buffers towards `maxmemory`. It does not count the part of the replicas' buffers
+ * that exceeds the backlog.
  *
- * The server enforces every part except `fork` and `process`. During an AOF rewrite or a full sync, each 4 KiB page
- * that is written to is copied, so writes across a large data set can exceed `fork`.
+ * The server enforces every part except `fork` and `process`. During an AOF rewrite or a full sync, the kernel copies
+ * each 4 KiB page that a write changes, so writes across a large data set can exceed `fork`.
  */
 export interface MemoryBudget {
   readonly memory: number;
@@ -109,12 +120,12 @@ export interface MemoryBudget {
    */
   readonly backlog: number;
   /**
-   * The buffers of all clients except replicas (`maxmemory-clients`). It is sized for all clients reconnecting at once.
-   * Above this limit, Redis disconnects the clients with the largest buffers. Among equals it picks the oldest
-   * connections, which are the Sentinels'.
+   * The buffers of all clients except replicas (`maxmemory-clients`). Above this limit, Redis disconnects the clients
+   * with the largest buffers. If the buffers are equal, it starts with the oldest connections, which are the
+   * Sentinels'. The limit is therefore sized for many clients that reconnect at once.
    */
   readonly clients: number;
-  /** The replicas' output buffers beyond the backlog. */
+  /** The part of the replicas' output buffers that exceeds the backlog. */
   readonly replicas: number;
   /** The reserve for copy-on-write during a fork. */
   readonly fork: number;
@@ -156,8 +167,8 @@ export function memoryForData(data: number, replicationBacklog?: number): number
     return Math.max(data - budget.data, budget.backlog - largestBacklog(budget));
   };
   let memory = MIN_MEMORY;
-  // One more byte of memory makes room for less than one byte of data, so adding the shortfall never overshoots the
-  // smallest sufficient limit.
+  // Each byte of data needs more than one byte of memory, so adding the shortfall never overshoots the smallest
+  // sufficient limit.
   for (let missing = shortfall(memory); missing > 0; missing = shortfall(memory)) {
     memory += Math.ceil(missing / MEMORY_STEP) * MEMORY_STEP;
   }

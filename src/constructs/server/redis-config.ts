@@ -100,8 +100,9 @@ export class RedisConfig {
 
   /**
    * Returns the directives that make the server free memory in a background thread. Otherwise, freeing a key with ten
-   * million members would block the server for 3 s. In the strict profile, the agent would treat that as a hang, and
-   * the next master would have the same key. The memory counts as used until it is freed.
+   * million members would block the server for 3 s. In the strict profile, the agent would treat that as a hang, and a
+   * failover would not help, because the next master has the same key. Redis counts the memory as used until the thread
+   * has freed it.
    */
   private lazyFree(): Directive[] {
     return [
@@ -138,8 +139,8 @@ export class RedisConfig {
   }
 
   /**
-   * The output buffer limit for replicas, which all share one buffer. Redis ignores a limit below the size of the
-   * backlog.
+   * The output buffer limit for replicas, in bytes. All replicas share one buffer. The limit includes the backlog,
+   * because Redis ignores a limit that is smaller than the backlog.
    */
   private get replicaLimit(): number {
     return this.budget.backlog + this.budget.replicas;
@@ -161,8 +162,8 @@ export class RedisConfig {
       // A file that starts with an RDB snapshot loads several times faster.
       ['aof-use-rdb-preamble', 'yes'],
       // The append-only file holds every acknowledged write, so a failed snapshot loses nothing. With Redis' default of
-      // `yes`, it would stop writes on a master, and crash a replica at the next write ("Replica was unable to write
-      // command to disk").
+      // `yes`, a failed snapshot would stop writes on a master, and crash a replica at the next write ("Replica was
+      // unable to write command to disk").
       ...(save.length > 0 ? [['stop-writes-on-bgsave-error', 'no'] as const] : []),
     ];
   }
@@ -175,7 +176,7 @@ export class RedisConfig {
       // Do not wait the default 5 s for more replicas, because a master without a replica cannot fail over.
       ['repl-diskless-sync-delay', 0],
       ...this.fullSync(),
-      // A dead link is detected after 20 s, which is twice the master's ping interval, instead of 60 s.
+      // A dead link is detected after 20 s instead of the default 60 s. That is twice the master's ping interval.
       ['repl-timeout', 20],
       ['replica-serve-stale-data', 'yes'],
       ['min-replicas-to-write', minReplicasToWrite],
@@ -184,14 +185,14 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that give a full sync its own connection. Writes during the sync then go to the replica at
-   * once, which buffers them until the dump is loaded. Otherwise, the master buffers them, and restarts the sync if
-   * they exceed its buffer limit. Under a steady load, that repeats endlessly.
+   * Returns the directives that give a full sync its own connection. The master then sends new writes at once, and the
+   * replica buffers them until the dump is loaded. With only one connection, the master buffers the writes, and
+   * restarts the sync if they exceed its buffer limit. Under a steady load, that repeats endlessly.
    *
    * The writes during a sync may fill the buffers of both the replica and the master. In Redis, the total is
-   * `replica-full-sync-buffer-limit` plus the master's limit. In Valkey, it is twice the master's limit. docs/sizing.md
-   * has the figures. A syncing replica does not fork and has no replicas, so its buffer can use both the `fork` and the
-   * `replicas` part of the memory budget.
+   * `replica-full-sync-buffer-limit` plus the master's limit. In Valkey, the total is twice the master's limit.
+   * docs/sizing.md has the figures. A syncing replica does not fork and has no replicas, so its buffer can use both the
+   * `fork` and the `replicas` part of the memory budget.
    */
   private fullSync(): Directive[] {
     return [

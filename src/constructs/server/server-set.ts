@@ -15,8 +15,8 @@ export interface ServerSetProps extends MemberSetProps {
 /**
  * The StatefulSet of the servers. Each pod has an agent, and a Sentinel unless the Sentinels run in their own pods.
  *
- * The agent and the Sentinel start before the server and stop after it. The agent decides when the server starts and in
- * which role, and the switchover at shutdown needs both the agent and the Sentinel.
+ * The agent and the Sentinel start before the server and stop after it. The start needs the agent, which decides when
+ * the server starts and in which role. The switchover at shutdown needs both the agent and the Sentinel.
  */
 export class ServerSet extends Construct {
   constructor(scope: Construct, id: string, props: ServerSetProps) {

@@ -28,7 +28,6 @@ export class Certificate extends Construct {
   }
 }
 
-/** Returns the Secret that holds a topology's certificate. */
 export function tlsSecretOf(topology: string, { source, keys }: Tls): TlsSecret {
   const name = source.kind === 'secret' && source.name !== undefined ? source.name : new Names(topology).tls;
   return { name, keys };
@@ -36,8 +35,8 @@ export function tlsSecretOf(topology: string, { source, keys }: Tls): TlsSecret 
 
 /**
  * Returns the spec of the one Certificate that all pods share. The pods also use it as their client certificate, for
- * replication and between Sentinels. It omits the Services' IP addresses, which the cluster assigns. A client that
- * connects by IP address must therefore specify the host name to verify.
+ * replication and between Sentinels. The certificate omits the Services' IP addresses, which the cluster assigns. A
+ * client that connects by IP address must therefore specify the host name to verify.
  * @see https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
  */
 function certificateSpec(

@@ -12,7 +12,7 @@ export const TLS_CLIENTS = ['none', 'optional', 'required'] as const;
 
 /**
  * A stage of enabling or disabling TLS on a running topology. Both stages accept TLS and plain text on the same ports.
- * The topology's own components connect in plain text with `accept`, and with TLS with `prefer`.
+ * In the `accept` stage, the topology's own components connect in plain text. In the `prefer` stage, they use TLS.
  * @useDeclaredType
  */
 export type TlsTransition = (typeof TLS_TRANSITIONS)[number];
@@ -28,7 +28,7 @@ export interface TlsOptions {
   readonly clients?: TlsClients;
   /**
    * A temporary stage for enabling or disabling TLS on a running topology. To enable TLS, roll out `accept`, then
-   * `prefer`, then remove this setting. To disable it, reverse the order. Both stages also accept plain-text
+   * `prefer`, then remove this setting. To disable TLS, reverse the order. Both stages also accept plain-text
    * connections.
    * @default - only TLS connections are accepted
    */
@@ -54,7 +54,10 @@ export interface IssuerReference {
 
 /** Options for a certificate that cert-manager issues. */
 export interface CertManagerOptions extends TlsOptions {
-  /** The cert-manager issuer that signs the certificate. It must provide `ca.crt`, which ACME issuers do not. */
+  /**
+   * The cert-manager issuer that signs the certificate. It must write `ca.crt` to the Secret, so ACME issuers do not
+   * work.
+   */
   readonly issuer: IssuerReference;
   /** The lifetime of the certificate. @default - cert-manager's default of 90 days */
   readonly duration?: Duration;
@@ -89,7 +92,10 @@ export class Tls {
     return new Tls({ kind: 'secret', name: nameOf(secret) }, props, props.keys);
   }
 
-  /** Creates a `Certificate` with all DNS names. cert-manager issues it into the Secret `<name>-tls` and renews it. */
+  /**
+   * Creates a `Certificate` with all DNS names of the topology. cert-manager issues it into the Secret `<name>-tls` and
+   * renews it.
+   */
   static certManager({ clients, transition, ...props }: CertManagerOptions): Tls {
     return new Tls({ kind: 'cert-manager', ...props }, { clients, transition });
   }

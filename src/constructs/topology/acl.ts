@@ -6,7 +6,7 @@ import type { Drill } from '../verification/drill.js';
 
 /** The settings that determine the ACL users and their permissions. */
 export interface AclProps {
-  /** @default - applications and the topology use the default user, and only `backup` is added */
+  /** The ACL users for applications. @default - all clients use the default user, and only `backup` is added */
   readonly users?: readonly ApplicationUser[];
   readonly defaultUser: DefaultUser;
   readonly engine: 'redis' | 'valkey';
@@ -24,16 +24,16 @@ export interface AclProps {
   /** Whether the user `backup` is added. @default false */
   readonly isBackedUp?: boolean;
   /**
-   * Whether the ACL user `gateway` is added. The `durable` profile uses it to check that replicas have the data before
-   * a reply is sent.
+   * Whether the ACL user `gateway` is added. In the `durable` profile, the gateway sidecar logs in as this user to
+   * check that replicas have the data before a reply is sent.
    * @default false
    */
   readonly holdsReplies?: boolean;
 }
 
 /**
- * An application's default commands. `FUNCTION` is denied, because all users share the function libraries, so replacing
- * a library would run code as another user. `SCRIPT DEBUG` is denied although it is not in `@dangerous`, because it
+ * An application's default commands. `FUNCTION` is denied, because function libraries are shared: by replacing one, a
+ * user could make other users run its code. `SCRIPT DEBUG` is denied although it is not in `@dangerous`, because it
  * blocks the server or forks it once for each connection.
  */
 const DEFAULT_COMMANDS: readonly string[] = [
@@ -52,8 +52,8 @@ const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
 /**
  * Returns the ACL rules for the servers, one user per line. The agents add the passwords.
  *
- * The default user keeps all permissions even if it is disabled. A server replays its append-only file as that user,
- * and would silently drop every transaction with a command that the user may not run.
+ * The default user keeps all permissions even if it is disabled. A server replays its append-only file as the default
+ * user, and would silently drop every transaction with a denied command.
  */
 export function serverUsers(props: AclProps): string {
   const { users, engine, verification, hasMoverUser, isBackedUp } = props;
@@ -106,7 +106,7 @@ export function serverUsers(props: AclProps): string {
 
 /**
  * Returns the ACL rules for the Sentinels, one user per line. Applications may look up servers and subscribe to events.
- * They may not use `PUBLISH`, because a Sentinel trusts the messages that it receives that way.
+ * They may not use `PUBLISH`, because a Sentinel trusts every message that is published to it.
  */
 export function sentinelUsers(props: AclProps): string {
   const { users, verification, hasMoverUser, isBackedUp } = props;
@@ -146,8 +146,8 @@ export function sentinelUsers(props: AclProps): string {
 }
 
 /**
- * Returns the rules that disable the default user if it is `closed`. Otherwise, the agents give it the topology's
- * password.
+ * Returns the rules that disable the default user if it is `closed`. In the other states, there are no rules, and the
+ * agents give the user the topology's password.
  */
 function defaultUser({ defaultUser: choice }: AclProps): string[] {
   return choice === 'closed' ? ['off', 'resetpass'] : [];

@@ -4,7 +4,7 @@ import { MAX_TOPOLOGY_NAME_LENGTH } from '../../contract/names.js';
 
 /** Derives a topology's name from its construct path, as cdk8s does for any object without a name. */
 export function defaultName(topology: Construct): string {
-  // A temporary object lets the chart choose, so `disableResourceNameHashes` and `generateObjectName()` apply.
+  // A temporary object lets the chart choose the name, so `disableResourceNameHashes` and `generateObjectName()` apply.
   const probe = new ApiObject(topology, 'Resource', { apiVersion: 'apps/v1', kind: 'StatefulSet' });
   const fits = probe.name.length <= MAX_TOPOLOGY_NAME_LENGTH;
   const name = fits ? probe.name : Names.toDnsLabel(probe, { maxLen: MAX_TOPOLOGY_NAME_LENGTH });

@@ -12,7 +12,6 @@ export function serverPods({ name, servers }: TopologySettings): string[] {
   return Array.from({ length: servers }, (_, ordinal) => names.server(ordinal));
 }
 
-/** Returns the names of the pods that run a Sentinel. */
 export function sentinelPods(settings: TopologySettings): string[] {
   if (!settings.hasSeparateSentinels) return serverPods(settings);
   const names = new Names(settings.name);
@@ -37,12 +36,11 @@ export function policyOf(settings: TopologySettings): Policy {
   };
 }
 
-/** Whether a new topology starts read-only, and waits for a migration, a restore or the other site to load its data. */
+/** Whether a new topology starts read-only, and waits for data from a migration, a restore or the other site. */
 export function mayReceive({ migrateFrom, restore, standbyOf }: TopologySettings): boolean {
   return (migrateFrom ?? restore ?? standbyOf) !== undefined;
 }
 
-/** Returns the settings that the agents need. */
 export function agentFacts(settings: TopologySettings): AgentFacts {
   const { auth } = settings;
   return {

@@ -8,7 +8,6 @@ import { bytes, seconds } from './units.js';
 /** The scrape interval in seconds that the alerts assume if none is set. It is Prometheus' default. */
 const DEFAULT_INTERVAL = 60;
 
-/** Returns the settings that the alerts and the dashboard depend on. */
 export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
   const { name, namespace, servers, sentinels, hasSeparateSentinels, metrics, storage, fsync, save, access } = settings;
   return {

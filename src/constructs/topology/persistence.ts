@@ -16,7 +16,7 @@ export interface AppendOnlyOptions {
 export interface VolumeOptions {
   /**
    * The size of each server's volume. It must be at least twice `memory`, because rewriting the append-only file needs
-   * room for the old and the new file. Use the `resize` command to change it later.
+   * room for the old and the new file. Use `cdkrs resize` to change the size later.
    * @default Size.gibibytes(8) - or three times `memory` if that is larger
    */
   readonly size?: Size;
@@ -38,7 +38,7 @@ export interface SnapshotOptions {
   readonly save?: readonly string[];
 }
 
-/** Metadata of the servers' PVCs. Use the `resize` command to change it on a running topology. */
+/** Metadata of the servers' PVCs. Use `cdkrs resize` to change it on a running topology. */
 export interface ClaimOptions {
   /** Additional labels for the PVCs. @default - none */
   readonly labels?: Readonly<Record<string, string>>;
@@ -62,7 +62,7 @@ export interface PersistenceOptions extends VolumeOptions {
    */
   readonly snapshots?: SnapshotOptions;
   /**
-   * Labels and annotations of the PVCs. Kubernetes rejects later changes to them; use the `resize` command.
+   * Labels and annotations of the PVCs. Kubernetes rejects later changes to them; use `cdkrs resize`.
    * @default - none
    */
   readonly claim?: ClaimOptions;
@@ -82,7 +82,7 @@ export interface PersistenceOptions extends VolumeOptions {
 export class Persistence {
   /**
    * No volumes. A restarted server does a full sync from the master, and all data is lost if all servers restart at
-   * once. The strict and durable profiles do not allow this.
+   * once. The strict and durable profiles require volumes.
    */
   static none(): Persistence {
     return new Persistence({}, false);

@@ -10,8 +10,8 @@ import type { Listener } from '../network/exposure.js';
 import type { ProfileProps, ProfileSettings } from './props/profile.js';
 
 /**
- * The ports of a server's Service: one for connections to the master, and one for reads. They differ only in the
- * durable profile.
+ * The ports of a server's Service: one for connections to the master, and one for reads. The two ports are the same,
+ * except in the durable profile.
  */
 export interface ServerPorts {
   readonly master: number;
@@ -51,8 +51,8 @@ const THROUGH_GATEWAY: readonly Listener[] = [
   { port: MEMBER_SENTINEL_PORT, audience: ['members', 'feeders'] },
   { port: RELAY_MASTER_PORT, audience: ['members', 'proxies', 'clients'] },
   { port: RELAY_READ_PORT, audience: ['members', 'proxies', 'clients'] },
-  // In a durable pod, `redis` names the gateway's port for the master's clients. During a rolling update to durable, it
-  // names the server's own port in the old pods.
+  // In the durable profile, the port named `redis` is the gateway's port for the master's clients. During a rolling
+  // update to durable, the name still refers to the server's own port in the old pods.
   { port: 'redis', audience: ['members', 'proxies', 'clients'] },
   { port: SENTINEL_PORT, audience: ['members', 'clients'] },
   // Before a test switchover, the verification Job uses this port to make the gateway send the replies that it is still

@@ -3,7 +3,10 @@ import type { MaxmemoryPolicy } from '../server/redis-config.js';
 
 /** The recovery policy for a server without data, and for a topology whose last master is gone. */
 export interface Recovery {
-  /** What a master does if it has lost its data and finds no other server with data: it stays down, or starts empty. */
+  /**
+   * The behaviour of a master that has lost its data and finds no other server with data: it stays down, or starts
+   * empty.
+   */
   readonly whenEmpty: 'stay-down' | 'start';
   /** The time for which the master searches for data before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
@@ -37,7 +40,7 @@ interface ProfileValues {
 const WAIT_FOR_DATA = Duration.seconds(30);
 /**
  * How long the servers wait for the last master after a full outage. It is longer than a typical node restart, because
- * a server that is promoted instead may lack the last writes.
+ * any other server may lack the last writes if it is promoted.
  */
 const WAIT_FOR_MASTER = Duration.minutes(2);
 
@@ -74,8 +77,8 @@ export class Profile {
 
   /**
    * For data that must not be lost. A write survives any single failure once `WAIT` has confirmed that enough replicas
-   * have it (1 with 3 servers, 2 with 5). An isolated master stops accepting writes before another is elected. If no
-   * server is certain to have every confirmed write, the topology waits for manual intervention.
+   * have it (1 replica with 3 servers, 2 replicas with 5). An isolated master stops accepting writes before another is
+   * elected. If no server is certain to have every confirmed write, the topology waits for manual intervention.
    */
   static readonly STRICT = new Profile({
     name: 'strict',
@@ -96,13 +99,14 @@ export class Profile {
 
   /**
    * Like `STRICT`, but no acknowledged write is lost even if the application never calls `WAIT`. A proxy in each pod
-   * delays every reply until enough replicas (1 with 3 servers, 2 with 5) have the data that the reply depends on. Each
-   * command, including a read, therefore takes one more round trip to a replica.
+   * delays every reply until enough replicas (1 replica with 3 servers, 2 replicas with 5) have the data that the reply
+   * depends on. Each command, including a read, therefore takes one more round trip to a replica.
    */
   static readonly DURABLE = new Profile({ ...Profile.STRICT.values, name: 'durable', holdsReplies: true });
 
   /**
-   * For data that can be recomputed. It has the fastest failover and no volumes, and evicts keys when memory is full.
+   * For data that can be recomputed. This profile has the fastest failover and no volumes, and evicts keys when memory
+   * is full.
    */
   static readonly CACHE = new Profile({
     name: 'cache',

@@ -75,7 +75,8 @@ export class RedisSentinel extends Construct {
   readonly configMapNames: readonly string[];
 
   /**
-   * The StatefulSet of the servers. To patch it or any other part of the topology, pass the part to `ApiObject.of()`.
+   * The StatefulSet of the servers. To patch it, pass it to `ApiObject.of()`. The same works for the topology's other
+   * constructs.
    */
   readonly serverSet: Construct;
   /** The StatefulSet of the Sentinels. Undefined if the Sentinels run in the servers' pods. */
@@ -169,8 +170,8 @@ export class RedisSentinel extends Construct {
    *
    * The container gets the environment variables `REDIS_SENTINELS`, `REDIS_MASTER_NAME` and `REDIS_PASSWORD_FILE`, and
    * mounts the password. A workload's pods also get the client labels. If you pass only a container, add `clientLabels`
-   * to its pod yourself. Call `connections.allowTo()` only if the workload's own egress is already restricted, because
-   * that call blocks all other egress of the workload, including DNS.
+   * to its pod yourself. The method `connections.allowTo()` of cdk8s-plus blocks all other egress of the workload,
+   * including DNS. Call it only if the workload's egress is already restricted.
    *
    * @param target A workload or a container from cdk8s-plus.
    * @throws `Error` if the container or the user does not exist, if the container already uses the prefix, or if the
@@ -200,8 +201,8 @@ export class RedisSentinel extends Construct {
 
   /**
    * Moves the ConfigMaps with the minified programs into another chart, so that cdk8s writes them to a file of their
-   * own. Apply both files. Several topologies can share the chart. Call this after `addVerification()`, which adds a
-   * program.
+   * own. Apply both files. Several topologies can share the chart. If you use `addVerification()`, call it first,
+   * because it adds a program.
    *
    * @throws `Error` if that chart has a namespace and the topology has none.
    *
@@ -225,7 +226,8 @@ export class RedisSentinel extends Construct {
 
   /**
    * Lets cdk8s-plus create a NetworkPolicy for the topology's pods. Do not call it directly.
-   * @throws `Error` with `Network.none()`, because that policy would be the only one and would block replication.
+   * @throws `Error` with `Network.none()`, because the policy from cdk8s-plus would then be the pods' only policy, and
+   * would block replication.
    */
   toPodSelector(): PeerSelector {
     if (this.settings.network.mode === 'none') {
@@ -236,13 +238,13 @@ export class RedisSentinel extends Construct {
     }
     const { podSelector } = this.toNetworkPolicyPeerConfig();
     // Returns a derived object with the selector method. If the topology itself had that method, cdk8s-plus could
-    // isolate its pods by mistake.
+    // isolate the topology's pods by mistake.
     return Object.assign(Object.create(this), { toPodSelectorConfig: () => podSelector });
   }
 
   /**
-   * The ports that clients connect to, in the form in which cdk8s-plus reads the default ports of `allowTo()`. Without
-   * this property, all ports would be opened.
+   * The ports that clients connect to. cdk8s-plus reads this property to find the default ports of `allowTo()`, and
+   * would open all ports without it.
    * @internal
    */
   get containers() {

@@ -5,7 +5,8 @@ export interface SeparateSentinelsOptions {
   /** The number of Sentinels. It must be odd and at least 3. */
   readonly count: number;
   /**
-   * The size of each Sentinel's volume, which holds one small state file. No volume is created without persistence.
+   * The size of each Sentinel's volume, which holds one small state file. The Sentinels have no volumes if the servers
+   * have none.
    * @default Size.mebibytes(100)
    */
   readonly size?: Size;
@@ -24,15 +25,16 @@ export interface SeparateSentinelsOptions {
  */
 export class Sentinels {
   /**
-   * Runs a Sentinel in each server's pod, so a majority of Sentinels always has a server to promote. The number of
-   * servers must be odd.
+   * Runs a Sentinel in each server's pod. If a majority of the Sentinels survives a failure, their pods also have a
+   * server to promote. The number of servers must be odd.
    */
   static withServers(): Sentinels {
     return new Sentinels(undefined);
   }
 
   /**
-   * Runs the Sentinels in their own StatefulSet. Use it for an even number of servers, or for more zones than servers.
+   * Runs the Sentinels in their own StatefulSet. Use this if the number of servers is even, or if there are more zones
+   * than servers.
    */
   static separate(props: SeparateSentinelsOptions): Sentinels {
     return new Sentinels(props);

@@ -15,12 +15,12 @@ export const SUMMARY_ANNOTATION = 'redis-sentinel.cdk8s.io/summary';
 export const SUMMARY_VERSION = 1;
 
 /**
- * The settings that the CLI needs if it has manifests or a cluster instead of a topology file. Each field is copied
+ * The settings that the CLI needs when it reads manifests or a cluster instead of a topology file. Each field is copied
  * explicitly, so that a literal password or a value in `redisConfig` cannot end up in the annotation.
  */
 export interface TopologySummary {
   readonly version: number;
-  /** A topology file with only the keys that determine failover and the proxy sidecar. */
+  /** The contents of a topology file, reduced to the keys that determine failover and the proxy sidecar. */
   readonly topology: object;
   readonly client: ClientFacts;
   /** The location of this topology's backups, as values for the `restore` prop. Undefined unless `backup` is set. */

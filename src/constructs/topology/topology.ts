@@ -30,7 +30,6 @@ export type Resolution =
 
 /** Turns props into settings. This is the only place where a topology's defaults are filled in and validated. */
 export const Topology = {
-  /** Fills in the defaults and validates the result. Returns all validation errors at once. */
   resolve(props: NamedProps): Resolution {
     const settings = applyDefaults(props);
     const violations = [
@@ -61,7 +60,6 @@ export const Topology = {
   },
 } as const;
 
-/** Fills in the defaults without validating anything. */
 function applyDefaults(props: NamedProps): TopologySettings {
   const profile = resolveProfile(props);
   const members = resolveMembers(props, profile);

@@ -1,8 +1,8 @@
 /** A validation error in the props of a topology. */
 export interface Violation {
   /**
-   * The path of the invalid value, such as `['writeSafety', 'maxLag']`. It follows the keys of a topology file, and
-   * numbers are list indexes.
+   * The path of the invalid value, such as `['writeSafety', 'maxLag']`. Its strings are the keys of a topology file,
+   * and its numbers are list indexes.
    */
   readonly path: readonly (string | number)[];
   /** A description of the error and of its fix. */
@@ -12,7 +12,6 @@ export interface Violation {
 /** Matches a DNS subdomain (RFC 1123), the format of most Kubernetes object names. It does not check the length. */
 export const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-/** Creates a validation error whose message gives the rule, the invalid value and the fix. */
 export function violation(path: Violation['path'], rule: string, got: unknown, fix: string): Violation {
   return { path, message: `${rule}, got '${got}'. ${fix}` };
 }

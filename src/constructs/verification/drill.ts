@@ -31,7 +31,7 @@ export class Drill {
     return new Drill('switchover', props);
   }
 
-  /** Waits for a failover that you cause. The drill tolerates the loss of writes that no replica confirmed. */
+  /** Waits for a failover that you cause. A lost write fails the drill only if a replica had confirmed it. */
   static observe(props: DrillOptions = {}): Drill {
     return new Drill('observe', props);
   }

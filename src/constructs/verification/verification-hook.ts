@@ -9,7 +9,7 @@ export const ARGO_HOOK = 'argocd.argoproj.io/hook';
  * new RedisSentinel(chart, 'Cache', { verification: { hook: VerificationHook.argoPostSync() } });
  */
 export class VerificationHook {
-  /** Argo CD runs the Job after each sync, once all objects are healthy. It deletes the previous Job first. */
+  /** Argo CD runs the Job after each sync, once all objects are healthy. Argo CD deletes the previous Job first. */
   static argoPostSync(): VerificationHook {
     return new VerificationHook({
       [ARGO_HOOK]: 'PostSync',
@@ -17,7 +17,9 @@ export class VerificationHook {
     });
   }
 
-  /** Flux recreates the Job if a change cannot be applied to it. Flux does not run an unchanged Job again. */
+  /**
+   * Flux recreates the Job if it cannot apply a change to the existing Job. Flux does not run an unchanged Job again.
+   */
   static fluxForce(): VerificationHook {
     return new VerificationHook({ 'kustomize.toolkit.fluxcd.io/force': 'enabled' });
   }

@@ -78,8 +78,8 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /**
-   * Set if a migration, restore or other site may load the topology's data. `head` is the Service of server 0, which
-   * receives the data. `awaitsCutover` is whether the topology stays read-only until `cdkrs cutover`.
+   * Set if the topology may receive data from a migration, a restore or the other site. `head` is the Service of server
+   * 0, which receives the data. `awaitsCutover` is true if the topology stays read-only until `cdkrs cutover`.
    * @default - no data is loaded from outside
    */
   readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
@@ -98,8 +98,8 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
  * failover. It exits with 0 for healthy, 1 for unhealthy and 2 for unknown. It logs one line per check, and a JSON
  * report.
  *
- * The Job runs once, and retries only while it waits for readiness. A Job's template is immutable, so its name contains
- * a hash of its spec, and a changed topology gets a new Job next to the old one.
+ * The Job runs once, and retries only while it waits for readiness. A Job's template is immutable, so the Job's name
+ * contains a hash of its spec. A changed topology therefore gets a new Job next to the old one.
  */
 export class VerificationJob extends Construct {
   /** The name of the Job, `<topology>-verify-<hash>`. */
@@ -215,7 +215,6 @@ function passwordOf({ servers, users }: Secrets): Secrets['servers'] {
   return users?.[VERIFICATION_USER] ?? servers;
 }
 
-/** Returns the variables with the user name and the paths of the password files. */
 function login({ servers, sentinels, users }: Secrets): Record<string, string> {
   // `users` also exists if the topology only has the backup user.
   if (users?.[VERIFICATION_USER]) return { USER_NAME: VERIFICATION_USER, PASSWORD_FILE };
@@ -234,7 +233,6 @@ function tlsFiles(clients: 'none' | 'optional' | 'required'): Record<string, str
   };
 }
 
-/** Returns the maximum time that the checks and the drill take. */
 function workSeconds(drill: Drill | undefined): number {
   return CHECKS_TIMEOUT_MS / 1000 + (drill === undefined ? 0 : drill.limit.toSeconds() + DRILL_ALLOWANCE_MS / 1000);
 }

@@ -22,8 +22,8 @@ export interface VerificationOptions {
   /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
   readonly readyTimeout?: Duration;
   /**
-   * The time after which Kubernetes deletes the finished Job, in whole seconds. If you use a GitOps tool, it then
-   * creates the Job again.
+   * The time after which Kubernetes deletes the finished Job, in whole seconds. A GitOps tool then recreates the
+   * deleted Job.
    * @default - the Job and its result are kept
    */
   readonly ttl?: Duration;

@@ -12,7 +12,6 @@ const SCHEMA = 36;
 const COLUMNS = 24;
 const TITLE_HEIGHT = 1;
 
-/** Returns the JSON model of the Grafana dashboard. */
 export function dashboard(monitored: MonitoredTopology, hasAlerts: boolean): object {
   const { topology, namespace, isShared } = monitored;
   const place = namespace === undefined ? topology : `${namespace}/${topology}`;

@@ -64,7 +64,6 @@ export function stat({ showsName = false, steps, none = '-', unit = 'short', ...
   });
 }
 
-/** Returns a time series panel. */
 export function graph({ unit = 'short', ...props }: PanelProps): Panel {
   return panel('timeseries', GRAPH_HEIGHT, props, {
     options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },

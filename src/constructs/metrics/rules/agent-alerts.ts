@@ -5,8 +5,9 @@ import { AlertDurations } from './durations.js';
 import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 
 /**
- * Returns the alerts that use the agents' metrics. Each expression aggregates by topology or by pod before it compares.
- * Topologies in one Prometheus therefore stay separate, and a pod that was replaced or is scraped twice counts once.
+ * Returns the alerts that use the agents' metrics. Each expression aggregates by topology or by pod before it applies a
+ * threshold. Topologies in one Prometheus therefore stay separate, and a pod that was replaced or is scraped twice
+ * counts once.
  */
 export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
   const series = new SeriesSelectors(monitored);
@@ -187,14 +188,16 @@ function serverStateAlerts(
 }
 
 /**
- * The largest clock offset that raises no alert. The agents measure it to within 0.25 s, and NTP keeps it within
- * milliseconds.
+ * The largest clock offset that raises no alert. The agents' measurement is accurate to 0.25 s, and NTP keeps the real
+ * offset within milliseconds.
  */
 const MAX_CLOCK_OFFSET_S = 1;
 
 /** The fraction of a volume that must stay free. */
 const MIN_FREE_SHARE = 0.15;
-/** The length of a replica's absence, such as a pod restart, that the replication backlog should be able to cover. */
+/**
+ * The replication backlog should hold this many seconds of writes, so that it covers the restart of a replica's pod.
+ */
 const ABSENCE_SECONDS = 60;
 
 function sentinelAlerts(
@@ -269,8 +272,8 @@ function certificateAlerts(
 }
 
 /**
- * The remaining validity of a certificate below which an alert fires. Certificates are normally renewed weeks before
- * they expire. cert-manager renews them when a third of the lifetime is left.
+ * An alert fires if a certificate expires within this many days. Certificates are normally renewed earlier:
+ * cert-manager renews them when a third of their lifetime is left.
  */
 const MIN_VALIDITY_DAYS = 14;
 

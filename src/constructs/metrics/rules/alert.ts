@@ -17,7 +17,7 @@ export interface AlertProps {
   readonly severity: AlertSeverity;
   readonly expr: string;
   /**
-   * Restricts the cluster-wide version of this alert to topologies that export this setting as a threshold metric.
+   * The threshold metric that a topology must export for the cluster-wide (shared) version of this alert to apply.
    * @default - all topologies that use the shared rules
    */
   readonly requires?: ThresholdName;

@@ -12,9 +12,9 @@ export class AlertDurations {
   constructor(private readonly monitored: MonitoredTopology) {}
 
   /**
-   * How long a problem with the master must last before an alert fires: 2 minutes, or more with a long `downAfter` or
-   * scrape interval. A failover takes `downAfter` plus 1 to 2 s, and a switchover less than a second, but each pod's
-   * metrics can be two scrapes old.
+   * How long a problem with the master must last before an alert fires: 2 minutes, or longer if `downAfter` or the
+   * scrape interval is long. This keeps a normal failover from raising an alert. A failover takes `downAfter` plus 1 to
+   * 2 s, and the metrics can take two more scrapes to show the new master.
    */
   get forMaster(): number {
     const { downAfter, interval } = this.monitored;
@@ -30,8 +30,8 @@ export class AlertDurations {
   }
 
   /**
-   * How long a problem with the whole topology must last before an alert fires: at least 15 minutes. This covers a
-   * rolling update of five pods or moving a node's pods, during which one pod is always down.
+   * How long a problem with the whole topology must last before an alert fires: at least 15 minutes. That is enough for
+   * a rolling update of five pods or for moving a node's pods. During both, one pod is down at any time.
    */
   get forTopology(): number {
     return this.atLeast(900);

@@ -4,8 +4,8 @@ import { type AlertProps, BY_POD, promDuration } from './alert.js';
 import { AlertDurations } from './durations.js';
 
 /**
- * Returns the alerts for the gateway sidecars. The agents do not monitor the gateways, so the alerts on the agents'
- * metrics miss gateway failures.
+ * Returns the alerts for the gateway sidecars. The agents do not monitor the gateways, so no other alert detects a
+ * gateway failure.
  */
 export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
   if (!monitored.hasGateway) return [];

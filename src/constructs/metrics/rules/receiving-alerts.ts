@@ -3,8 +3,8 @@ import type { AlertProps } from './alert.js';
 import { AlertDurations } from './durations.js';
 
 /**
- * Returns PromQL that selects the topologies that a migration, restore or other site is still loading. In those
- * topologies, at least one agent reports the phase `receiving`, and no agent reports `active`.
+ * Returns PromQL that selects the topologies that are still receiving data from a migration, a restore or the other
+ * site. In those topologies, at least one agent reports the phase `receiving`, and no agent reports `active`.
  */
 function receiving(monitored: MonitoredTopology): string {
   const inPhase = (phase: string) =>
@@ -13,8 +13,8 @@ function receiving(monitored: MonitoredTopology): string {
 }
 
 /**
- * Wraps an alert's expression so that it does not fire while a migration, restore or other site is loading the
- * topology's data. The topology then has no master and no Sentinels by design.
+ * Wraps an alert's expression so that it does not fire while the topology receives data from a migration, a restore or
+ * the other site. The topology then has no master and no Sentinels by design.
  */
 export function unlessReceiving(expr: string, monitored: MonitoredTopology): string {
   return `(${expr}) unless on (namespace, topology) (${receiving(monitored)})`;
@@ -22,8 +22,8 @@ export function unlessReceiving(expr: string, monitored: MonitoredTopology): str
 
 /**
  * Returns the alerts for a migration or restore that is unfinished or has failed. Every topology without `standbyOf`
- * gets them, because the read-only state is stored on the volumes and persists after `migrateFrom` or `restore` is
- * removed.
+ * gets these alerts, because an unfinished topology stays read-only even after `migrateFrom` or `restore` is removed.
+ * That state is stored on the volumes.
  */
 export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.

@@ -65,7 +65,6 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
 /** The fraction of `maxmemory` above which the alert `MemoryNearLimit` fires. */
 const NEARLY_FULL = 0.9;
 
-/** Returns the alerts that use the proxies' metrics. */
 export function proxyAlerts(monitored: MonitoredTopology): AlertProps[] {
   if (!monitored.masterProxies) return [];
   const series = new SeriesSelectors(monitored, { endpoint: 'haproxy' });

@@ -56,8 +56,8 @@ export function connectionProps({ settings, part }: TopologyContext, { secrets, 
 
 /**
  * Returns the `host:port` of each Sentinel, for the topology's own pods. With TLS, the hosts are always fully
- * qualified, for certificate verification. If the namespace is unknown at synth time, they then contain `$(NAMESPACE)`,
- * which Kubernetes expands in the pod.
+ * qualified, for certificate verification. If the namespace is unknown at synth time, the qualified hosts contain
+ * `$(NAMESPACE)`, which Kubernetes expands in the pod.
  */
 export function sentinelAddresses(settings: TopologySettings): readonly string[] {
   const { namespace, clusterDomain, tls } = settings;

@@ -14,7 +14,7 @@ import { addPolicy } from './network-policies.js';
 
 /**
  * The port on which a migration, bridge or restore pod acts as a master. Server 0 loads the topology's data by
- * replicating from it.
+ * replicating from that pod.
  */
 const FEED_LISTENER: Listener = { port: FEED_PORT, audience: ['members'] };
 

@@ -13,7 +13,6 @@ import { monitoredTopologyOf } from '../monitored-topology.js';
 import { sentinelPortOf } from '../ports.js';
 import type { TopologyContext } from './context.js';
 
-/** Adds the PodMonitors or ServiceMonitors, the alerts and the dashboard, if they are enabled. */
 export function addMonitoring(context: TopologyContext): void {
   const { scope, settings, part } = context;
   const { monitor, rules, dashboard } = settings.metrics;

@@ -8,7 +8,6 @@ import { TopologyConfig } from '../topology-config.js';
 import { bytes } from '../units.js';
 import type { Mounts, TopologyContext } from './context.js';
 
-/** Adds the configuration, the sources of the passwords and the TLS certificate. */
 export function addMounts({ scope, settings, part }: TopologyContext): Mounts {
   const { auth, tls, resources } = settings;
   const { configMapNames } = new TopologyConfig(scope, 'Config', {

@@ -7,7 +7,6 @@ import { agentFacts, mayReceive, serverPods } from '../members.js';
 import { serverPortsOf } from '../ports.js';
 import type { Mounts, TopologyContext } from './context.js';
 
-/** Adds the ServiceAccount of the pods, unless the props name an existing one. */
 export function addServiceAccount({ scope, settings, names, part }: TopologyContext): void {
   if (settings.pod.serviceAccountName !== undefined) return;
   const account = metadata(part, names.serviceAccount);

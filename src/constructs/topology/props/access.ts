@@ -176,7 +176,6 @@ export function* accessRules(
   yield* nodePortRules(services);
 }
 
-/** Checks that no two Services use the same node port. */
 function* nodePortRules(services: Readonly<Record<string, ServiceOptions | undefined>>): Generator<Violation> {
   const taken = new Map<number, string>();
   for (const [name, service] of Object.entries(services)) {

@@ -29,8 +29,8 @@ export interface AuthProps {
    */
   readonly auth?: Auth;
   /**
-   * Allows a literal password, or no password even though `network` does not restrict the clients. Use it only for
-   * development and tests.
+   * Allows two insecure settings: a literal password, and no password while `network` allows all clients. Use this
+   * option only for development and tests.
    * @default false
    */
   readonly allowInsecureAuth?: boolean;

@@ -13,8 +13,8 @@ const MIN_BACKLOG = MIB;
 export interface BacklogProps {
   /**
    * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that misses more writes
-   * than this needs a full sync. The backlog counts towards `maxmemory`, so a larger one leaves less room for data. It
-   * must be at least 1Mi, and at most 45% of `maxmemory`.
+   * than this needs a full sync. The backlog counts towards `maxmemory`, so a larger backlog leaves less room for data.
+   * The size must be at least 1Mi, and at most 45% of `maxmemory`.
    * @default - 1/32 of `memory`, but at most 64Mi and at least 1% of `memory`
    */
   readonly replicationBacklog?: Size;
@@ -22,9 +22,6 @@ export interface BacklogProps {
 
 export const backlogKeys: EntriesOf<BacklogProps> = { replicationBacklog: size('64Mi') };
 
-/**
- * Returns the `replicationBacklog` prop in bytes, or undefined if it is not set and is derived from `memory` instead.
- */
 export function backlogBytes({ replicationBacklog }: BacklogProps): number | undefined {
   return replicationBacklog && bytes(replicationBacklog);
 }

@@ -18,8 +18,8 @@ import { egressRule } from './kubernetes.js';
 /** The settings that pods need to access the bucket or PVC with the backups. */
 export interface BackupStoreOptions {
   /**
-   * The Secret whose key `rclone.conf` configures the remote, its credentials and any encryption. If the
-   * Secret has a key `ca.crt`, rclone trusts that CA instead of the public ones.
+   * The Secret whose key `rclone.conf` configures the remote, its credentials and any encryption. If the Secret has a
+   * key `ca.crt`, rclone trusts that CA instead of the public CAs.
    * @default - `<name>-backup`, or no Secret if `claim` is set
    */
   readonly config?: NameOrResource;
@@ -79,7 +79,8 @@ export interface BackupOptions extends BackupStoreOptions {
    */
   readonly prune?: boolean;
   /**
-   * The deadline of a backup Job, including retries. A Job that exceeds it is stopped, so that the next one can run.
+   * The deadline of a backup Job, including retries. A Job that takes longer is stopped, so that the next backup can
+   * run.
    * @default - 15 minutes, plus 5 minutes for each GiB of `memory`
    */
   readonly timeout?: Duration;
@@ -106,13 +107,12 @@ export interface RestoreOptions extends BackupStoreOptions {
   /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
   readonly from: string;
   /**
-   * The ID of the incarnation (installation of the source topology) to restore from, as listed by the `backups`
-   * command.
+   * The ID of the incarnation (installation of the source topology) to restore from, as listed by `cdkrs backups`.
    * @default - the only incarnation from the same namespace. If there are several, the restore fails and lists them.
    */
   readonly incarnation?: string;
   /**
-   * The name of a backup, as listed by the `backups` command, or the name of any `.rdb` file in `from`.
+   * The name of a backup, as listed by `cdkrs backups`, or the name of any `.rdb` file in `from`.
    * @default - the newest backup, and all writes that were archived after it
    */
   readonly backup?: string;
@@ -123,19 +123,19 @@ export interface RestoreOptions extends BackupStoreOptions {
    */
   readonly time?: string;
   /**
-   * The time of a `FLUSHALL` or `FLUSHDB`, as listed by the `backups` command. The restore stops just before it.
+   * The time of a `FLUSHALL` or `FLUSHDB`, as listed by `cdkrs backups`. The restore stops just before that flush.
    * @default - flushes are replayed like other writes
    */
   readonly beforeFlush?: string;
   /**
-   * Restores even if this topology has newer backups of its own. By default the restore then fails, so that a `restore`
-   * key that was left in the file cannot bring back old data after a later disaster.
+   * Restores even if this topology has newer backups of its own. By default, the restore fails in that case, so that a
+   * forgotten `restore` key in the file cannot bring back old data after a later disaster.
    * @default false
    */
   readonly ignoreNewerBackups?: boolean;
   /**
-   * Accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes that the restore replays. They are refused
-   * by default, because anyone who can write to the bucket could add code this way.
+   * Accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes that the restore replays. These commands
+   * are refused by default, because anyone who can write to the bucket could add code this way.
    * @default false
    */
   readonly allowFunctions?: boolean;
@@ -146,7 +146,8 @@ export interface BackupProps {
   /** Takes scheduled backups from a replica. @default - no backups */
   readonly backup?: BackupOptions;
   /**
-   * A backup to load when the topology first starts. A topology that has accepted writes is never changed.
+   * A backup to load when the topology first starts. The restore never overwrites a topology that has already accepted
+   * writes.
    * @default - the topology starts empty
    */
   readonly restore?: RestoreOptions;
@@ -213,8 +214,8 @@ const DEFAULT_KEEP = 14;
  */
 const DEFAULT_RESTORE_TEST = '0 5 * * 0';
 /**
- * The default deadline of a backup Job. `base` outlasts a bucket outage of ten minutes. `perGibibyte` is added for each
- * GiB of memory, and allows for an upload speed of only 3.5 MiB/s.
+ * The default deadline of a backup Job. `base` is long enough for a bucket outage of ten minutes. `perGibibyte` is
+ * added for each GiB of memory, and is enough even at an upload speed of 3.5 MiB/s.
  */
 const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 

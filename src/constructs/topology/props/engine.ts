@@ -8,8 +8,8 @@ import { type Violation, violation } from '../violation.js';
 /** Replacements for the default images, each with a tag or a digest. */
 export interface ImageOptions {
   /**
-   * The image of the servers and Sentinels, whether they run Redis or Valkey. The version in `engine` still determines
-   * which features are used.
+   * The image of the servers and Sentinels, for both Redis and Valkey. The version in `engine` still determines which
+   * features are used.
    * @default - the image of `engine`
    */
   readonly redis?: string;
@@ -35,7 +35,7 @@ export interface ImageOptions {
   readonly rclone?: string;
   /**
    * An image with a static `/bin/busybox`, such as `busybox:1.37.0-musl`. Set it if the image of the engine, HAProxy or
-   * rclone has no shell. An init container copies BusyBox to a volume, and all scripts run with it.
+   * rclone has no shell. An init container copies BusyBox to a volume, and all scripts run with that copy.
    * @default - scripts run with `/bin/sh` of each image
    */
   readonly shell?: string;
@@ -106,9 +106,9 @@ export const engineKeys: EntriesOf<EngineProps> = {
 
 /** The keys that represent the class `Engine` in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
 interface EngineFields extends EngineDetails {
-  /** Runs this version of Redis. Put the version in quotes. It is also the tag of the image. */
+  /** Runs this version of Redis. Put the version in quotes. The version is also the tag of the image. */
   readonly redis?: string;
-  /** Runs this version of Valkey. Put the version in quotes. It is also the tag of the image. */
+  /** Runs this version of Valkey. Put the version in quotes. The version is also the tag of the image. */
   readonly valkey?: string;
 }
 
@@ -170,7 +170,6 @@ export function* engineRules({ engine }: EngineSettings, props: EngineProps): Ge
   yield* overrideRules(props);
 }
 
-/** Matches an image reference with an optional tag and digest. */
 const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 
 /** @param example an image with its tag, for the suggested fix */

@@ -10,7 +10,7 @@ import type { NetworkSettings } from './network.js';
 export interface ExternalAccessOptions {
   /**
    * The DNS name or IPv4 address that external clients connect to. It must route to the nodes or to the load balancer.
-   * With TLS, the certificate must include it; `tls.certManager` adds it.
+   * With TLS, the certificate must include this host, which `tls.certManager` adds automatically.
    */
   readonly host: string;
   /**
@@ -19,8 +19,8 @@ export interface ExternalAccessOptions {
    */
   readonly firstPort: number;
   /**
-   * The type of the Services, one for each pod. `LoadBalancer` Services must share one IP address, which most load
-   * balancers support with an annotation. Use `ClusterIP` behind a TCP gateway.
+   * The type of the external Services. Each pod has its own Service. `LoadBalancer` Services must share one IP address,
+   * which most load balancers support with an annotation. Use `ClusterIP` behind a TCP gateway.
    * @default NodePort
    */
   readonly type?: ServiceType;

@@ -9,15 +9,15 @@ import { secretRules } from './secret.js';
 /** The props that migrate data into or out of a topology. */
 export interface ExternalProps {
   /**
-   * The Redis or Valkey to migrate from. A new topology replicates from it and is read-only until you run
+   * The Redis or Valkey to migrate from. A new topology replicates from this source, and is read-only until you run
    * `cdkrs cutover`. After the cutover, writes are copied back to the source until you remove this prop, so that you
    * can roll back. A topology that has ever accepted writes is never overwritten.
    * @default - the topology starts empty
    */
   readonly migrateFrom?: ExternalRedis;
   /**
-   * An empty Redis or Valkey to migrate to. The topology's data is copied there, and `cdkrs cutover` makes it the side
-   * that accepts writes.
+   * An empty Redis or Valkey to migrate to. The topology's data is copied to this target. After `cdkrs cutover`, the
+   * target accepts writes instead of the topology.
    * @default - no migration
    */
   readonly migrateTo?: ExternalRedis;
@@ -57,7 +57,7 @@ export interface CertificateKeys {
 interface SentinelFields extends Pick<ExternalSentinelOptions, 'masterName'> {
   /** The addresses of one or more Sentinels, or of a Service in front of them. */
   readonly hosts: readonly string[];
-  /** Whether the Sentinels require the servers' password too. @default true */
+  /** Whether the external Sentinels require the same password as the external servers. @default true */
   readonly password?: boolean;
 }
 

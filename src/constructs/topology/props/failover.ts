@@ -21,8 +21,8 @@ export interface PollPeriods {
    */
   readonly ask?: Duration;
   /**
-   * The interval between PING commands to each server and Sentinel. The minimum is 500 ms, because a replica can be
-   * promoted only if it replied within the last five intervals.
+   * The interval between PING commands to each server and Sentinel. The minimum is 500 ms, because Sentinel promotes a
+   * replica only if it has replied within the last five intervals.
    * @default Duration.millis(500)
    */
   readonly ping?: Duration;
@@ -42,8 +42,8 @@ export interface FailoverOptions {
    */
   readonly failoverTimeout?: Duration;
   /**
-   * The time that a Sentinel stays in TILT mode after a stall or a clock jump. In TILT mode it monitors but does not
-   * act.
+   * The time that a Sentinel stays in TILT mode after a stall or a clock jump. In TILT mode, a Sentinel keeps
+   * monitoring, but starts no failover.
    * @default Duration.seconds(5) - or three times `downAfter` if that is shorter
    */
   readonly tiltPeriod?: Duration;
@@ -53,9 +53,9 @@ export interface FailoverOptions {
    */
   readonly parallelSyncs?: number;
   /**
-   * Replaces a master whose node is lost after one second instead of `downAfter`. The master then accepts writes only
-   * while its agent keeps renewing a lease, so it briefly rejects writes if the agent stalls for 0.7 s. This option
-   * requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
+   * If the master's node is lost, replaces the master after one second instead of after `downAfter`. In return, the
+   * master accepts writes only while its agent keeps renewing a lease. If the agent stalls for 0.7 s, the master
+   * briefly rejects writes. Requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
    * @default false
    */
   readonly detectNodeLoss?: boolean;
@@ -169,8 +169,8 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       value: settings.tiltPeriod,
       min: 1000,
       // Sentinel refuses to promote a replica whose link went down more than 10 × downAfter before Sentinel marked the
-      // master as down. TILT mode delays that marking, so it may last only 6 × downAfter. The remaining 4 × downAfter
-      // allow for the stall that caused TILT mode.
+      // master as down. TILT mode delays that marking, so TILT mode may last at most 6 × downAfter. The remaining 4 ×
+      // downAfter allow for the stall that caused TILT mode.
       max: 6 * downAfter,
       why: "After a TILT period of more than 6 × 'downAfter', a Sentinel may never find an eligible replica.",
     },
@@ -196,7 +196,7 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       why: "A shorter period only adds load, and 10 s is Sentinel's default.",
     },
   ];
-  // Other bounds depend on downAfter. If it is invalid, only that error is reported.
+  // Other bounds depend on downAfter. If downAfter is invalid, only that error is reported.
   const broken = bounds.filter(({ value, min, max }) => !isWithin(milliseconds(value), min, max));
   for (const { path, value, min, max, why } of broken[0]?.path[0] === 'downAfter' ? broken.slice(0, 1) : broken) {
     yield {

@@ -130,7 +130,7 @@ export const egressRule = kubernetesType<NetworkEgressRule>(
 const TUNNEL_RULE = '{ ports: [{ protocol: TCP, port: 15008 }] }';
 
 /**
- * Returns an error message if a NetworkPolicy rule is empty or has an empty list, and otherwise false. Kubernetes
+ * Returns an error message if a NetworkPolicy rule is empty or has an empty list. Otherwise, returns false. Kubernetes
  * treats an empty rule, and an empty list in a rule, as "allow everything".
  */
 function checkRestricts(rule: object): string | false {

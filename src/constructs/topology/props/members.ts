@@ -61,7 +61,6 @@ export const memberKeys: EntriesOf<MemberProps> = {
   quorum: count(2),
 };
 
-/** Returns the smallest majority of this number of Sentinels. */
 export function majority(sentinels: number): number {
   return Math.floor(sentinels / 2) + 1;
 }
@@ -85,8 +84,8 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
     hasSeparateSentinels: separate !== undefined,
     // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, a failover
     // by Sentinel could therefore lose the writes that were confirmed in that second. The strict and durable profiles
-    // prevent this by making all Sentinels the quorum. An agent then starts the failover, after it has queried the
-    // replicas (programs/agent/decide/failover.ts).
+    // prevent this by making all Sentinels the quorum. An agent then starts the failover instead, after it has queried
+    // the replicas (programs/agent/decide/failover.ts).
     quorum: props.quorum ?? (profile.values.fence ? sentinels : majority(sentinels)),
   };
 }
@@ -94,7 +93,6 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
 /** The maximum number of servers or Sentinels that an agent accepts. */
 const MAX_COUNT = 99;
 
-/** Validates the number of servers, the number of Sentinels and the quorum. */
 export function* memberRules(settings: MemberSettings & ProfileSettings): Generator<Violation> {
   const { servers, sentinels, quorum, hasSeparateSentinels } = settings;
   if (!Number.isInteger(servers) || servers < 2) {

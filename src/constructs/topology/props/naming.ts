@@ -8,7 +8,8 @@ import { DNS_SUBDOMAIN, isDnsLabel, LABEL_VALUE, QUALIFIED_NAME, type Violation,
 export interface NamingProps {
   /**
    * The name of the topology, and the prefix of every object's name. Renaming creates a new topology with empty
-   * volumes, so set it in a cdk8s app before you store data: the derived name changes if the construct is moved.
+   * volumes. In a cdk8s app, set the name before you store data, because the default name changes if the construct is
+   * moved.
    * @default - the name of the topology file. In a cdk8s app, it is derived from the construct's path.
    */
   readonly name?: string;
@@ -55,7 +56,6 @@ export function resolveNaming(props: NamingProps & { readonly name: string }): N
   };
 }
 
-/** Validates the names, labels and annotations. */
 export function* namingRules(settings: NamingSettings): Generator<Violation> {
   if (!/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(settings.name) || settings.name.length > MAX_TOPOLOGY_NAME_LENGTH) {
     yield violation(

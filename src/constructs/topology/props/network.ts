@@ -29,7 +29,8 @@ type ClientFields = Pick<ClientNetworkOptions, 'namespaces'>;
 /** The keys that represent the class `Network` in a topology file. */
 interface NetworkFields extends Omit<ClientNetworkOptions, 'namespaces'> {
   /**
-   * The namespaces from which pods with the client label may connect. `any` allows all clients, like `network: open`.
+   * The namespaces from which pods with the topology's client label (which `bind()` sets) may connect. `any` allows all
+   * clients, like `network: open`.
    * @default - only the topology's namespace
    */
   readonly clients?: 'any' | ClientFields;

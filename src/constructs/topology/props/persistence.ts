@@ -106,8 +106,8 @@ export function resolvePersistence(
 }
 
 /**
- * Returns three times `memory`, and at least 8 GiB. During an AOF rewrite, the volume holds the old base file, the
- * writes appended since, and the new base file.
+ * Returns the default volume size: three times `memory`, but at least 8 GiB. During an AOF rewrite, the volume holds
+ * the old base file, the writes appended since, and the new base file.
  */
 function defaultVolume(memory: Size): Size {
   const threefold = Math.ceil((3 * bytes(memory)) / 2 ** 30);
@@ -123,8 +123,8 @@ export function* persistenceRules(
   const { storageClass, claim = {}, snapshots } = props.persistence?.props ?? {};
   if (settings.storage) {
     // During an AOF rewrite, the volume must hold three things of about the size of the data: the old base file, the
-    // writes appended since, and the new base file. The default memory budget guarantees room for data of up to about
-    // two thirds of the memory, so twice the memory is needed.
+    // writes appended since, and the new base file. With the default memory budget, the data takes up to about two
+    // thirds of the memory, so the volume needs twice the memory.
     const why =
       settings.fsync === 'none'
         ? "A new snapshot is written next to the old one, which needs up to twice 'memory'."

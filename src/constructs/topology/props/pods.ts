@@ -23,7 +23,8 @@ export interface PodProps {
    */
   readonly spread?: Spread | Partial<SpreadOptions>;
   /**
-   * A function that changes each pod's spec, for settings that have no prop. A topology file has no key for it.
+   * A function that changes each pod's spec, for settings that have no prop. It can only be set in TypeScript, not in a
+   * topology file.
    * @default - the pods are not changed
    */
   readonly podTemplate?: PodTemplateHook;

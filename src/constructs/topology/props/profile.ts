@@ -6,7 +6,7 @@ import { Profile } from '../profile.js';
 export interface ProfileProps {
   /**
    * A preset that trades consistency against speed and availability: `default`, `strict`, `durable` (safest) or `cache`
-   * (fastest). Other settings override its values.
+   * (fastest). Other settings override the preset's values.
    * @default Profile.DEFAULT
    * @example
    * Profile.STRICT

@@ -51,14 +51,14 @@ export interface RedisProps extends BacklogProps {
   readonly maxmemoryPolicy?: MaxmemoryPolicy;
   /**
    * Additional redis.conf directives. Use a list to repeat a directive. Directives that the agent or another setting
-   * manages are rejected. A directive that the server does not recognize prevents it from starting.
+   * manages are rejected. The server does not start if it does not recognize a directive.
    * @default - none
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/config/
    */
   readonly redisConfig?: RedisDirectives;
   /**
-   * The modules to load from the official image of Redis 8 or newer. Their data counts towards `maxmemory`, but their
-   * code needs additional memory.
+   * The modules to load from the official image of Redis 8 or newer. The modules' data counts towards `maxmemory`, but
+   * their code uses memory beyond that limit.
    * @default - none
    */
   readonly modules?: readonly RedisModule[];
@@ -76,7 +76,6 @@ export const redisKeys: EntriesOf<RedisProps> = {
   modules: listOf(choice(...NAMES), '[redisjson, redisearch]'),
 };
 
-/** Reads `maxmemory` as a percentage (`70%`) or a size (`700Mi`). */
 function maxmemorySchema(): ValueKind<Maxmemory> {
   const amount = size('700Mi');
   return {
@@ -100,7 +99,6 @@ function maxmemorySchema(): ValueKind<Maxmemory> {
   };
 }
 
-/** Reads a mapping of redis.conf directives to values. */
 function directives(example: string): ValueKind<RedisDirectives> {
   const isPlain = (value: unknown) => ['string', 'number', 'boolean'].includes(typeof value);
   const plain = { type: ['string', 'number', 'boolean'] };

@@ -37,7 +37,7 @@ export interface ContainerResourceOptions extends ResourceAmounts {
   readonly memory?: Size;
   /**
    * The container's resource requests.
-   * @default - the container's defaults, or as much memory as a limit that you set
+   * @default - the container's defaults, but if you set a memory limit, the memory request equals it
    */
   readonly requests?: ResourceAmounts;
   /**
@@ -63,7 +63,7 @@ export interface ResourceOptions {
   readonly redis?: Omit<ContainerResourceOptions, 'memory'>;
   /**
    * Resources of each Sentinel's container. Each connected client needs 25 KiB, and all clients may connect to the same
-   * Sentinel. 128Mi is enough for about 4,000 clients, and the minimum of 64Mi for about 2,000.
+   * Sentinel. 128Mi is enough for about 4,000 clients, and the minimum of 64Mi is enough for about 2,000.
    * @default - 50m CPU, and a memory request of 64Mi with a limit of 128Mi
    */
   readonly sentinel?: ContainerResourceOptions;
@@ -109,10 +109,9 @@ export interface ResourceOptions {
 /** The props for CPU and memory. */
 export interface ResourceProps extends DataSizeProps {
   /**
-   * The memory request and limit of each server's container. It must be at least 128Mi. Redis uses the `maxmemory`
-   * share of it for data, the replication backlog and client buffers. The rest is reserved for full syncs,
-   * copy-on-write during a fork, and the process itself. If you set `dataSize`, the default is the memory
-   * that the data needs.
+   * The memory request and limit of each server's container. It must be at least 128Mi. Of this memory, `maxmemory` is
+   * available for data, the replication backlog and client buffers. The rest is reserved for full syncs, copy-on-write
+   * during a fork, and the process itself. If you set `dataSize`, the default is the memory that the data needs.
    * @default Size.gibibytes(1)
    */
   readonly memory?: Size;
@@ -123,8 +122,8 @@ export interface ResourceProps extends DataSizeProps {
   readonly resources?: ResourceOptions;
   /**
    * The CPU limit of every container that has no CPU limit in `resources`. Set it if a ResourceQuota requires
-   * `limits.cpu`. A container that requests more CPU gets its request as the limit. Use at least 1, so that Sentinels
-   * are not throttled.
+   * `limits.cpu`. If a container's CPU request is higher, that request becomes its limit. Use at least 1 CPU, so that
+   * Sentinels are not throttled.
    * @default - no CPU limits
    */
   readonly defaultCpuLimit?: string | CpuAmount;
@@ -182,15 +181,15 @@ const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
 /**
- * An agent's default resources. The memory request covers the peak in `npm run bench:memory`. The limit also covers the
- * Node.js executable in the page cache.
+ * An agent's default resources. The memory request covers the peak that `npm run bench:memory` measures. The limit also
+ * covers the Node.js executable in the page cache.
  */
 const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
 
 /**
  * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through
- * the agent. With the usual CPU request, the agent stalled for a third of the time on a busy node, and the master was
- * fenced repeatedly.
+ * the agent. With the usual CPU request, the agent stalled for a third of the time on a busy node, and the master
+ * repeatedly paused its writes (fencing).
  */
 const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 
@@ -270,7 +269,6 @@ const MIN_PROXY_MEMORY = 64 * MIB;
 /** The largest memory limit of a server, in bytes. No node has this much, so the check only catches a wrong unit. */
 const MAX_MEMORY = 64 * 2 ** 40;
 
-/** Validates the requests and limits of every container, including the minimum memory that each needs. */
 export function* resourceRules(settings: ResourceSettings, props: ResourceProps): Generator<Violation> {
   const { resources } = settings;
   const memory = bytes(settings.memory);
@@ -335,8 +333,8 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
 }
 
 /**
- * Formats a number as `2,600`. `toLocaleString` would load Node.js' locale data, which takes a tenth of the command's
- * run time.
+ * Formats a number as `2,600`. `toLocaleString` would load Node.js' locale data, which takes a tenth of the run time of
+ * a CLI command.
  */
 function withThousandsSeparators(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');

@@ -1,6 +1,5 @@
 import { objectNameRules, propName, type Violation, violation } from '../violation.js';
 
-/** Checks the name and the key of a Secret. */
 export function* secretRules(
   { name, key }: { name?: string; key: string },
   path: Violation['path'],

@@ -32,7 +32,7 @@ export interface OtherSite {
   readonly service?: ServiceOptions;
   /**
    * The NetworkPolicy peers that may connect to this site's Service `<name>-bridge`.
-   * @default - any address, with the password
+   * @default - any address may connect, but must have the password
    */
   readonly from?: readonly NetworkPeer[];
 }
@@ -41,9 +41,9 @@ export interface OtherSite {
 export interface StandbyProps {
   /**
    * The other site of an active-standby pair. Set it on both sites, each with the address of the other. A new topology
-   * starts as a read-only standby, and a running one stays active. Only `cdkrs promote` changes the roles, so the
-   * topology files stay the same. To run a site on its own again, set `none`. If you remove the key instead, the
-   * servers of an active site do not start.
+   * starts as a read-only standby, and a topology that is already running stays active. `cdkrs promote` changes the
+   * roles, without any change to the topology files. To run a site on its own again, set `none`. If you remove the key
+   * instead, the servers of an active site do not start.
    * @default - no second site
    */
   readonly standbyOf?: OtherSite | 'none';

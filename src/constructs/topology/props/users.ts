@@ -175,7 +175,6 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
   }
 }
 
-/** Checks that no two users share a name or a Secret key. */
 function* uniquenessRules(auth: Auth, users: readonly ApplicationUser[], topology: string): Generator<Violation> {
   const names = new Set<string>();
   const taken = new Map<string, string>();

@@ -27,7 +27,7 @@ interface DrillFields {
   /** Makes the Job trigger a switchover. The Job fails if any acknowledged write is lost. */
   readonly switchover?: DrillOptions;
   /**
-   * Makes the Job wait for a failover that you cause. The Job tolerates the loss of writes that no replica confirmed.
+   * Makes the Job wait for a failover that you cause. A lost write fails the Job only if a replica had confirmed it.
    */
   readonly observe?: DrillOptions;
 }
