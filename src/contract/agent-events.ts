@@ -92,5 +92,4 @@ export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' |
   Fields<'user' | 'accepted' | 'acceptedBy' | 'id' | 'expires' | 'movedAside', string> &
   Fields<'phase' | 'order' | 'state' | 'source', string>;
 
-/** An event in an agent's log. */
 export type AgentLogEvent = LogEvent & { readonly event: EventName } & EventFields;

@@ -6,8 +6,8 @@ import type { SwitchoverResult } from './switchover.js';
 export const AGENT_STATUS_VERSION = 1;
 
 /**
- * An agent's status, as served at `/status`. Fields may be added without a new version. The agent also includes its internal
- * state for debugging, and no code may rely on a field that is not declared here.
+ * An agent's status, as served at `/status`. Fields may be added without a new version. The response also has
+ * undeclared fields with the agent's internal state. They are for debugging, and no code may rely on them.
  */
 export interface AgentStatus {
   readonly version: typeof AGENT_STATUS_VERSION;
@@ -15,7 +15,7 @@ export interface AgentStatus {
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
   /** The topology as this agent observes it. Undefined while the agent starts. */
   readonly known?: TopologyStatus;
-  /** The ID and phase of the topology's data in this pod. Undefined until the agent has inspected its volume. */
+  /** The ID of the topology's data, and whether the data is still being loaded. Undefined until the volume is read. */
   readonly incarnation?: IncarnationStatus;
   /** Whether this pod's agent has the command `agent.cjs connect`, which tests connections through Services. */
   readonly canTestConnections?: boolean;
@@ -35,12 +35,12 @@ export interface AgentStatus {
   readonly settingChanges?: readonly SettingChange[];
   /** The value of `tls.transition`, while TLS is being turned on or off. */
   readonly transition?: string;
-  /** The rotation state of each password, by its owner. */
+  /** The rotation state of each password, keyed by the password's owner. */
   readonly passwords?: Readonly<Record<string, PasswordStatus>>;
 }
 
 /**
- * The topology as one agent observes it. Times are in milliseconds on the same clock as `now`, which stops while the
+ * The topology as one agent observes it. Times are in milliseconds on the clock of `now`. That clock stops while the
  * agent is stalled.
  */
 export interface TopologyStatus {
@@ -75,8 +75,8 @@ export interface ChangedSetting {
 
 export interface SettingChange extends ChangedSetting {
   /**
-   * Whether the agent has set the expected value again. False if an operator has suspended that in this pod, or if the
-   * server or Sentinel refused the command.
+   * Whether the agent has set the expected value again. False if an operator has suspended such corrections in this
+   * pod, or if the server or Sentinel refused the command.
    */
   readonly isRestored: boolean;
 }
@@ -101,13 +101,14 @@ export interface CertificateStatus {
 /**
  * The result of the last request to a server or Sentinel. A missing reply never counts as a negative reply.
  *
- *  - `unknown`    no request has completed yet
- *  - `answered`   the request succeeded
- *  - `refused`    a new connection was refused; a closed connection is not enough, because clients are killed for many reasons
- *  - `denied`     the process is running, and rejects the password
- *  - `untrusted`  the process is running, and a certificate is rejected
- *  - `busy`       the process is running, and replies with LOADING, BUSY or another error
- *  - `silent`     the request timed out, or a new connection to another pod was closed without a reply
+ * - `unknown`: no request has completed yet.
+ * - `answered`: the request succeeded.
+ * - `refused`: a new connection was refused. A closed connection does not count, because a running process can close
+ * it.
+ * - `denied`: the process is running, and rejects the password.
+ * - `untrusted`: the process is running, and a certificate is rejected.
+ * - `busy`: the process is running, and replies with LOADING, BUSY or another error.
+ * - `silent`: the request timed out, or a new connection to another pod was closed without a reply.
  */
 export type Contact = 'unknown' | 'answered' | 'refused' | 'denied' | 'untrusted' | 'busy' | 'silent';
 
@@ -135,8 +136,8 @@ export interface MasterView {
 export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
 
 /**
- * For each limit, how many clients it has disconnected or rejected since the server started (`count`), and when that
- * last happened (`at`).
+ * For each limit, how many clients the server has disconnected or rejected since it started (`count`), and when the
+ * last client was affected (`at`).
  */
 export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
@@ -161,7 +162,7 @@ export interface ServerInfo {
   readonly replicas: readonly ConnectedReplica[];
   /** The `rdb_changes_since_last_save` field. */
   readonly changes: number;
-  /** Whether an AOF rewrite is running or scheduled. After a full sync, the data is not on disk until it finishes. */
+  /** Whether an AOF rewrite is running or scheduled. Data from a full sync is not on disk until the rewrite ends. */
   readonly rewriting: boolean;
 }
 

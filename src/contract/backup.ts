@@ -6,7 +6,7 @@ export const SELECTOR_VARIABLE = 'RESTORE_SELECTOR';
 
 /** The state of the archiver, which uploads the writes between backups for point-in-time recovery. */
 export interface ArchiveStatus {
-  /** The period that can be restored to the second, and that the archiver is currently extending. */
+  /** The period in which any second can be restored. The archiver is still extending this period. */
   readonly window?: RecoveryWindow;
   /** Why recent writes cannot be restored. Undefined if the archive is up to date. */
   readonly problem?: string;

@@ -5,8 +5,8 @@
 export interface CliLogin {
   readonly user: string;
   /**
-   * The path of a file that contains the password, or an empty line. The redis-cli session deletes the file at its
-   * start.
+   * The path of a file that contains the password (or an empty line if there is no password). The file is deleted when
+   * the redis-cli session starts.
    */
   readonly passwordFile: string;
   /** Options of redis-cli for the address, TLS and the user. */

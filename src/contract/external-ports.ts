@@ -2,7 +2,9 @@
 export interface ExternalPorts {
   readonly sentinel: number;
   readonly server: number;
-  /** The port for reads from the server while it is a replica. Only the `durable` profile uses it. */
+  /**
+   * The port on which clients read from this pod's server while it is a replica. Only used in the `durable` profile.
+   */
   readonly read: number;
 }
 

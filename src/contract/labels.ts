@@ -41,24 +41,24 @@ export function labels(topology: string, component?: Component): Labels {
 /**
  * Returns the name of the topology that an object belongs to, given the object's labels.
  *
- * PVCs lack the `TOPOLOGY` label because their template is immutable, so this falls back to `INSTANCE`. GitOps tools do
- * not overwrite that label on PVCs.
+ * PVCs lack the `TOPOLOGY` label, because their template is immutable. For them, the name comes from the `INSTANCE`
+ * label, which GitOps tools do not overwrite on PVCs.
  */
 export function topologyOf(objectLabels: Labels = {}): string | undefined {
   return objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE];
 }
 
 /**
- * Returns the labels that select a topology's pods, or those of one component. They must never change, because
- * selectors are immutable.
+ * Returns the labels that select a topology's pods, or the pods of one component. These labels must never change,
+ * because selectors are immutable.
  */
 export function selector(topology: string, component?: Component): Labels {
   return { ...ANY_TOPOLOGY, [INSTANCE]: topology, ...(component && { [COMPONENT]: component }) };
 }
 
 /**
- * Returns the label that a client pod needs to pass the NetworkPolicy. The topology's name is in the key, so a pod can
- * be a client of several topologies.
+ * Returns the label that a client pod needs to pass the NetworkPolicy. The label's key contains the topology's name, so
+ * that one pod can have such a label for each of several topologies.
  */
 export function clientLabels(topology: string): Record<string, string> {
   return { [`redis-sentinel.cdk8s.io/client-${topology}`]: 'true' };

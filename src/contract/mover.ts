@@ -22,7 +22,7 @@ export interface MoverStatus {
   readonly phase: (typeof MOVER_PHASES)[number];
   /** A human-readable summary. */
   readonly text: string;
-  /** The side that accepts writes. Undefined while the outcome of a cutover is open, and in the phase `independent`. */
+  /** The side that accepts writes. Undefined while the outcome of a cutover is unknown, and in phase `independent`. */
   readonly writer?: MigrationSide;
   /** The replication lag in bytes. */
   readonly behind: number;
@@ -39,7 +39,7 @@ export interface CutoverRequest {
   /** Whether the user has stopped all clients that write. If so, the mover verifies that instead of pausing writes. */
   readonly writersStopped?: boolean;
   /**
-   * Whether to continue even if the side that now accepts writes is unreachable, or if the data of the two sides
+   * Whether to cut over even if the side that currently accepts writes is unreachable, or if the two sides' data
    * differs.
    */
   readonly force?: boolean;

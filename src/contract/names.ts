@@ -21,8 +21,9 @@ export function topologyOfService(host: string): string | undefined {
 }
 
 /**
- * The names of a topology's Kubernetes objects. They must not change between releases: a renamed StatefulSet orphans
- * its volumes, and a renamed Service gets a new address that the other servers and the Sentinels do not have.
+ * The names of a topology's Kubernetes objects. They must not change between releases. A renamed StatefulSet would
+ * orphan its volumes. A renamed Service would get a new IP address, while the other servers and the Sentinels still use
+ * the old address.
  */
 export class Names {
   constructor(readonly topology: string) {}
@@ -51,7 +52,7 @@ export class Names {
     return `${pod}-external`;
   }
 
-  /** The default name of the Secret with the password, and the name of the objects that create it. */
+  /** The default name of the Secret with the password. Also the name of the objects that generate that Secret. */
   get secret(): string {
     return `${this.topology}-auth`;
   }
@@ -111,8 +112,8 @@ export class Names {
   }
 
   /**
-   * The backup CronJob, and the NetworkPolicy of backup and restore pods. It is also the default name of the Secret
-   * with `rclone.conf`.
+   * The name of the backup CronJob, and of the NetworkPolicy for backup and restore pods. Also the default name of the
+   * Secret with `rclone.conf`.
    */
   get backup(): string {
     return `${this.topology}-backup`;
@@ -123,7 +124,7 @@ export class Names {
     return `${this.topology}-restore-test`;
   }
 
-  /** The Secret with the password of the ACL user `backup`, and the ServiceAccount of the Job that generates it. */
+  /** The name of the Secret with the `backup` user's password, and of the ServiceAccount used to generate it. */
   get backupSecret(): string {
     return `${this.backup}-auth`;
   }
@@ -156,12 +157,12 @@ export class Names {
     return `${this.topology}-bridge`;
   }
 
-  /** The Service in front of all Sentinels, and the StatefulSet of separate Sentinels. */
+  /** The name of the Service for all Sentinels, and of their StatefulSet if they run in their own pods. */
   get sentinels(): string {
     return `${this.topology}-sentinel`;
   }
 
-  /** A separate Sentinel's pod, and the Service that gives it a stable address. */
+  /** The name of a Sentinel's own pod, and of the Service that gives that pod a stable address. */
   sentinel(ordinal: number): string {
     return `${this.sentinels}-${ordinal}`;
   }

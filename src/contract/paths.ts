@@ -18,8 +18,8 @@ export const TLS_DIR = '/etc/redis-sentinel/tls';
 export const USERS_DIR = '/etc/redis-sentinel/users';
 
 /**
- * An in-memory directory that only the agent mounts. It holds all current passwords, some of which the server and
- * Sentinel must not be able to read.
+ * An in-memory directory that holds all current passwords. Only the agent mounts it, because the server and Sentinel
+ * must not be able to read some of them.
  */
 export const KEPT_DIR = '/run/redis-sentinel-agent';
 
@@ -48,14 +48,12 @@ export const DATA_DIR = '/data';
 export const RUN_DIR = '/run/redis-sentinel';
 
 /**
- * The file in RUN_DIR that maps the topology's host names to addresses. It is mounted as /etc/hosts if host names are
- * announced.
+ * The file in RUN_DIR that maps the topology's host names to IP addresses. It is mounted as /etc/hosts if the servers
+ * announce host names instead of IP addresses.
  */
 export const HOSTS_FILE = 'hosts';
 
-/**
- * The file in RUN_DIR that contains the folder of the TLS certificate currently in use. The gateway sidecar reads it.
- */
+/** The file in RUN_DIR from which the gateway sidecar reads the directory of the TLS certificate in use. */
 export const CURRENT_CERTIFICATE_FILE = 'certificate';
 
 /**

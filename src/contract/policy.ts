@@ -13,7 +13,7 @@ interface VariableReader {
 export interface Policy {
   readonly downAfter: number;
   readonly failoverTimeout: number;
-  /** What a master does if it has lost its data and finds no server with data within `whenEmptyAfter`. */
+  /** What a master does if it has lost its data, and no server with data is found within `whenEmptyAfter`. */
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
   /** What the servers do if the last master has not returned within `whenAbandonedAfter`. */
@@ -23,13 +23,13 @@ export interface Policy {
   readonly minReplicas: number;
   readonly maxLag: number;
   /**
-   * Whether an isolated master's writes are paused and a hung master is killed, so that no single failure causes a
-   * split brain.
+   * Whether agents pause writes on an isolated master and kill a hung master, so that no single failure causes a split
+   * brain.
    */
   readonly strict: boolean;
   /**
-   * Whether the master must keep renewing a lease to accept writes, so that the loss of its node is detected within a
-   * second.
+   * Whether the master may accept writes only while it keeps renewing a short lease. The loss of the master's node is
+   * then detected within a second.
    */
   readonly detectNodeLoss: boolean;
   /** The pod's termination grace period. */

@@ -17,8 +17,8 @@ export const INNER_PORTS = {
 export const AGENT_PORT = 8379;
 
 /**
- * The port on which the agent reports its server's role to the proxy sidecars in application pods. It is the only agent
- * port that clients can reach, so it serves nothing else.
+ * The port on which the agent reports its server's role to the proxy sidecars in application pods. Clients can reach
+ * this port, unlike the agent's other ports, so it serves nothing but the role.
  */
 export const ROLE_PORT = 8380;
 
@@ -49,22 +49,22 @@ export const EXPORTER_PORT = 9121;
 /**
  * The ports of a proxy pod: for the master, for the replicas, and for probes and metrics.
  *
- * They must differ from the usual ports of a Redis server. A replica that connects through a proxy is listed under the
- * proxy's IP and the replica's own port. If that address reached the master, Sentinel would make the master replicate from
- * itself.
+ * They must differ from the usual ports of a Redis server. If a replica connects through a proxy, the master lists it
+ * with the proxy's IP and the replica's port. If the proxy listened on that port, Sentinel would find the master at the
+ * replica's address, and make the master replicate from itself.
  */
 export const MASTER_PROXY_PORT = 8402;
 export const READ_PROXY_PORT = 8403;
 export const PROXY_STATUS_PORT = 8404;
 
 /**
- * The port for clients of the master in the durable profile. The relay behind it holds each reply until replicas have
- * confirmed the write. On a replica, the relay closes these connections.
+ * The port for clients of the master in the durable profile. A proxy in the pod (the relay) listens on it, and delays
+ * each reply until replicas have confirmed the write. On a replica, the relay closes connections to this port.
  */
 export const RELAY_MASTER_PORT = 6380;
 /** The gateway sidecar's port for clients that read from a replica, in the durable profile. */
 export const RELAY_READ_PORT = 6381;
-/** The port on which Sentinel listens in the durable profile, because the gateway sidecar then uses `SENTINEL_PORT`. */
+/** The port on which Sentinel listens in the durable profile, in which the gateway sidecar takes `SENTINEL_PORT`. */
 export const MEMBER_SENTINEL_PORT = 26380;
 /** The gateway's HTTP port, for probes, metrics and drain requests. */
 export const GATEWAY_PORT = 8385;

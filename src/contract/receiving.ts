@@ -9,10 +9,10 @@
 import type { SiteRecord } from './site.js';
 
 /**
- * The agent's HTTP path for loading data into a topology and promoting it.
+ * The agent's HTTP path for loading data into a topology and then making the topology writable (promoting it).
  *
- * `GET` returns an {@link IncarnationStatus}, or 503 while the agent starts. With `?after=NONCE`, the reply is delayed
- * for up to 2 s until the nonce differs.
+ * `GET` returns an {@link IncarnationStatus}, or 503 while the agent starts. With `?after=NONCE`, the agent waits up to
+ * 2 s for the status's `nonce` to differ from `NONCE` before it replies.
  *
  * `POST` takes a signed {@link ReceiveOrder} and returns an {@link OrderReply}: 200 if the order was executed, 409 if
  * it was refused, and 202 if a promotion is still under way after 4 s. Invalid requests get 400, 401 or 413.
@@ -26,21 +26,21 @@ export const SIGNATURE_HEADER = 'x-signature';
 export const MAX_ORDER_BYTES = 8192;
 
 /**
- * The ordinal of the server that replicates directly from the program that loads the data. This server is called the
- * head. Only its agent accepts orders.
+ * The ordinal of the head: the server that replicates directly from the program that loads data into the topology. That
+ * program sends its orders to the head's agent.
  */
 export const HEAD_ORDINAL = 0;
 
 export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
 
 /**
- * Whether a topology is still being loaded with data (by a migration, a restore or an active site), or is writable.
+ * Whether a topology is writable, or is still being loaded with data (by a migration, a restore or an active site).
  *
  * - `new`: the volume is empty, and the agent has not yet learned the phase from its peers.
  * - `receiving`: the server is a read-only replica, and data may be loaded into it.
- * - `promoting`: the first server has recorded the order to become writable. This promotion is final as soon as any
- *   server reports `active`.
- * - `active`: the topology was promoted, or never received data. No order can load or flush it in this phase.
+ * - `promoting`: server 0 has recorded the order to become writable. This promotion is final as soon as any server
+ *   reports `active`.
+ * - `active`: the topology was promoted, or started without a load. No order can load or flush it in this phase.
  */
 export type Phase = (typeof PHASES)[number];
 
@@ -52,31 +52,31 @@ export interface LoadRecord {
   /** Identifies the data set: the source's replication ID, or the name of a backup. */
   readonly source: string;
   /**
-   * The state of the load. `complete` means that the copy has been verified. Only an order with `discard` can replace a
-   * complete copy.
+   * The state of the load. `complete` means that the loaded data has been verified. Replacing complete data requires an
+   * `attach` order with `discard`.
    */
   readonly state: 'loading' | 'complete' | 'failed';
   /** Why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
   readonly problem?: string;
 }
 
-/** The state of a migration. An agent stores it for the mover without interpreting it or copying it to other agents. */
+/** The state of a migration. An agent only stores it for the migration pod, and does not copy it to other agents. */
 export interface MigrationRecord {
   readonly version: number;
 }
 
-/** The record of a topology's incarnation (one life of its data), which each agent keeps on its volume. */
+/** The ID and state of a topology's current data set (its incarnation). Each agent keeps this record on its volume. */
 export interface IncarnationRecord {
   readonly phase: Phase;
   /**
-   * The incarnation's random ID, which all servers share. It changes when a master starts without data, and when the
-   * first server loses its volume while data is being loaded.
+   * The random ID of the data set, which all servers share. The ID changes when a master starts without data, and when
+   * server 0 loses its volume while data is being loaded.
    */
   readonly id?: string;
   readonly load?: LoadRecord;
   /**
-   * The replication offset in the `promote` order that made the topology writable. Undefined before that promotion, and
-   * if an operator promoted the topology by hand.
+   * The replication offset from the `promote` order that made the topology writable. Undefined if the topology has not
+   * been promoted, or was promoted by hand.
    */
   readonly promotedOffset?: number;
   /** The state of a migration into this topology. It is dropped when `id` changes. */
@@ -95,16 +95,18 @@ export interface IncarnationStatus extends IncarnationRecord {
    */
   readonly head?: number;
   /**
-   * Whether the first server is set to replicate from the program that loads the data. It becomes false when that
-   * server restarts, and after 30 s without a replication link.
+   * Whether server 0 is configured to replicate from the program that loads the data. Becomes false when server 0
+   * restarts, or when its replication link has been down for 30 s.
    */
   readonly attached?: boolean;
   /**
-   * True if the Sentinel's container is not ready to start, which would delay a promotion. Only set while receiving.
+   * True if the Sentinel's container is not ready to start, which would delay a promotion. Only set in the phase
+   * `receiving`.
    */
   readonly lacksSentinel?: boolean;
   /**
-   * The value that the next order must include. It changes with each accepted order, so late or replayed orders fail.
+   * A one-time value that the next order must include. It changes with each accepted order, so that agents refuse late
+   * or replayed orders.
    */
   readonly nonce: string;
 }
@@ -116,17 +118,17 @@ export interface OrderReply extends IncarnationStatus {
 }
 
 /**
- * A request to an agent from the program that loads data into the topology (the feeder). In the phase `active`, agents
- * refuse `attach` and `record`, and accept `promote` only as a repetition of the earlier order.
+ * A request to an agent from the program that loads data into the topology. Once the topology is writable (phase
+ * `active`), agents refuse `attach` and `record`. They then accept `promote` only if it repeats the earlier order.
  */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {
-      /** Makes the first server replicate from `host` and `port`. */
+      /** Makes server 0 replicate from `host` and `port`. */
       readonly order: 'attach';
       readonly host: string;
       readonly port: number;
       readonly source: string;
-      /** Allows replacing a complete copy of a different source. It is set only if a user explicitly asks for that. */
+      /** Allows replacing data that was fully loaded from another source. Only set at a user's explicit request. */
       readonly discard?: boolean;
     }
   /** Stores the state of a migration. Any server's agent accepts this order, in the phases `receiving` and `active`. */
@@ -134,9 +136,9 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | { readonly order: 'record'; readonly load: LoadRecord }
   /** Stores the next version of the site's record, and changes the phase to match the role in that record. */
   | { readonly order: 'site'; readonly site: SiteRecord }
-  /** Allows the server to start after a full outage, because the other site has not been promoted more recently. */
+  /** Allows the server to start after all pods were down. Sent if the other site has no more recent promotion. */
   | { readonly order: 'allow-start' }
-  /** Keeps the server's `dump.rdb` under the name `file`, which no full sync overwrites. */
+  /** Saves the server's `dump.rdb` under the name `file`, so that the next full sync does not overwrite it. */
   | { readonly order: 'keep-dump'; readonly file: string }
   | {
       /** Ends the receiving phase. It is refused unless the load is `complete` and all servers have reached `offset`. */

@@ -3,17 +3,17 @@ import type { LogEvent } from './log.js';
 /** The file in the pod's run directory that holds the `RelayAccess`. The agent rewrites it when a field changes. */
 export const RELAY_ACCESS_FILE = 'relay.json';
 
-/** The settings of the relay, which holds each reply in the durable profile until replicas have confirmed the write. */
+/** The settings of the relay: the durable profile's proxy, which delays replies until replicas confirm the write. */
 export interface RelayAccess {
   readonly user?: string;
   readonly password?: string;
   /** The directory with `tls.crt` and `tls.key`. Undefined without TLS. */
   readonly tlsDir?: string;
-  /** The addresses that the other servers of the topology announce. Only these replicas can confirm a reply. */
+  /** The addresses that the topology's other servers announce. Only these replicas count when a write is confirmed. */
   readonly peers: readonly string[];
-  /** The number of peers that must confirm. */
+  /** The number of `peers` that must confirm a write before the client gets the reply. */
   readonly required: number;
-  /** The maximum time that a reply is held before its connection is closed, in milliseconds. */
+  /** How long a reply may wait for replicas to confirm the write, in milliseconds. The connection is then closed. */
   readonly timeoutMs: number;
 }
 
@@ -21,32 +21,33 @@ export interface RelayAccess {
 export const DRAIN_PATH = '/drain';
 
 /**
- * The prefix of the relay's connection name in `CLIENT LIST`. The rest of the name is a random token, which another pod
- * needs in order to POST to `DRAIN_PATH/TOKEN`. Only clients that may run `CLIENT LIST` can therefore drain the relay.
+ * The prefix of the name under which the relay (the durable profile's proxy) appears in `CLIENT LIST`. The rest of the
+ * name is a random token. To drain the relay, another pod must POST to `DRAIN_PATH/TOKEN`, so it needs permission to
+ * run `CLIENT LIST`.
  */
 export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
 
 /**
  * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
  *
- * The server does not listen on these addresses. If a replica connects through the relay, the master lists it under one
- * of them. If Sentinel could reach the master there, it would mistake the master for that replica, and make the master
- * replicate from itself.
+ * The server must not listen on these addresses. If a replica connects through the relay, the master lists the replica
+ * under such an address. If Sentinel reached the master at that address, Sentinel would mistake the master for the
+ * replica, and make the master replicate from itself.
  */
 export const RELAY_SOURCE_PREFIX = '127.0.2.';
 
-/** Whether an IP address, with or without a port, is one from which the relay connects to its server. */
+/** Whether the durable profile's proxy (the relay) connects to its server from `address`, which may have a port. */
 export function isRelaySource(address: string): boolean {
   return address.replace(/^::ffff:/, '').startsWith(RELAY_SOURCE_PREFIX);
 }
 
-/** The reasons for which the relay closes a client's connection without sending its replies. */
+/** The reasons for which the durable profile's proxy closes a client's connection without sending pending replies. */
 export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master', 'overflow'] as const;
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
 /**
- * The event that the relay logs when it closes client connections, at most once a second for each reason. The metrics
- * count every connection.
+ * The event that the durable profile's proxy (the relay) logs when it closes client connections. It is logged at most
+ * once a second for each reason, but the metrics count every closed connection.
  */
 export interface RelayEvent extends LogEvent {
   readonly event: 'connections-closed';

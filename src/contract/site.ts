@@ -19,7 +19,7 @@ export const SITE_ROLES = ['active', 'standby', 'demoted', 'fenced'] as const;
  */
 export type SiteRole = (typeof SITE_ROLES)[number];
 
-/** The role of a site, which its agents keep on their volumes. The topology file never sets it. */
+/** A topology's role as an active or standby site. Agents keep it on their volumes; no configuration sets it. */
 export interface SiteRecord {
   /**
    * The record's version, which increases with each change. Agents copy the highest version from each other. 0 means
@@ -29,11 +29,16 @@ export interface SiteRecord {
   readonly role: SiteRole;
   /** A counter that increases with each promotion of a site, and never decreases. */
   readonly term: number;
-  /** An ID that two sites share once one has replicated from the other. `term` is compared only if this ID matches. */
+  /**
+   * An ID that two sites share once one has replicated from the other. Sites with different IDs do not compare `term`.
+   */
   readonly pair?: string;
   /** The ID of the other site's data (its incarnation ID). Only data with that ID may replace this site's data. */
   readonly follows?: string;
-  /** The time up to which this site has every accepted write, in milliseconds since 1970. It is saved every 10 s. */
+  /**
+   * The time up to which this site has received all of the active site's writes, in milliseconds since 1970. Saved
+   * every 10 s.
+   */
   readonly syncedAt?: number;
   /** Whether the site was promoted without proof that it had all writes. */
   readonly isForced?: boolean;
@@ -47,7 +52,10 @@ export interface SitePosition {
   readonly previous?: Omit<SitePosition, 'previous'>;
 }
 
-/** The last heartbeat of one replication stream: the start of its replication ID, and the time in seconds since 1970. */
+/**
+ * The last timestamp (heartbeat) that was written to one replication stream. `stream` is a prefix of the replication
+ * ID, and `second` is the time in seconds since 1970.
+ */
 export type SiteHeartbeat = readonly [stream: string, second: number];
 
 /** The time of the newest heartbeat, or 0 if there is none. */
@@ -55,15 +63,18 @@ export function lastSecond(heartbeats: readonly SiteHeartbeat[]): number {
   return heartbeats.at(-1)?.[1] ?? 0;
 }
 
-/** The function library that holds a site's heartbeats. It is replicated and persisted with the data, but is not a key. */
+/**
+ * The Redis function library that stores a site's heartbeats (timestamps that measure the standby's lag). A library is
+ * replicated and persisted like a key, but is not in the keyspace.
+ */
 export const HEARTBEAT_LIBRARY = 'redis_sentinel_heartbeat';
 
-/** The first line of that library's code. */
+/** The first line of the code of `HEARTBEAT_LIBRARY`. */
 export const HEARTBEAT_HEADER = `#!lua name=${HEARTBEAT_LIBRARY}\n`;
 
 export const SITE_STATUS_VERSION = 1;
 
-/** The command that returns a {@link SiteStatus} as JSON on a bridge's port. It changes nothing. */
+/** The read-only command with which a client asks a bridge pod for its {@link SiteStatus}. The reply is JSON. */
 export const SITE_COMMAND = 'SITE';
 
 /** The state of a site, as observed by its bridge, the pod that connects it to the other site. */
@@ -79,7 +90,7 @@ export interface SiteStatus {
   readonly isSettled: boolean;
   /** Whether every replica's replication link is up. */
   readonly isLinked: boolean;
-  /** The number of keys on the server that has the most. */
+  /** The highest number of keys on any of the site's servers. */
   readonly keys: number;
   /**
    * The replication position of the site's newest write. Undefined while an active site has no master, and after the
@@ -90,7 +101,10 @@ export interface SiteStatus {
   readonly commonPosition?: SitePosition;
   /** The heartbeats (replicated timestamps) in the site's newest data, oldest first. Empty if no server reports any. */
   readonly heartbeats: readonly SiteHeartbeat[];
-  /** The engine, modules, memory and databases that a standby of this site needs. Undefined if no server replies. */
+  /**
+   * The engine, modules, memory and databases that a standby needs for this site's data. Undefined if no server
+   * replies.
+   */
   readonly needs?: {
     readonly engine: { readonly name: string; readonly family: 'redis' | 'valkey'; readonly version: string };
     readonly modules: readonly string[];

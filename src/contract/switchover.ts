@@ -1,4 +1,4 @@
-/** A request to the master's agent to switch over without stopping its pod. */
+/** A request that the master's agent perform a switchover while its pod keeps running. */
 export interface SwitchoverRequest {
   /** A random ID. An agent handles each ID once. */
   readonly id: string;
@@ -19,13 +19,13 @@ export type SwitchoverResult = { readonly id: string } & (
     }
   | {
       /**
-       * With `refused`, writes were never paused. With `aborted`, writes were paused, and they resume on the master
-       * that the Sentinels confirm.
+       * `refused` means that writes were never paused. `aborted` means that writes were paused, and will resume on
+       * whichever server the Sentinels confirm as master.
        */
       readonly outcome: 'refused' | 'aborted';
       readonly reason: string;
     }
 );
 
-/** The maximum age of a switchover request. An agent refuses an older request, because its sender may have given up. */
+/** The maximum age of a switchover request. Agents refuse older requests, because the sender may have given up. */
 export const SWITCHOVER_EXPIRY_MS = 5000;

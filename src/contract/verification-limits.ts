@@ -1,6 +1,4 @@
-/**
- * The timeout of one network operation, including the connection. A server that exceeds it is reported as a problem.
- */
+/** The timeout of one network operation, including the time to connect. A slower server is reported as a problem. */
 export const OPERATION_TIMEOUT_MS = 3000;
 
 /** The timeout of `WAIT`. Healthy replicas acknowledge within a few milliseconds. */
@@ -10,12 +8,12 @@ export const WAIT_TIMEOUT_MS = 2000;
 export const POLL_INTERVAL_MS = 500;
 
 /**
- * How long a check retries before it reports a problem that may be temporary. An agent may make a Sentinel reconnect at
- * any time. Reconnecting takes 0.1 s, and a Sentinel checks each connection once a second.
+ * How long a check retries before it reports a problem that may be temporary. For example, an agent may make a Sentinel
+ * reconnect at any time. That takes 0.1 s, and the Sentinel checks each connection only once a second.
  */
 export const SETTLE_MS = 2000;
 
-/** The interval at which the Job logs what it is waiting for, even if that has not changed. */
+/** The interval at which the Job logs its reason for waiting again, even if the reason has not changed. */
 export const WAITING_NOTICE_MS = 15_000;
 
 /** The deadline for all checks together, once the topology is ready. They normally take less than 2 s. */
@@ -29,21 +27,21 @@ export const CHECKS_TIMEOUT_MS = 60_000;
 export const DEFAULT_READY_TIMEOUT_SECONDS = 300;
 
 /**
- * The number of days for which a certificate must still be valid. Fewer days mean that it was not renewed in time,
- * because cert-manager renews a certificate when a third of its lifetime is left.
+ * The minimum remaining validity of a certificate, in days. cert-manager renews a certificate when a third of its
+ * lifetime is left, so a certificate this close to expiry was not renewed in time.
  */
 export const MIN_VALIDITY_DAYS = 7;
 
 /**
- * The default deadline of a failover drill, from its first write until the topology is healthy again. A switchover
- * takes 1 to 2 s, or about 20 s if it must be retried. An `observe` drill also waits for a person to cause the
- * failover.
+ * The default deadline of each kind of failover drill, counted from the first write until the topology is healthy
+ * again. A switchover takes 1 to 2 s, or about 20 s if it must be retried. An `observe` drill needs longer, because it
+ * waits for a person to cause the failover.
  */
 export const DRILL_LIMIT_SECONDS = { switchover: 60, observe: 300 } as const;
 
 /**
- * The allowed range for a failover drill's deadline, in seconds. Even a healthy topology may need `min` to recover, and
- * a drill longer than `max` would write too many keys.
+ * The allowed range for a failover drill's deadline, in seconds. Even a healthy topology may need `min` seconds to
+ * recover. A drill longer than `max` would write too many keys.
  */
 export const DRILL_LIMIT_BOUNDS = { min: 10, max: 600 } as const;
 
@@ -53,28 +51,31 @@ export const DRILL_LIMIT_BOUNDS = { min: 10, max: 600 } as const;
  */
 export const DRILL_WRITERS = { default: 4, max: 8 } as const;
 
-/** The maximum writes per second of each client in a failover drill. Four clients measure an outage to within 5 ms. */
+/**
+ * The maximum writes per second of each client in a failover drill. At this rate, four clients measure an outage to
+ * within 5 ms.
+ */
 export const DRILL_RATE = 50;
 
 /** The interval at which a failover drill polls the topology. It sets the precision of the measured recovery time. */
 export const DRILL_POLL_MS = 200;
 
 /**
- * The maximum number of writes in a failover drill, which take about 10 MB in Redis. A long drill writes at a lower
- * rate.
+ * The maximum number of writes in a failover drill. This many keys take about 10 MB in Redis. A long drill lowers its
+ * write rate to stay within the limit.
  */
 export const DRILL_WRITES = 60_000;
 
 /** The timeouts and durations of a failover drill's steps. */
 export const DRILL_STEPS_MS = {
   /**
-   * The timeout for the replicas to become eligible for promotion. Their agents need 1 to 2 s, and Sentinels poll every
-   * 10 s.
+   * The timeout for the replicas to become eligible for promotion. Their agents need 1 to 2 s to make them eligible,
+   * and Sentinels can take another 10 s to notice.
    */
   promotable: 15_000,
   /** The timeout for every writer's first acknowledged write. */
   flowing: 10_000,
-  /** The time for which the writers run before the switchover, and after the topology is healthy again. */
+  /** How long the clients write before the switchover, and how long they continue once the topology is healthy. */
   steady: 1000,
   /** The timeout for the Sentinel to promote a replica or abort the failover. */
   promoted: 15_000,

@@ -30,8 +30,8 @@ export interface DrillMeasurements {
   /** The longest time without an acknowledged write, in milliseconds. */
   readonly outageMs: number;
   /**
-   * The time until the topology was healthy again, from the switchover request or from the last acknowledgement before
-   * the outage. Null if it did not recover.
+   * The time until the topology was healthy again, or null if it did not recover. It counts from the switchover request
+   * or, if the drill made none, from the last acknowledged write before the outage.
    */
   readonly healthyMs: number | null;
   /** The time for which writes were paused on the old master. Null if the drill did not pause them. */
@@ -40,9 +40,7 @@ export interface DrillMeasurements {
   readonly acknowledged: number;
   /** The number of acknowledged writes that were missing afterwards. */
   readonly lost: number;
-  /**
-   * The number of acknowledged writes that `WAIT` confirmed on enough replicas: the required number, but at least one.
-   */
+  /** The number of acknowledged writes for which `WAIT` reported the required number of replicas (at least one). */
   readonly confirmed: number;
   readonly lostConfirmed: number;
   /** The number of writes that were certainly not applied, because they were rejected or there was no connection. */

@@ -5,10 +5,11 @@ export interface BackupManifest {
   readonly name: string;
   readonly topology: string;
   readonly namespace: string;
-  /** The ID of the incarnation (one life of the topology's data) that the backup was taken from. */
+  /** The ID of the data set that was backed up (its incarnation ID). A topology that starts empty gets a new ID. */
   readonly incarnation: string;
   /**
-   * A counter that orders backups with the same `incarnation`, without a clock. Concurrent backups may share a number.
+   * A counter that orders backups with the same `incarnation` without relying on clocks. Concurrent backups may share a
+   * number.
    */
   readonly sequence: number;
   /** When the dump started, in UTC. */
@@ -48,7 +49,7 @@ export interface RestoreTestResult {
   readonly problem?: string;
 }
 
-/** A backup whose manifest is valid and matches its folder and its dump. */
+/** A backup with a valid manifest. The manifest has been checked against the backup's folder and dump file. */
 export interface Backup extends BackupManifest {
   /** The result of the backup's restore test. Undefined if the backup was never tested. */
   readonly tested?: RestoreTestResult;
@@ -67,7 +68,10 @@ export interface Flush {
   readonly time: string;
 }
 
-/** The backups of one incarnation, which is one life of a topology's data. Each incarnation has its own folder. */
+/**
+ * The backups in one folder of the bucket. Each folder belongs to one incarnation: a topology's data from one empty
+ * start until the next.
+ */
 export interface IncarnationBackups {
   /** The folder's name, `<namespace>_<id>`. */
   readonly folder: string;
@@ -75,7 +79,7 @@ export interface IncarnationBackups {
   readonly id: string;
   /** The valid backups, newest first. */
   readonly backups: readonly Backup[];
-  /** One line for each backup manifest that was ignored. It starts with the file's name and gives the reason. */
+  /** One line for each backup manifest that was ignored, with the file's name followed by the reason. */
   readonly invalid: readonly string[];
 }
 
@@ -108,11 +112,11 @@ export interface Collapse {
 }
 
 /**
- * Returns the collapses (sharp drops in size) for which retention must keep the backup from before the drop, newest
- * first.
+ * Returns the collapses (sharp drops in size) that are protected, newest first. Retention must keep the last backup
+ * before each of these drops.
  *
- * A collapse stays protected until a later collapse starts from at least as much data. Otherwise, flushing an almost
- * empty topology a second time would allow the last large backup to be deleted.
+ * A collapse stays protected until a later collapse starts from at least as much data. Without that condition, a second
+ * flush of the now almost empty topology would allow the last large backup to be deleted.
  */
 export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   const sorted = backups.toSorted(newestFirst);
@@ -127,10 +131,10 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
 }
 
 /**
- * Whether the `later` collapse ends the protection of the `earlier` one.
+ * Whether the `later` collapse (sharp drop in backup size) ends the protection of the backup before the `earlier` one.
  *
- * A slow decline looks like a collapse once the backups in between are deleted. It never ends the protection of a
- * sudden collapse.
+ * A slow decline looks like a collapse once the backups in between are deleted. Such a decline never ends the
+ * protection of a backup from before a sudden collapse.
  */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;

@@ -3,8 +3,8 @@ import type { Backup, IncarnationBackups } from './catalog.js';
 /** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, everything that was saved is restored. */
 export interface RestoreSelector {
   /**
-   * The incarnation (one life of the topology's data) to restore from: its ID, a prefix of its ID, or its folder's
-   * name.
+   * The data set (incarnation) to restore from: its ID, a prefix of its ID, or the name of its folder in the bucket. A
+   * topology begins a new incarnation whenever it starts empty.
    */
   readonly incarnation?: string;
   /** The backup to restore: its name, a prefix of its name, or the name of an `.rdb` file that another tool created. */
@@ -13,7 +13,7 @@ export interface RestoreSelector {
   readonly time?: string;
   /** The time of a `FLUSHALL` or `FLUSHDB`, in UTC. The restore stops just before that command. */
   readonly beforeFlush?: string;
-  /** Restores even if the target topology has newer backups in another incarnation. */
+  /** Restores even if the target topology has newer backups of a different data set (incarnation). */
   readonly ignoreNewerBackups?: boolean;
 }
 
@@ -31,11 +31,10 @@ export function isUtcSecond(text: string): boolean {
 }
 
 /**
- * Chooses the incarnation (one life of a topology's data) to restore from.
+ * Chooses the data set (incarnation) to restore from. A topology begins a new incarnation whenever it starts empty.
  *
- * The backups of a topology with the same name in another cluster look exactly like those of an earlier incarnation.
- * This function therefore never guesses between several candidates. It considers other namespaces only if the selector
- * names an incarnation.
+ * This function never guesses between several candidates, because a candidate could belong to a topology with the same
+ * name in another cluster. Other namespaces are considered only if the selector names an incarnation.
  * @throws Error that lists the incarnations, if there is not exactly one candidate
  */
 export function chooseIncarnation<T extends IncarnationBackups>(
@@ -90,8 +89,8 @@ export function chooseBackup({ backups, folder }: IncarnationBackups, name?: str
 }
 
 /**
- * Checks that no damaged backup is newer than `end`, so that an older state is never restored as the latest one. Files
- * that are dated in the future are ignored.
+ * Checks that no damaged backup is newer than `end`. Otherwise, a restore of the latest state would silently return
+ * older data. Files that are dated in the future are ignored.
  * @param end the time of the latest state that can be restored, in UTC
  * @throws Error if an invalid backup is newer than `end`
  */

@@ -7,7 +7,7 @@ interface Since {
 }
 
 /**
- * Directives that only some servers recognize or can use safely, with the engine and the minimum version. A key is a
+ * The engine and minimum version for each directive that some servers reject or cannot use safely. A key is either a
  * directive's name, or its name and value.
  */
 const SINCE: Readonly<Record<string, Since>> = {

@@ -29,7 +29,7 @@ const OFFICIAL_IMAGE: Record<EngineKind, string> = {
 
 /**
  * The oldest supported version of each engine. These and all newer versions accept poll intervals in `SENTINEL DEBUG`,
- * and return the epochs that the agent needs.
+ * and report the Sentinel epochs that the agent needs.
  */
 export const OLDEST_VERSION: Record<EngineKind, string> = { redis: '7.2', valkey: '8.0' };
 
@@ -104,6 +104,6 @@ export class Engine {
     return isAtLeast(this.version, version);
   }
 
-  // Keeps the type distinct, because the published declarations omit the internal members.
+  // Stops TypeScript from accepting a plain object as an Engine. The published declarations omit the internal members.
   declare private readonly brand: never;
 }

@@ -9,7 +9,7 @@ export interface Vulnerability {
   readonly effect: string;
   /** The first affected version. If undefined, all versions before the fix are affected. */
   readonly since?: string;
-  /** The first fixed version of each release line, in ascending order. An older line that is not listed has no fix. */
+  /** The first fixed version of each release line, in ascending order. Unlisted older release lines have no fix. */
   readonly fixedIn: readonly string[];
 }
 
@@ -17,8 +17,8 @@ export interface Maintenance {
   /** The last day of security fixes for each release line, as `YYYY-MM-DD`. Undefined if no date has been announced. */
   readonly until: Readonly<Record<string, string | undefined>>;
   /**
-   * The most severe vulnerabilities of the last year, newest first. A version that fixes all of these also fixes the
-   * older ones.
+   * The most severe vulnerabilities of the last year, newest first. Older vulnerabilities are left out, because a
+   * version that fixes the listed ones fixes them too.
    */
   readonly vulnerabilities: readonly Vulnerability[];
   /** The URL of the vendor's support schedule. */

@@ -1,12 +1,12 @@
 /**
- * The default images. These are the only image versions in `src`, and `renovate.json` finds them here.
+ * The default images. No other file in `src` contains an image version, and Renovate updates them here.
  *
- * Each is the newest patch of a release line that is maintained for years. Its comment gives the release date and the
- * source.
+ * Each image is the newest patch of a release line with years of maintenance. The comment on each image gives its
+ * release date and the source of that date.
  */
 export const IMAGES = {
   /**
-   * Redis 8.2 has extended support. Other minor versions are maintained for only six months after the next one.
+   * Redis 8.2 has extended support. Other minor versions lose support six months after their successor's release.
    * Released on 2026-09-17. Source: docker-library/official-images#22312
    */
   redis: 'docker.io/library/redis:8.2.10',

@@ -55,8 +55,8 @@ function affectsVersion({ since, fixedIn }: Vulnerability, maintenance: Maintena
 }
 
 /**
- * Returns the version to upgrade to, from the same release line if that is still maintained. It never suggests a
- * downgrade, because a server cannot read the files that a newer version wrote.
+ * Returns the version to upgrade to, from the same release line if that line is still maintained. The result is never
+ * an older version, because a server cannot read the files that a newer version wrote.
  */
 function upgradeTarget(product: Product, version: string, isEndOfLife: boolean): string | undefined {
   const maintenance = ADVISORIES[product];
