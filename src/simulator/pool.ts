@@ -1,8 +1,6 @@
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 
-/**
- * The `workerData` that identifies this pool's threads. A test runner may also load the simulator in a worker thread.
- */
+/** The `workerData` that identifies this pool's threads, as opposed to a test runner's worker threads. */
 const WORKER_MARK = 'simulator';
 /**
  * The V8 heap limits of each thread. A simulation allocates mostly short-lived objects, so a larger young generation

@@ -4,12 +4,10 @@ export interface SeedRange {
   readonly last: number;
 }
 
-/**
- * The number of seeds in one task for a thread. It is small enough for all threads to finish at about the same time.
- */
+/** The number of seeds in one task for a thread. Tasks are small so that all threads finish at about the same time. */
 const BATCH_SIZE = 20;
 
-/** Splits a range into the lists of seeds that a thread runs at a time. */
+/** Splits a range of seeds into batches. Each batch is one task for a thread. */
 export function batchesOf({ first, last }: SeedRange): number[][] {
   const batches: number[][] = [];
   for (let start = first; start <= last; start += BATCH_SIZE) {

@@ -33,8 +33,8 @@ import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps
 import type { Differences, World } from './world.js';
 
 /**
- * How long the agent collects changes before it decides, in milliseconds. It waits longer while no fault is active, to
- * speed up the simulation.
+ * How long the agent collects changes before it makes a decision, in milliseconds. `COALESCE_QUIET_MS` applies while no
+ * fault is active, to speed up the simulation.
  */
 const COALESCE_MS = 0.5;
 const COALESCE_QUIET_MS = 5;
@@ -140,12 +140,10 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     return sentinelQueries(sentinel, seen, sentinel === this.pod.sentinel);
   }
 
-  /** Returns the agent's connection to the server at `address`. */
   serverConnection(address: MemberAddress): SimulatedConnection {
     return this.toServers.get(address) as SimulatedConnection;
   }
 
-  /** Returns the agent's connection to the Sentinel at `address`. */
   sentinelConnection(address: MemberAddress): SimulatedConnection {
     return this.toSentinels.get(address) as SimulatedConnection;
   }
@@ -175,13 +173,14 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.timer = this.world.events.after(ms, () => this.take(run));
   }
 
-  /** Sends a reply from a process to this agent over a connection opened at `since`. */
+  /** Sends a reply from a process to this agent. `since` is the time at which the connection was opened. */
   answered(from: Process, since: number, run: () => void): void {
     from.send(this.host, () => this.take(run), since);
   }
 
   /**
-   * Runs a callback in this agent. The callback is queued while the agent is suspended, and dropped if it has exited.
+   * Runs a callback in this agent. The callback is queued if the agent is suspended, and dropped if the agent has
+   * exited.
    */
   take(run: () => void): void {
     if (this.dead) return;
@@ -218,7 +217,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
 
   // Incoming notifications.
 
-  /** Handles closed connections to `process`. `life` identifies the start of the process that they belonged to. */
+  /** Handles the closing of connections to `process`. `life` is the process's start count when they were opened. */
   closed(process: Process, life: number): void {
     this.take(() => {
       for (const connection of this.connections) connection.closed(process, life);
@@ -230,7 +229,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.take(() => this.driver.peers.expireNearest());
   }
 
-  /** Handles a renewal of the master's lease that reached the local replica. */
+  /** Handles the notification, received through this pod's replica, that the master has renewed its write lease. */
   leaseRenewed(): void {
     this.take(() => this.driver.leaseRenewed());
   }
@@ -276,7 +275,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
 
   private readonly processes = new Map<ContainerState, EngineProcess & { readonly change: number }>();
 
-  /** Returns a container's process state, with the time at which this agent first saw it. */
+  /** Returns a container's process state, with the time at which this agent first saw that state. */
   private processOf(container: ContainerState): EngineProcess {
     const seen = this.processes.get(container);
     if (seen?.change === container.changes) return seen;

@@ -34,14 +34,14 @@ interface MasterTerm {
 }
 
 /**
- * How long after its end a fault can still justify a failover, in milliseconds. It allows for an election and a
- * promotion.
+ * How long after a fault has ended a failover still counts as justified, in milliseconds. This leaves time for an
+ * election and a promotion.
  */
 const FAULT_AFTERMATH_MS = 12_000;
-/** The time within which a pod that resumes after a stall has replied to its queued requests, in milliseconds. */
+/** How long a pod needs at most to reply to its queued requests after a stall, in milliseconds. */
 const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
-/** The time that a Sentinel normally needs at most from its election to the promotion of a replica, in milliseconds. */
+/** The longest normal time from a Sentinel's election until it promotes a replica, in milliseconds. */
 const PROMPT_PROMOTION_MS = 2000;
 /** A server counts as healthy if it has been unresponsive for less than this many milliseconds. */
 const MAX_UNRESPONSIVE_MS = 1000;
@@ -66,9 +66,7 @@ export class Checks {
   excusedUntil = Number.NEGATIVE_INFINITY;
   /** Whether the latest promotion command reached its server late. */
   private lateOrder = false;
-  /**
-   * Whether a whole pod has stalled, including its agent. The guarantee against split brain does not cover that case.
-   */
+  /** Whether a whole pod, including its agent, has stalled. Split brain is then no longer a violation. */
   stalled = false;
   /** The Sentinel that an agent most recently restarted for maintenance. */
   private restarted?: Sentinel;
@@ -89,7 +87,7 @@ export class Checks {
     this.world.note(() => ['VIOLATION', `${invariant}: ${what}`]);
   }
 
-  /** Records the start of a fault that affects the given pod. `undisturbed` records its end. */
+  /** Records the start of a fault that affects the given pod. Call `undisturbed()` when the fault ends. */
   disturbed(host: number): void {
     (this.disturbances[host] as number)++;
   }
@@ -100,8 +98,8 @@ export class Checks {
   }
 
   /**
-   * Records a requested switchover, so that the new master is not reported as an unnecessary failover. Unlike a fault,
-   * it does not count towards the limit on broken pods.
+   * Records a requested switchover, so that it is not reported as an unnecessary failover. Unlike a fault, a switchover
+   * does not count towards the limit on how many pods may be broken at once.
    */
   plannedSwitchover(host: number): void {
     this.disturbedAt[host] = this.now;
@@ -136,7 +134,8 @@ export class Checks {
 
   /**
    * Allows earlier writes to be lost if `newMaster` is promoted while a majority of the servers is unavailable. Those
-   * writes may exist only on the unavailable servers. Applies only at severity `beyond`.
+   * writes may exist only on the unavailable servers. Applies only to runs whose faults exceed the guarantees (severity
+   * `beyond`).
    */
   private checkPresence(newMaster: SimulatedServer): void {
     const { servers, setting } = this.world;
@@ -160,10 +159,10 @@ export class Checks {
   /**
    * Records that a Sentinel's promotion command has reached the selected replica. Two cases do not count as violations:
    *
-   * - A command that was delayed, for example by a partition, cannot be recalled. It promotes the replica even if
-   *   another one has been elected since.
-   * - At severity `beyond`, a Sentinel promotes its selected replica as soon as it can reach it, up to
-   *   `failover-timeout` later, even if the master has recovered.
+   * - The command was delayed, for example by a partition. It cannot be recalled, so it promotes the replica even if
+   *   another replica has been selected since.
+   * - The faults exceed the guarantees (severity `beyond`), and the Sentinel reached the replica late. Sentinel keeps
+   *   trying for up to `failover-timeout`, and promotes the replica even if the master has recovered.
    */
   promotes(orderedAt: number, electedAt: number): void {
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
@@ -219,8 +218,8 @@ export class Checks {
   }
 
   /**
-   * Handles a server that resumes after a stall. The guarantees apply only if its agent ran during the whole stall, and
-   * so could have killed the server.
+   * Handles a server that resumes after a stall. The guarantees apply only if the pod's agent ran during the whole
+   * stall, because only then could the agent have killed the server.
    */
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
@@ -229,16 +228,16 @@ export class Checks {
   }
 
   /**
-   * Records that a paused node resumes. Its server may accept the writes queued in its sockets, but none of them may be
-   * confirmed by a replica and then lost.
+   * Records that a paused node resumes. Its server may then accept the writes that are queued in its sockets. Losing
+   * such a write is a violation only if a replica has confirmed it.
    */
   thawed(host: number): void {
     this.thawedAt.set(host, this.now);
   }
 
   /**
-   * Records that a whole pod has stalled, which the guarantees do not cover. From then on, split brain is not a
-   * violation. For a short time, neither is the loss of confirmed writes.
+   * Records that a whole pod has stalled, which the guarantees do not cover. For the rest of the run, split brain is
+   * not a violation. Confirmed writes may be lost if they are accepted no later than `REPLY_WITHIN_MS` from now.
    */
   excuseStall(): void {
     this.stalled = true;
@@ -247,8 +246,8 @@ export class Checks {
 
   /** Called when an agent kills its server. Records a violation if the server was healthy. */
   ends(server: SimulatedServer): void {
-    // While a newly loaded topology is promoted, the agent may kill a first server that is unfit, so that a replica
-    // takes over.
+    // While a newly loaded topology is promoted, the agent may kill server 0 if that server cannot serve as master, so
+    // that a replica takes over.
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
@@ -256,8 +255,8 @@ export class Checks {
   }
 
   /**
-   * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The result
-   * includes the time for two fsyncs, which the server may need before it can reply.
+   * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The time for
+   * two fsyncs is added, because the server may have to finish them before it can reply.
    */
   private silence({ stoppedAt, stalled: lastStall, disk }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;
@@ -274,7 +273,7 @@ export class Checks {
     const other = this.restarted;
     this.restarted = sentinel;
     if (other === undefined || other === sentinel || other.alive) return;
-    // A partitioned agent cannot see the other restart, and its Sentinel is already unavailable to the rest.
+    // A partitioned agent cannot see the other restart. The other pods cannot reach its Sentinel anyway.
     if (this.isUndisturbed(other) && this.world.reaches(sentinel, other))
       this.violated('two Sentinels were restarted at a time', `${other.name} and ${sentinel.name}`);
   }
@@ -314,8 +313,8 @@ export class Checks {
 }
 
 /**
- * Whether a server has data. A running server must have been a master or have synced with one. For a server that is not
- * running, the file on its volume counts.
+ * Whether a server has data. A running server's data counts only if the server has been a master or has synced with a
+ * master. A stopped server has data if the append-only file on its volume has any.
  */
 function hasData(server: SimulatedServer, world: World): boolean {
   if (server.alive && server.hasSynced && depthOf(server.dataset) > 0) return true;

@@ -11,8 +11,8 @@ import type { Process } from './process.js';
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
- * Sends a reply to the agent. `take` runs when the reply arrives, and returns `'same'` if nothing changed. Pass `false`
- * for an error reply.
+ * Sends a reply to the agent. The function `take` runs in the agent when the reply arrives, and returns `'same'` if the
+ * reply changed nothing. To send an error reply, pass `false` instead of a function.
  */
 export type Respond = (take: (() => unknown) | false) => void;
 /** A simulated request: a function that runs in the server or Sentinel that receives it. */
@@ -80,8 +80,8 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   }
 
   /**
-   * Handles a close by the remote process, which has exited or disconnected its clients. `session` is that process's
-   * start count (`life`).
+   * Handles a connection that the remote process closed, by exiting or by disconnecting its clients. `session` is that
+   * process's start count (`life`).
    */
   closed(process: Process, session: number): void {
     if (this.session && process === this.process && this.session.process === session)
@@ -157,7 +157,7 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
     this.events.onReady();
   }
 
-  /** Closes a connection and completes all its pending requests with `end`. */
+  /** Closes a connection, and completes all its pending requests with the result `end`. */
   private finish(session: TcpSession, end: RequestEnd): void {
     if (session.ended) return;
     session.ended = true;
@@ -177,8 +177,8 @@ function remove<T>(all: T[], one: T): boolean {
 }
 
 /**
- * Converts the way a request ended to a command's result, as src/programs/agent/act/result-of.ts does. `refused` means
- * that the command was certainly not executed.
+ * Converts a request's outcome to the result of a command, as src/programs/agent/act/result-of.ts does. The result
+ * `refused` means that the command was certainly not executed.
  */
 function resultOf(end: RequestEnd): OrderResult {
   if (end === 'answered' || end === 'same') return 'done';

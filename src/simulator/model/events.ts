@@ -1,4 +1,3 @@
-/** A scheduled callback that can be cancelled. */
 export class ScheduledEvent {
   /** The next timer in the same slot of the `EventQueue`'s timing wheel. */
   nextInSlot?: ScheduledEvent = undefined;
@@ -22,7 +21,7 @@ function isBefore(one: ScheduledEvent, other: ScheduledEvent): boolean {
 
 /**
  * The time span of one slot of the timing wheel, in milliseconds. At a few thousand events per second, a slot holds
- * several.
+ * several events.
  */
 const SLOT_MS = 4;
 /** The number of slots in the timing wheel, a power of two. They span about 2 s, which covers most reply timeouts. */
@@ -32,9 +31,9 @@ const SLOTS = 512;
  * The simulation's virtual clock and event queue. Events run in time order, and events with the same time run in the
  * order in which they were scheduled.
  *
- * The queue dominates a simulation's cost, and most timers are timeouts for requests that finish long before. It is
- * therefore a timing wheel: only the current slot is sorted, later slots are unsorted lists, and timers beyond the
- * wheel wait in a separate heap.
+ * The queue accounts for most of a simulation's CPU time, so it is a timing wheel, which makes adding a timer cheap.
+ * Only the current time slot is sorted. Later slots are unsorted lists, and timers beyond the last slot wait in a
+ * separate heap.
  */
 export class EventQueue {
   /** The simulated time, in milliseconds. */
@@ -103,7 +102,6 @@ function slotOf({ at }: ScheduledEvent): number {
   return Math.floor(at / SLOT_MS);
 }
 
-/** A binary min-heap of timers. */
 class Heap {
   private readonly timers: ScheduledEvent[] = [];
 

@@ -13,16 +13,16 @@ import { mark } from './server-commands.js';
 /** The timeout for a command, in milliseconds. A command that times out counts as failed, but may still be executed. */
 const COMMAND_TIMEOUT_MS = 1000;
 /**
- * The timeout for a command to all Sentinels, in milliseconds. It is longer because a Sentinel writes its configuration
- * file before it replies.
+ * The timeout for a command to all Sentinels, in milliseconds. It is longer than `COMMAND_TIMEOUT_MS`, because a
+ * Sentinel writes its configuration file before it replies.
  */
 const ANNOUNCE_TIMEOUT_MS = 2000;
 /** The delay of a message through the pod's in-memory volume, in milliseconds. */
 const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
- * Executes an action that the agent has decided on, like the real agent's `act/` modules but in the simulated pod.
- * Commands have a timeout. If the order has a `number`, its result is recorded under that number.
+ * Executes an action that the agent has decided on. This is the simulated counterpart of the real agent's `act/`
+ * modules. If the order has a `number`, the order's result is recorded under that number.
  */
 export function execute(agent: SimulatedAgent, order: HostOrder): void {
   const { pod, world } = agent;
@@ -132,9 +132,7 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
   }
 }
 
-/**
- * Probes another pod's node. A running node responds to a connection attempt regardless of the state of its processes.
- */
+/** Checks whether another pod's node is up by connecting to it. A running node responds even if its processes hang. */
 function probe({ world, host, driver }: SimulatedAgent, { machine, number }: Extract<Order, { do: 'probe' }>): void {
   const targetHost = (world.sentinelAt(machine) as Sentinel).host;
   const { now } = world.events;

@@ -27,7 +27,7 @@ export interface RestartOptions {
 export class FaultInjector {
   /** When the last fault ended, in milliseconds. Infinity while a fault is active. */
   overAt = 0;
-  /** The time of the latest action that `after()` has scheduled, in milliseconds. */
+  /** The time for which the last of the actions scheduled with `after()` is due, in milliseconds. */
   scheduledUntil = 0;
   protected readonly random: Random;
   private activeCount = 0;
@@ -59,8 +59,8 @@ export class FaultInjector {
   }
 
   /**
-   * Runs an action after `ms` milliseconds. Until then, a fault counts as active. A delay of Infinity schedules
-   * nothing.
+   * Runs an action after `ms` milliseconds, or never if `ms` is Infinity. While the action is pending, it counts as an
+   * active fault.
    */
   after(ms: number, run: () => void): void {
     if (ms === Number.POSITIVE_INFINITY) return;
@@ -72,7 +72,7 @@ export class FaultInjector {
     });
   }
 
-  /** Runs an action as soon as the condition holds. Until then, a fault counts as active. */
+  /** Runs an action as soon as `holds` returns true. While the action is pending, it counts as an active fault. */
   when(holds: () => boolean, run: () => void): void {
     const end = this.begin();
     const poll = () => {

@@ -121,7 +121,7 @@ export class Feed {
     }
   }
 
-  /** Handles `REPLCONF ACK`. The first one after a full sync brings the replica online. */
+  /** Handles `REPLCONF ACK`. The first acknowledgement after a full sync brings the replica online. */
   acknowledged(replica: SimulatedServer, link: number, offset: number): void {
     const slot = this.slots.find((one) => one.replica === replica && one.link === link);
     if (slot === undefined) return;
@@ -141,8 +141,8 @@ export class Feed {
   }
 
   /**
-   * Implements `WAIT`. `done` receives the number of replicas that acknowledged `offset`, or -1 if the client was
-   * unblocked.
+   * Implements `WAIT`. `done` receives the number of replicas that acknowledged `offset`, or -1 if the wait was aborted
+   * because the server became a replica.
    */
   wait(offset: number, replicas: number, timeout: number, done: (confirmed: number) => void): void {
     if (this.confirmedBy(offset) >= replicas) {
@@ -160,8 +160,8 @@ export class Feed {
   }
 
   /**
-   * Schedules a check for `WAIT` timeouts. One timer serves all waits, because nearly all of them complete long before
-   * their timeout.
+   * Schedules a check for `WAIT` timeouts. All pending `WAIT` commands share one timer, because nearly all of them
+   * complete long before their timeout.
    */
   private checkWaits(at: number): void {
     if (at >= this.checksAt) return;
@@ -201,7 +201,7 @@ export class Feed {
     }
   }
 
-  /** Disconnects replicas that have timed out, and recounts the good replicas. Runs once per second. */
+  /** Disconnects replicas that have timed out, and recounts replicas for `min-replicas-to-write`. Runs every second. */
   cron(): void {
     const { server } = this;
     const { replTimeout } = server.world.engine;

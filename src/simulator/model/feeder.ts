@@ -14,8 +14,8 @@ const WRITE_BYTES = 60;
 const SOURCE = 'the-source';
 
 /**
- * The external master from which the topology's first server loads data. It takes no part in elections, and accepts any
- * password.
+ * The external master from which server 0 of the topology loads data. This master takes no part in elections, and
+ * accepts any password.
  */
 class FeedServer extends SimulatedServer {
   override get name(): string {
@@ -38,19 +38,19 @@ class FeedServer extends SimulatedServer {
  * A simulated migration. It loads data from a source into the topology, pauses the source, and then orders the topology
  * to become writable (`promote`).
  *
- * It misbehaves as much as a client with the right password can. It does not check offsets before it sends `promote`,
- * it replays old orders, and it keeps trying to load data after the promotion.
+ * To test the agents, it also misbehaves as much as a client with the right password can. It sends `promote` without
+ * checking offsets, replays old orders, and keeps trying to load data after the promotion.
  */
 export class Feeder {
   readonly server: SimulatedServer;
-  /** Listeners that are called whenever the feeder sends a new `promote` order. */
+  /** Listeners that are called whenever this migration sends a new `promote` order. */
   readonly onPromote: (() => void)[] = [];
   /** Called whenever a server requests data. */
   onSync?: (replica: SimulatedServer) => void;
   private readonly random: Random;
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
-  /** The nonce in the agent's last reply. If the agent reports a different nonce, the load must be verified again. */
+  /** The one-time value (nonce) in the agent's last reply. If the agent reports another, the load is verified again. */
   private nonce?: string;
   private isSourcePaused = false;
 

@@ -2,8 +2,8 @@
  * A segment of write history under one replication ID. Branches form a tree: a new branch starts whenever a server is
  * promoted or starts from its file.
  *
- * A server's data is a position in this tree (a `Dataset`). The simulator can therefore test exactly whether a server
- * has a write, and a full sync only has to copy a position.
+ * A server's data is represented by a position in this tree (a `Dataset`). The position shows exactly which writes the
+ * server has, so a simulated full sync only has to copy the position.
  */
 export class Branch {
   /** The replication offset at the end of each entry. */
@@ -48,7 +48,7 @@ interface Mark {
   readonly index: number;
   readonly epoch: number;
   readonly offset: number;
-  /** How many of this entry's bytes come after the recorded value in the append-only file. */
+  /** The number of this entry's bytes that follow the recorded epoch and offset in the append-only file. */
   readonly after: number;
 }
 
@@ -62,7 +62,7 @@ export function depthOf({ branch, count }: Dataset): number {
   return branch.depth + count;
 }
 
-/** Whether the dataset at `dataset` contains entry `index` of `branch`. */
+/** Whether `dataset` contains entry `index` of `branch`. */
 export function holds(dataset: Dataset, branch: Branch, index: number): boolean {
   let { branch: own, count } = dataset;
   for (;;) {
@@ -74,8 +74,8 @@ export function holds(dataset: Dataset, branch: Branch, index: number): boolean 
 }
 
 /**
- * Returns the last epoch and offset that an agent recorded in a dataset, and the number of bytes after that record. The
- * first `hidden` entries are in the AOF base file, in which such records cannot be read.
+ * Returns the last epoch and offset that an agent wrote to a dataset, and the number of bytes written since.
+ * @param hidden the number of leading entries that are in the AOF base file, which the agent cannot read
  */
 export function lastMark(
   dataset: Dataset,

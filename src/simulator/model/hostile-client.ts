@@ -22,7 +22,7 @@ class ForeignServer extends SimulatedServer {
   }
 }
 
-/** A client that may publish and replicate, and that uses these permissions to mislead Sentinels and agents. */
+/** A malicious client with permission to publish and replicate. It tries to mislead Sentinels and agents. */
 export class HostileClient {
   readonly server: SimulatedServer;
   private readonly announcedTo = new Set<SimulatedServer>();
@@ -39,7 +39,8 @@ export class HostileClient {
   }
 
   /**
-   * Publishes a forged Sentinel hello message on `target`. It names the attacker's server as master, in a later epoch.
+   * Publishes a forged Sentinel hello message on `target`. The message names the attacker's server as master, in a
+   * later epoch.
    * @param isListening whether the attacker's server accepts connections
    */
   forgeHello(target: SimulatedServer, isListening: boolean): void {
@@ -51,7 +52,7 @@ export class HostileClient {
     world.network.send(server.host, target.host, () => target.receive(deliver));
   }
 
-  /** Sends PSYNC to `target` and announces an address of its choice. Returns a function that closes the connection. */
+  /** Connects to `target` as a replica with a fake address. Returns a function that closes the connection. */
   announceReplica(target: SimulatedServer): () => void {
     this.announcedTo.add(target);
     return () => this.announcedTo.delete(target);

@@ -20,8 +20,8 @@ interface AgentRequest<Reply> {
 }
 
 /**
- * Simulates an HTTP request to an agent. If a partition delays the request, it is still executed after the client has
- * given up.
+ * Simulates an HTTP request to an agent. A request that a partition delays is still executed, even if the client has
+ * given up by then.
  */
 export function requestAgent<Reply>({ events, network }: World, request: AgentRequest<Reply>): void {
   const { from, to } = request;
@@ -41,7 +41,8 @@ export function requestAgent<Reply>({ events, network }: World, request: AgentRe
 }
 
 /**
- * Simulates how one agent stores its `IncarnationRecord` on disk and exchanges it with other agents by long polling.
+ * Simulates how an agent stores its `IncarnationRecord` (the ID and state of the topology's data) on disk, and how it
+ * fetches the other agents' records by long polling.
  */
 export class SimulatedIncarnation implements IncarnationHost {
   readonly mayReceive = true;
@@ -79,7 +80,7 @@ export class SimulatedIncarnation implements IncarnationHost {
     });
   }
 
-  /** Replies to the long polls whose status has changed. */
+  /** Replies to each pending long poll if the agent's status has changed since the poll's sender last saw it. */
   notify(): void {
     for (const poll of this.longPolls) poll(false);
   }

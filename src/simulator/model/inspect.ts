@@ -10,10 +10,11 @@ import { depthOf, lastMark } from './history.js';
 import type { SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
-/** The pod's in-memory volume. It survives container restarts, but not the pod. */
+/** The pod's in-memory volume. It survives container restarts, but is deleted with the pod. */
 export interface RunDir {
   /**
-   * The agent's saved state. `server` and `sentinel` are the values of each container's `changes` counter at that time.
+   * The agent's saved state, with the `changes` counters of the server's and Sentinel's containers at the time of
+   * saving.
    */
   remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
   handOverAsked: boolean;

@@ -5,12 +5,12 @@ import { publish } from './server-commands.js';
 const RENEWAL_BYTES = 60;
 
 /**
- * Simulates the master's lease, which makes the server refuse writes unless its agent keeps renewing the lease
+ * Simulates the master's lease: the server refuses writes unless its agent keeps renewing the lease
  * (src/programs/agent/act/lease.ts).
  *
- * The agent pipelines four commands: a `WAIT` that serves as a timer, a command that makes the server refuse writes, a
- * second `WAIT`, and a command that allows writes again. The pending commands are discarded when the agent's connection
- * closes or the server becomes a replica.
+ * For each renewal, the agent pipelines four commands: a `WAIT` that serves as a timer, a command that makes the server
+ * refuse writes, a second `WAIT`, and a command that allows writes again. The pending commands are discarded when the
+ * agent's connection closes or the server becomes a replica.
  */
 export class SimulatedLease {
   /** The number of renewals so far. Replicas receive it with the replication stream. */

@@ -5,8 +5,8 @@ import type { WriteReply } from './server-commands.js';
 import type { World } from './world.js';
 
 /**
- * The record of one write. There are many of these, so all fields are initialized up front and the object never has to
- * grow.
+ * The record of one write. A run creates many entries, so all fields are initialized up front. V8 then never has to
+ * grow the object.
  */
 class Entry {
   /** The branch of the write history that contains the write. `index` is its position in that branch. */
@@ -65,8 +65,8 @@ export class WriteLedger {
   }
 
   /**
-   * Marks the writes that have no copy left once this pod's volume is lost. Their loss is not a violation. Applies only
-   * at severity `beyond`.
+   * Marks the writes whose last copy was on this pod's lost volume, so that losing them is not a violation. Applies
+   * only to runs whose faults exceed the guarantees (severity `beyond`).
    */
   volumeLost(pod: SimulatedPod): void {
     const { servers, pods, setting } = this.world;
@@ -91,8 +91,8 @@ export class WriteLedger {
   }
 
   /**
-   * Returns the numbers of the acknowledged writes that the dataset `dataset` lacks. `confirmed` lists those that
-   * replicas had confirmed, except for losses that the guarantees do not cover.
+   * Returns the numbers of the acknowledged writes that `dataset` lacks. `confirmed` is the subset that should have
+   * survived: replicas had confirmed these writes, and the guarantees cover them.
    */
   missing(dataset: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];

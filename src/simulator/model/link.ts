@@ -49,7 +49,7 @@ export class MasterLink {
     this.connect();
   }
 
-  /** Sets the master of a server that starts as a replica. The next cron run connects. */
+  /** Sets the master of a server that starts as a replica. The next call of `cron()` connects to that master. */
   startFollowing(master: SimulatedServer): void {
     this.master = master;
     this.state = 'idle';
@@ -73,7 +73,7 @@ export class MasterLink {
     });
   }
 
-  /** Handles a refused connection or sync request. The next cron run retries. */
+  /** Handles a refused connection or sync request. The next call of `cron()` retries. */
   refused(number: number): void {
     if (number === this.number && this.state === 'connecting') this.state = 'idle';
   }
@@ -206,11 +206,11 @@ export class MasterLink {
 }
 
 /**
- * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds. It
- * connects in the next run of its once-per-second replication cron.
+ * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds. The
+ * replica connects in the next run of Redis's replication cron, which runs on every tenth 100 ms tick.
  *
- * Redis counts each started 100 ms of loading as a cron tick. The delay is therefore 0 with nothing to load, and 0.9 s
- * with a few entries. This was observed in the logs of restarted servers (docs/simulated-and-measured.md).
+ * Redis counts the loading time as ticks too, rounded up. The delay is therefore 0 with nothing to load, and 0.9 s with
+ * a few entries. This was observed in the logs of restarted servers (docs/simulated-and-measured.md).
  */
 export function firstCron(loadMs: number): number {
   const turns = Math.ceil(loadMs / 100) % 10;

@@ -36,18 +36,19 @@ const POD_LATENCY = 0.05;
 const DATA_RTO_MS = 200;
 const SYN_RTO_MS = 1000;
 /**
- * The longest retransmission timeout under packet loss, in milliseconds. It limits a packet to three losses, because in
- * this model a late packet delays all connections between two hosts.
+ * The longest retransmission timeout under packet loss, in milliseconds. With this limit, a packet is lost at most
+ * three times. More losses would be unrealistic, because in this model a late packet delays all connections between two
+ * hosts.
  */
 const MAX_RTO_MS = 1000;
 
 /**
- * A simulated TCP network between hosts. A partition does not lose messages: TCP retransmits them with backoff, so they
- * arrive after it heals, with a further delay of up to the partition's duration. This is how a command can arrive long
- * after its sender gave up.
+ * A simulated TCP network between hosts. A partition does not lose messages, because TCP retransmits them with backoff.
+ * They arrive after the partition heals, with a further delay of up to the partition's duration. A command can
+ * therefore arrive long after its sender gave up.
  *
- * Simplified: all connections between two hosts share one order, except for replication. The kernel never drops a
- * connection (that takes about 15 minutes), and buffers never fill up.
+ * Simplified: all messages between two hosts arrive in the order sent, except that replication is ordered separately.
+ * The kernel never drops a connection (in reality it does after about 15 minutes), and buffers never fill up.
  */
 export class SimulatedNetwork {
   private readonly cuts: Uint8Array;
@@ -87,7 +88,7 @@ export class SimulatedNetwork {
     return this.cuts[one * this.hosts + other] === 0 && this.cuts[other * this.hosts + one] === 0;
   }
 
-  /** Whether a connection opened at `since` currently carries data in both directions. */
+  /** Whether a connection that was opened at the time `since` currently carries data in both directions. */
   flows(one: number, other: number, since: number): boolean {
     return this.connects(one, other) && (one === other || this.passes(one, other, since));
   }
@@ -98,8 +99,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Sends a message, and calls `run` when it arrives. `since` is when the connection was opened. By default, the
-   * connection counts as older than every partition.
+   * Sends a message, and calls `run` when it arrives. `since` is when the connection was opened. Without `since`, the
+   * connection is treated as opened before any partition.
    */
   send(from: number, to: number, run: () => void, since = -1, channel: Channel = COMMANDS): void {
     const pair = from * this.hosts + to;
@@ -160,7 +161,7 @@ export class SimulatedNetwork {
     else list.push(held);
   }
 
-  /** Blocks traffic in one direction. Cuts are counted, so each needs its own `heal`. */
+  /** Blocks traffic in one direction. Each call must be undone by its own call of `heal()`. */
   cut(from: number, to: number): void {
     const pair = from * this.hosts + to;
     if (this.cuts[pair] === 0) this.cutAt[pair] = this.events.now;
@@ -221,9 +222,7 @@ export class SimulatedNetwork {
     for (let other = 0; other < this.hosts; other++) if (other !== host) this.cut(other, host);
   }
 
-  /**
-   * Stops dropping the packets to a host after `lose()`. Messages that were sent to it in the meantime are discarded.
-   */
+  /** Undoes `lose()`, so that packets reach the host again. Messages that were sent in the meantime are discarded. */
   settle(host: number): void {
     if (this.lost[host] === 0) return;
     this.lost[host] = 0;
@@ -236,8 +235,9 @@ export class SimulatedNetwork {
 }
 
 /**
- * Returns when a packet that was sent at `first` is next retransmitted, once the partition has ended at `healed`. The
- * retransmission timeout starts at `interval` and doubles with each retry.
+ * Returns the time of a packet's first retransmission after a partition. The packet was sent at the time `first`, and
+ * the partition ended at the time `healed`. The retransmission timeout starts at `interval` and doubles with each
+ * retry.
  */
 function retransmittedAt(first: number, healed: number, interval: number): number {
   for (let wait = interval; ; wait = 2 * wait + interval) if (first + wait >= healed) return first + wait;

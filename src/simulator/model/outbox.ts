@@ -11,8 +11,9 @@ interface QueuedMessage {
 }
 
 /**
- * Holds the messages of one event loop iteration until its writes are on disk, under `appendfsync always`. There are
- * usually only one or two messages, so a linked list uses less memory than an array.
+ * A queue that delays a server's outgoing messages until the writes of the current event loop iteration are on disk, as
+ * `appendfsync always` does. The queue usually has only one or two messages, so it is a linked list, which uses less
+ * memory than an array.
  */
 export class Outbox {
   /** Whether this event loop iteration has written data. */
@@ -23,7 +24,7 @@ export class Outbox {
 
   constructor(private readonly server: SimulatedServer) {}
 
-  /** Queues a message. Returns false if the outbox is not open, in which case the caller must send it. */
+  /** Queues a message. Returns false if the outbox is not open; the caller must then send the message itself. */
   add(to: number, run: () => void, since = -1, channel: Channel): boolean {
     if (!this.isOpen) return false;
     const queued: QueuedMessage = { to, run, since, channel, next: undefined };

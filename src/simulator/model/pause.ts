@@ -1,13 +1,12 @@
 import type { ScheduledEvent } from './events.js';
 import type { SimulatedServer } from './server.js';
 
-/** A command that is blocked by the pause. */
 interface Held {
   readonly run: () => void;
   readonly clients: number;
 }
 
-/** A server's write pause, caused by `CLIENT PAUSE WRITE` or a shutdown. Blocked commands run when it ends. */
+/** A server's write pause, caused by `CLIENT PAUSE WRITE` or a shutdown. Blocked commands run after the pause. */
 export class Pause {
   /** Whether the server is paused until it exits, during a shutdown. */
   untilExit = false;
@@ -28,9 +27,9 @@ export class Pause {
   }
 
   /**
-   * Blocks a command until the pause ends. It is discarded if its client is disconnected first.
-   * @param clients The value of `SimulatedServer.clients` when the client connected.
-   * @default - a connection of an agent or Sentinel, which stays open
+   * Blocks a command until the pause ends. The command is discarded if its client is disconnected before then.
+   * @param clients The value of `SimulatedServer.clients` when the client connected. Omit it for an agent or Sentinel,
+   * whose connection stays open.
    */
   hold(run: () => void, clients = Number.POSITIVE_INFINITY): void {
     this.held.push({ run, clients });

@@ -12,7 +12,6 @@ import { shutDown } from './server-commands.js';
 import { SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
-/** The state of a server or Sentinel container. */
 export interface ContainerState {
   state: 'absent' | 'waiting' | 'running';
   /** The number of state changes, which distinguishes one run of the container from the next. */
@@ -22,45 +21,45 @@ export interface ContainerState {
 }
 
 /**
- * The range of delays from pod creation to the start of the agent's container, in milliseconds. The next two ranges
- * each count from the start of the previous container. All were observed on a cluster.
+ * The range of delays from pod creation to the start of the agent's container, in milliseconds. The Sentinel's delay
+ * counts from the agent's start, and the server's delay from the Sentinel's start. All were observed on a cluster.
  */
 const AGENT_START_MS = [500, 1200] as const;
 const SENTINEL_START_MS = [800, 1400] as const;
 const SERVER_START_MS = [100, 1100] as const;
 /**
- * How long a deleted pod's address drops packets before its Service refuses connections, in milliseconds. Observed on a
- * cluster.
+ * How long packets to a deleted pod are dropped silently, in milliseconds. After that, the pod's Service refuses
+ * connections. Observed on a cluster.
  */
 const STALE_ADDRESS_MS = [2000, 3000] as const;
 /**
- * The delay from pod creation until the pod is reachable, in milliseconds. Its address appears in its status shortly
- * after the first container starts.
+ * The delay from pod creation until the pod is reachable, in milliseconds. Kubernetes publishes the pod's address
+ * shortly after the first container starts.
  */
 const REACHABLE_AFTER_MS = [1000, 2000] as const;
 /** The part of the grace period that the preStop hook leaves for the server's shutdown. */
 const SHUTDOWN_RESERVE_MS = 35_000;
 
 /**
- * A simulated pod, including the kubelet, the containers' start scripts and the preStop hook. One object represents all
- * successive pods with the same name, and keeps their server, Sentinel and addresses.
+ * A simulated pod, including the kubelet, the containers' start scripts and the preStop hook. One object represents a
+ * pod and all its replacements with the same name.
  *
  * Simplified: images are already pulled, containers start within a few hundred milliseconds, and probes have no effect.
- * A container's back-off resets only with a new pod, whose endpoint exists immediately.
+ * A container's back-off resets only when the pod is replaced. A new pod's endpoint exists immediately.
  */
 export class SimulatedPod {
   run: RunDir = { handOverAsked: false, promoteOrdered: false };
   volume = new SimulatedVolume();
   /**
-   * The data on the volume, as read when the server's container last began to wait for the agent's start order.
-   * `sentinelState` is read in the same way for the Sentinel's container.
+   * A description of the data on the volume. It is read each time the server's container starts and waits for the
+   * agent. Likewise, `sentinelState` is read each time the Sentinel's container starts.
    */
   data: VolumeData = NO_VOLUME_DATA;
   sentinelState: SavedSentinelState = NO_STATE;
   agent?: SimulatedAgent;
   /** The Secrets as currently mounted in this pod. */
   mounted: Mounted;
-  /** The credentials in the pod's in-memory volume, with which all its processes start. */
+  /** The credentials in the pod's in-memory volume. Each of the pod's processes starts with these credentials. */
   active: Credentials;
   readonly serverContainer: ContainerState = { state: 'absent', changes: 0, restarts: 0 };
   readonly sentinelContainer: ContainerState = { state: 'absent', changes: 0, restarts: 0 };
@@ -123,7 +122,6 @@ export class SimulatedPod {
     this.mounted = this.world.secrets.mounted;
   }
 
-  /** Replaces the volume with an empty one. */
   loseVolume(): void {
     const empty = this.volume.aof === undefined && this.volume.sentinel === undefined;
     if (this.plan.persistent) this.world.ledger.volumeLost(this);
@@ -235,7 +233,6 @@ export class SimulatedPod {
     });
   }
 
-  /** Handles the exit of the server's container. */
   serverEnded(): void {
     this.set(this.serverContainer, 'absent');
     if (this.state === 'deleting') {
@@ -331,8 +328,8 @@ export class SimulatedPod {
   }
 
   /**
-   * Drops packets to the pod's address for a while, because its endpoint leaves the Service only some time after its
-   * network is gone.
+   * Drops packets to the removed pod's address for a while. In Kubernetes, a Service keeps routing to a pod for some
+   * time after the pod's network is gone.
    */
   private keepStaleAddress(): void {
     const { network, random } = this.world;

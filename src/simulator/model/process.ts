@@ -2,9 +2,7 @@ import type { EventQueue, ScheduledEvent } from './events.js';
 import { type Channel, COMMANDS, REPLICATION, type SimulatedNetwork } from './network.js';
 import type { CertificateModel, Credentials, SimulatedPasswords } from './secrets.js';
 
-/**
- * Input that is queued while a process is stalled or busy. `refused` is called if the process exits before handling it.
- */
+/** Input that is queued while a process is stalled or busy. `refused` is called if the process exits first. */
 interface Waiting {
   readonly run: () => void;
   readonly refused?: () => void;
@@ -14,23 +12,21 @@ interface Waiting {
 /** The result of the TLS handshake and authentication. */
 export type HandshakeResult = 'in' | 'denied' | 'untrusted';
 
-/** A client or other process that is connected to a process, and is notified when that process exits. */
+/** A client or process at the other end of a connection to a `Process`. It is notified when that `Process` exits. */
 export interface ProcessPeer {
   readonly host: number;
   /**
-   * The channel on which the close arrives, after any data sent before it.
+   * The channel that delivers the closing of the connection, after all earlier data on that channel.
    * @default COMMANDS
    */
   readonly channel?: Channel;
-  /**
-   * Called when the connections to `process` close. `life` identifies the start of the process that they belonged to.
-   */
+  /** Called when the connections to `process` close. `life` is the process's start count when they were opened. */
   closed(process: Process, life: number): void;
 }
 
 /**
- * A server or Sentinel process, which can run, stall (SIGSTOP), block and exit. Input that arrives while it is stalled
- * or busy is queued, and handled in order before anything else, even if the sender has long since timed out.
+ * A server or Sentinel process, which can run, stall (SIGSTOP), block and exit. Input that arrives while the process is
+ * stalled or busy is queued. The process later handles that input first and in order, even if the sender has timed out.
  */
 export abstract class Process {
   alive = false;
@@ -74,12 +70,11 @@ export abstract class Process {
     return false;
   }
 
-  /** Whether the process has replied by now to a request that arrived at `at`. */
+  /** Whether the process has already replied to a request that arrived at the time `at`. */
   hasAnswered(at: number): boolean {
     return this.alive && (this.responsive || this.previousBusySince >= at);
   }
 
-  /** Sets the credentials before a start. */
   setCredentials({ passwords, certificate }: Credentials): void {
     this.passwords = passwords;
     this.certificate = certificate;
@@ -100,7 +95,7 @@ export abstract class Process {
 
   /**
    * Handles input now, or queues it if the process is stalled or busy. Calls `refused` instead if the process has
-   * exited, or has restarted since its start count was `life`.
+   * exited or restarted. `life` is the start count that the process had when the sender connected.
    */
   receive(run: () => void, refused?: () => void, life = this.life, channel: Channel = COMMANDS): void {
     if (!this.alive || life !== this.life) refused?.();
@@ -162,8 +157,8 @@ export abstract class Process {
   }
 
   /**
-   * Suspends the process, like SIGSTOP, and returns a function that resumes it. Overlapping stalls must all end before
-   * it resumes.
+   * Suspends the process, like SIGSTOP, and returns a function that resumes it. If several stalls overlap, the process
+   * resumes when the last stall ends.
    */
   stop(): () => void {
     const { life } = this;

@@ -51,7 +51,8 @@ export class Random {
 }
 
 /**
- * Returns a random number generator for the details of one fault. Its seed is `chance`, the fault's number in [0, 1).
+ * Returns a random number generator for the details of one fault. The seed is derived from `chance`, a random number in
+ * [0, 1) that is stored with the fault.
  */
 export function detailsOf(chance: number, label: string): Random {
   return new Random(Math.floor(chance * 2 ** 31), label);

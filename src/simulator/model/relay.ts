@@ -10,11 +10,10 @@ const STALL_SHARE = 0.002;
 const MAX_STALL_MS = 10_000;
 
 /**
- * Simulates the durable profile's relay, which holds back the reply to a write. Calls `release` if enough replicas
- * confirm the write in time, and otherwise drops the reply.
+ * Simulates the durable profile's proxy (the relay), which delays the reply to a write. Calls `release` if enough
+ * replicas confirm the write in time, and otherwise drops the reply.
  *
- * Simpler than the real relay: each reply has its own confirmation, and pending replies are not drained before a
- * switchover.
+ * Simplified: each reply has its own confirmation, and pending replies are not drained before a switchover.
  */
 export function holdReply(server: SimulatedServer, release: () => void): void {
   const { world, life, clients, branch } = server;

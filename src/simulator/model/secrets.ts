@@ -27,16 +27,16 @@ export interface Credentials {
 }
 
 /**
- * The longest time until a changed Secret appears in a pod, in milliseconds. On a real cluster it takes up to a minute
- * or two.
+ * The longest simulated time until a changed Secret appears in a pod, in milliseconds. On a real cluster, this takes up
+ * to a minute or two.
  */
 export const MAX_MOUNT_DELAY_MS = 8000;
 
-/** The password and certificate Secrets. A change reaches each pod after its own random delay. */
+/** The password and certificate Secrets. A change reaches each pod after a random delay that differs by pod. */
 export class SimulatedSecrets {
   password = 'password-1';
   certificate: CertificateModel = { id: 'certificate-1', expiresAt: Number.POSITIVE_INFINITY };
-  /** When the last expired certificate stopped being used by a running server. Infinity while one is still in use. */
+  /** The time since which no running server has had an expired certificate. Infinity while any server has one. */
   private trustedSince = Number.NEGATIVE_INFINITY;
   private readonly random: Random;
   private changes = 1;

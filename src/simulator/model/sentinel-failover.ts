@@ -17,7 +17,6 @@ export type FailoverState =
 const ELECTION_TIMEOUT = 1000;
 const RECONF_TIMEOUT = 10_000;
 
-/** Advances the failover state machine by one step. */
 export function stepFailover(sentinel: Sentinel): void {
   switch (sentinel.failover) {
     case 'wait-start':
@@ -48,7 +47,7 @@ function waitStart(sentinel: Sentinel): void {
   setState(sentinel, 'select-replica');
 }
 
-/** Counts the votes and casts this Sentinel's own. Returns the winner if it has both a majority and the quorum. */
+/** Counts the votes, and casts this Sentinel's vote. Returns the candidate with a majority and the quorum, if any. */
 function leaderOf(sentinel: Sentinel): string | undefined {
   const votes = new Map<string, number>();
   const add = (leader: string) => {
@@ -93,7 +92,7 @@ function select(sentinel: Sentinel): void {
 }
 
 /**
- * Selects the replica to promote: the eligible one with the lowest priority value, then the highest offset, then the
+ * Selects the replica to promote. Eligible replicas are ranked by lowest priority value, then highest offset, then
  * lowest run ID.
  */
 export function selectReplica(sentinel: Sentinel): Instance | undefined {

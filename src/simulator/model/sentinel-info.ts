@@ -7,8 +7,8 @@ import { slaveof } from './server-commands.js';
 export const PUBLISH_PERIOD = 2000;
 
 /**
- * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. It may advance a failover or reconfigure the
- * server.
+ * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. The reply can make the Sentinel advance a
+ * failover or reconfigure the server.
  */
 export function processInfo(sentinel: Sentinel, instance: Instance, server: SimulatedServer): void {
   const { now } = sentinel;

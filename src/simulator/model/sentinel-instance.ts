@@ -4,7 +4,7 @@ import type { SimulatedServer } from './server.js';
 
 const MIN_LINK_RECONNECT = 15_000;
 
-/** A Sentinel's state for one server or other Sentinel (`sentinelRedisInstance`), including the connection to it. */
+/** What a Sentinel tracks about one server or other Sentinel, including the connection (`sentinelRedisInstance`). */
 export class Instance {
   subjectivelyDown = false;
   subjectivelyDownSince = 0;
@@ -38,7 +38,7 @@ export class Instance {
   /** The target process's start count (`life`) when it accepted the connection. 0 until the connection is accepted. */
   life = 0;
   triedAt = 0;
-  /** When the oldest PING without a valid reply was sent, or 0 if there is none. */
+  /** When the oldest PING without a valid reply was sent. 0 if no PING is pending. */
   pingPendingAt: number;
   pingedAt = 0;
   availableAt: number;
@@ -46,7 +46,7 @@ export class Instance {
   /** Whether authentication failed. The connection stays open, but every command on it fails. */
   isDenied = false;
   private infoAskedAt = 0;
-  /** Whether a PUBLISH to a paused master blocks the connection. Later commands wait in `queue`. */
+  /** Whether the connection is blocked by a PUBLISH to a paused master. Later commands then wait in `queue`. */
   private held = false;
   private queue: (() => void)[] = [];
 
@@ -79,7 +79,7 @@ export class Instance {
     return this.hasAnswered(this.sentinel.now);
   }
 
-  /** Whether a command sent at `at` has had its reply by now. */
+  /** Whether the reply to a command sent at the time `at` has arrived. */
   private hasAnswered(at: number): boolean {
     const { process, sentinel } = this;
     return (

@@ -5,8 +5,8 @@ import type { Instance } from './sentinel-instance.js';
 export const MAX_DESYNC = 1000;
 
 /**
- * Asks the other Sentinels whether the master is down, and for their votes. `forced` ignores the interval between
- * requests.
+ * Asks the other Sentinels whether the master is down, and requests their votes. With `forced`, it asks even if the
+ * usual interval between requests has not passed.
  */
 export function askOthers(sentinel: Sentinel, forced: boolean): void {
   const { now } = sentinel;
@@ -58,8 +58,8 @@ export function isMasterDown(
 }
 
 /**
- * Votes for `candidate`, unless the Sentinel has already voted in this epoch or has seen a later one. Returns its
- * latest vote.
+ * Votes for `candidate`, unless the Sentinel has already voted in `epoch` or has seen a later epoch. Returns the
+ * Sentinel's latest vote.
  */
 export function vote(sentinel: Sentinel, epoch: number, candidate: string): { leader?: string; epoch: number } {
   if (epoch > sentinel.currentEpoch) {

@@ -98,7 +98,7 @@ export class Sentinel extends Process {
     world.note(() => [this.name, `starts, master ${this.master.address} in epoch ${this.configEpoch}`]);
   }
 
-  /** Schedules the next timer run, at a random frequency of 10 to 19 Hz like the engine. */
+  /** Schedules the next run of Sentinel's timer. As in Redis, the frequency is random, from 10 to 19 Hz. */
   private tick(life: number): void {
     this.events.after(1000 / (10 + this.world.random.below(10)), () => {
       if (!this.alive || this.life !== life) return;
@@ -247,7 +247,7 @@ export class Sentinel extends Process {
     this.failoverStartAt = Number.NEGATIVE_INFINITY;
     this.leader = undefined;
     this.master = new Instance(this, server, 'master');
-    // As in sentinel.c, the switch does not bring the next INFO forward.
+    // As in sentinel.c, the next INFO is not sent any earlier because of the switch.
     this.master.infoAt = infoAt;
     this.replicas = this.world.servers
       .filter((other) => other !== server)
@@ -266,7 +266,6 @@ export class Sentinel extends Process {
     this.promoted = undefined;
   }
 
-  /** Processes an INFO reply. */
   refresh(instance: Instance, server: SimulatedServer): void {
     processInfo(this, instance, server);
   }
@@ -312,7 +311,6 @@ export class Sentinel extends Process {
   }
 }
 
-/** The contents of a Sentinel's hello message. */
 export interface Hello {
   readonly currentEpoch: number;
   readonly master: SimulatedServer;

@@ -1,7 +1,6 @@
 import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
 import type { SimulatedServer } from './server.js';
 
-/** The reply to a client's write. */
 export type WriteReply =
   | { readonly kind: 'ok'; readonly confirmed: number }
   | { readonly kind: 'error'; readonly error: 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | 'UNBLOCKED' };
@@ -9,8 +8,8 @@ export type WriteReply =
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
 /**
- * The size of a mark: the transaction with which an agent records the epoch and offset in the append-only file. It sets
- * a key and deletes it again. `AFTER_MARK_BYTES` of these bytes come after the key's value.
+ * The size of the transaction with which an agent records the epoch and offset in the append-only file. The transaction
+ * sets a key and deletes it again. `AFTER_MARK_BYTES` of these bytes come after the key's value.
  */
 const MARK_BYTES = 140;
 const AFTER_MARK_BYTES = 59;
@@ -58,7 +57,7 @@ function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICA
   return lacksReplicas || server.lease.refuses ? 'NOREPLICAS' : undefined;
 }
 
-/** Handles PUBLISH. A master replicates it, and blocks it during a pause. */
+/** Handles PUBLISH. A master replicates the command, and delays it while writes are paused. */
 export function publish(server: SimulatedServer, bytes: number, run: () => void): void {
   if (server.role === 'master' && server.isPaused) {
     server.pauses.hold(run);
@@ -72,8 +71,8 @@ export function publish(server: SimulatedServer, bytes: number, run: () => void)
 }
 
 /**
- * Handles the write with which an agent records the epoch and offset in the append-only file. It is refused or paused
- * like any other write.
+ * Handles the write with which an agent records the epoch and offset in the append-only file. The server can refuse or
+ * delay this write like any other.
  */
 export function mark(server: SimulatedServer, epoch: number, offset: number, reply: (done: boolean) => void): void {
   if (refusalOf(server) !== undefined) {
@@ -120,8 +119,8 @@ export function infoOf(server: SimulatedServer): ServerInfo {
 }
 
 /**
- * Handles SIGTERM. A master pauses writes and waits for its replicas to catch up. Any server also waits for the rewrite
- * that follows a full sync.
+ * Handles SIGTERM. A master pauses writes and waits for its replicas to catch up. In either role, the server also waits
+ * until an AOF rewrite after a full sync has finished.
  */
 export function shutDown(server: SimulatedServer): void {
   const { pauses } = server;

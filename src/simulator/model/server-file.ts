@@ -3,8 +3,8 @@ import type { SimulatedServer } from './server.js';
 import type { SimulatedVolume } from './volume.js';
 
 /**
- * How long Redis postpones writing to the append-only file while a background fsync is running, in milliseconds. After
- * that, the server blocks.
+ * How long Redis postpones writing to the append-only file while a background fsync is running, in milliseconds. If the
+ * fsync takes longer, the server blocks.
  */
 const WAITS_FOR_FSYNC_MS = 2000;
 
@@ -16,7 +16,7 @@ const WAITS_FOR_FSYNC_MS = 2000;
 export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
   rewriting = false;
-  /** Whether new writes are appended to the file. False from the loading of a full sync until the rewrite completes. */
+  /** Whether new writes are appended to the file. False while a full sync is loaded and the file is then rewritten. */
   private follows = false;
   private unsynced = false;
   private syncEndsAt = 0;
@@ -44,7 +44,7 @@ export class ServerFile {
     if (this.follows && volume.aof === undefined) volume.aof = { written: dataset, synced: dataset, base: 0 };
   }
 
-  /** Clears a write error if the disk has space again, and starts any due `everysec` fsync. Runs once per second. */
+  /** Runs every second. Clears a write error if the disk has space again, and starts the `everysec` fsync if due. */
   cron(): void {
     if (!this.server.disk.full) this.failing = false;
     if (this.fsync === 'everysec' && this.unsynced && this.follows && this.syncEndsAt <= this.server.now) this.sync();
@@ -81,8 +81,8 @@ export class ServerFile {
   }
 
   /**
-   * Handles a write error. With `always`, the server exits. With `everysec`, a master refuses writes until it can
-   * append again.
+   * Handles a failed write to the file. With `appendfsync always`, the server exits. With `everysec`, a master refuses
+   * writes until it can append again.
    */
   private fails(): void {
     const { server } = this;
@@ -116,7 +116,7 @@ export class ServerFile {
     });
   }
 
-  /** Records the file's contents when the process exits. Written data survives in the page cache. */
+  /** Records the file's contents when the process exits. Data that was not yet synced survives in the page cache. */
   end(): void {
     const { volume, dataset } = this.server;
     if (this.follows && volume.aof !== undefined && !this.failing) volume.aof.written = dataset;

@@ -49,13 +49,13 @@ export class SimulatedServer extends Process {
   hasSynced = false;
   changes = 0;
   /**
-   * Overrides the duration of the full syncs that this server serves, in milliseconds, until it exits.
-   * @default - drawn from the seed
+   * The duration of each full sync that this server sends, in milliseconds. It is reset when the server restarts.
+   * @default - a random duration
    */
   copyMs?: number;
   /**
-   * Orders the masters of a run: 1 for the first server that became master, 2 for the next, and so on. It is updated
-   * each time this server becomes master.
+   * This server's number in the run's sequence of masters: 1 for the first master, 2 for the next, and so on. The
+   * server gets a new number each time it becomes master.
    */
   term = 0;
   volume!: SimulatedVolume;
@@ -64,7 +64,7 @@ export class SimulatedServer extends Process {
   /** Whether an event loop iteration is in progress. */
   isInTurn = false;
   private loops = 0;
-  /** The generation of client connections. It increases whenever the clients are disconnected. */
+  /** A counter that increases whenever the server disconnects its clients, and so identifies outdated connections. */
   clients = 0;
 
   constructor(
@@ -162,12 +162,12 @@ export class SimulatedServer extends Process {
     }
   }
 
-  /** Sends a message. Under `appendfsync always`, it waits in the outbox for the fsync. */
+  /** Sends a message. Under `appendfsync always`, the message is delayed until the pending fsync has finished. */
   override send(to: number, run: () => void, since?: number, channel: Channel = COMMANDS): void {
     if (!this.outbox.add(to, run, since, channel)) this.network.send(this.host, to, run, since, channel);
   }
 
-  /** Sends a message to another server over a replication connection opened at `since`. */
+  /** Sends a message to another server over a replication connection. `since` is when that connection was opened. */
   replicate(to: SimulatedServer, run: () => void, since: number): void {
     this.send(to.host, () => to.receive(run, undefined, undefined, REPLICATION), since, REPLICATION);
   }
@@ -287,7 +287,7 @@ export class SimulatedServer extends Process {
     else this.feed.stream();
   }
 
-  /** Replaces the data with that of a full sync. */
+  /** Replaces the server's data with the data received in a full sync. */
   loadFullSync(branch: Branch, count: number, offset: number, done: () => void): void {
     this.loading = true;
     this.file.leave();
@@ -325,7 +325,7 @@ export class SimulatedServer extends Process {
     this.world.note(() => [this.name, 'has exited']);
   }
 
-  /** Handles the exit of another server, which closes any replication connection to it. */
+  /** Handles the exit of another server by closing any replication connection to that server. */
   closed(process: Process, life: number): void {
     if (!this.alive) return;
     const take = () => {

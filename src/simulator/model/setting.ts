@@ -29,8 +29,8 @@ export interface SimulatedEngineSettings {
   readonly askPeriod: number;
   readonly pingPeriod: number;
   /**
-   * Whether a Sentinel keeps old "master down" votes from other Sentinels until it next considers a master down, as
-   * Valkey 9 does.
+   * Whether a Sentinel keeps the other Sentinels' "master down" votes after the master has recovered, as Valkey 9 does.
+   * The votes are then cleared only when this Sentinel next considers a master down.
    * @default false
    */
   readonly keepsVotes?: boolean;
@@ -45,7 +45,7 @@ export interface Setting {
   /** The number of Sentinels in their own pods, or 0 if they run in the servers' pods. */
   readonly separateSentinels: number;
   readonly engine: SimulatedEngineSettings;
-  /** The agents' failover policy. Values that also appear in `engine` are the same in both. */
+  /** The agents' failover policy. A setting that also appears in `engine` has the same value there. */
   readonly policy: Policy;
   readonly latency: Latency;
   /** The extra delay of each request from an agent. */
@@ -89,8 +89,8 @@ const SHUTDOWN_TIMEOUT = 20_000;
 const FAILOVER_TIMEOUT = 10_000;
 
 /**
- * The fraction of seeds that use `keepsVotes`. It is small because those runs watch for stale votes for several
- * minutes.
+ * The fraction of seeds whose Sentinels keep stale "master down" votes (`keepsVotes`). The fraction is small because
+ * such a run is slow: it continues for several simulated minutes to check that the votes are cleared.
  */
 const KEEPS_VOTES_SHARE = 0.05;
 const PROXIED_SHARE = 0.2;
@@ -141,7 +141,7 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     failoverTimeout: FAILOVER_TIMEOUT,
     // A cache has no volume, so its servers are empty after every stop.
     whenEmpty: profile === 'cache' ? 'start' : 'stay-down',
-    // The real delays are 30 s and two minutes. These are shorter, so that a run covers what happens afterwards.
+    // The real delays are 30 s and two minutes. The simulated delays are shorter, so that they expire within a run.
     whenEmptyAfter: 8000,
     whenAbandoned: strict ? 'promote-if-certain' : 'promote',
     whenAbandonedAfter: 12_000,
@@ -211,7 +211,8 @@ export function addressesOf({ servers, separateSentinels }: Setting): Addresses 
 
 /**
  * Returns the configuration of one pod's agent.
- * @param addresses The members' addresses. All pods share the same strings, which speeds up their frequent comparison.
+ * @param addresses The servers' and Sentinels' addresses. All pods share the same strings, which makes comparing them
+ * faster.
  */
 export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: number, hasServer: boolean): PodConfig {
   const { separateSentinels, engine } = setting;

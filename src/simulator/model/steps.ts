@@ -170,7 +170,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
 
 /**
  * The simulated I/O for the agent's real certificate renewal code. Simplified: a mounted certificate is always valid,
- * and members are addressed only by name.
+ * and servers and Sentinels are addressed only by host name.
  */
 export class SimulatedCertificate extends StepHost implements RenewalHost {
   readonly announcesAddresses = false;
@@ -224,7 +224,8 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
   }
 
   /**
-   * Queries a Sentinel's health and certificate. The certificate's ID is available only while that pod's agent runs.
+   * Queries a Sentinel's health and certificate. The certificate's ID is reported only if the agent in that Sentinel's
+   * pod is running.
    */
   private askSentinel(address: string, sentinel: Sentinel, done: (seen: SentinelCertificate) => void): void {
     const { agent } = this;

@@ -3,15 +3,14 @@ import type { VolumeFact } from '../../programs/agent/decide/orders.js';
 import { type Dataset, depthOf } from './history.js';
 import type { Random } from './random.js';
 
-/** The contents of an append-only file. */
 export interface AppendOnlyFile {
   /** The data written to the file, which survives a process crash. */
   written: Dataset;
   /** The data flushed by fsync, which survives a power loss. */
   synced: Dataset;
   /**
-   * The number of entries in the base file of the last rewrite. The agent cannot read the epoch and offset records
-   * among these entries.
+   * The number of entries in the base file that the last AOF rewrite produced. If an agent has recorded the epoch and
+   * offset in one of these entries, it can no longer read that record.
    */
   base: number;
   /** Whether a power loss has discarded the end of the file. */
@@ -26,7 +25,6 @@ export interface SentinelFile {
   readonly currentEpoch: number;
 }
 
-/** The contents of a pod's data volume. */
 export class SimulatedVolume {
   aof?: AppendOnlyFile;
   /** Whether the append-only file is corrupt. */
@@ -34,7 +32,7 @@ export class SimulatedVolume {
   sentinel?: SentinelFile;
   incarnation?: IncarnationRecord;
   readonly facts = new Set<VolumeFact>();
-  /** The append-only file that was in place when the agent flagged the volume's file as `outdated`. */
+  /** The value of `aof` at the time when the agent flagged the append-only file as outdated. */
   private outdated?: AppendOnlyFile;
 
   note(fact: VolumeFact, holds: boolean): void {
@@ -44,8 +42,8 @@ export class SimulatedVolume {
   }
 
   /**
-   * The state of the append-only file that the agent flagged as outdated: still in place (`outdated`) or rewritten
-   * (`written`). Undefined if no file is flagged.
+   * What has happened to the append-only file since the agent flagged it as outdated: it is unchanged (`outdated`), or
+   * has been rewritten (`written`). Undefined if the file is not flagged.
    */
   get copied(): 'outdated' | 'written' | undefined {
     if (!this.facts.has('outdated')) return undefined;
@@ -74,7 +72,7 @@ export class Disk {
     private readonly fsyncMs: number,
   ) {}
 
-  /** An upper bound for the duration of the latest or the next fsync, in milliseconds. */
+  /** An upper bound for the duration of both the latest fsync and the next one, in milliseconds. */
   get longestFsync(): number {
     return Math.max(this.lastFsync, this.fsyncMs * 1.5 + this.slowness * 1.2);
   }

@@ -35,7 +35,7 @@ export interface Differences {
   readonly decide?: Decide;
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
   readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
-  /** Makes agents mistake their own stalls for time in which the servers were unresponsive. */
+  /** Disables the agents' stall detection, so that an agent mistakes its own stall for unresponsive servers. */
   readonly ignoresStalls?: boolean;
   /**
    * The `replica-priority` with which servers start.
@@ -54,7 +54,7 @@ export interface Differences {
   readonly plan?: (plan: PodConfig) => PodConfig;
 }
 
-/** A named event from the simulated servers, Sentinels or faults, as opposed to an agent's event. */
+/** A named event from a simulated server, Sentinel or fault. Events from agents have another type. */
 export interface ModelEvent {
   readonly name: 'started-as-master' | 'promotion-ordered' | 'became-master' | 'considered-down' | 'node-isolated';
   readonly fields?: EventFields;
@@ -77,9 +77,7 @@ export class World {
   readonly ledger: WriteLedger;
   readonly checks: Checks;
   readonly secrets: SimulatedSecrets;
-  /**
-   * The simulated migration that loads data. It and `receivingChecks` are undefined unless `Setting.receives` is set.
-   */
+  /** The simulated migration that loads data into the topology. Undefined unless `Setting.receives` is set. */
   readonly feeder?: Feeder;
   readonly receivingChecks?: ReceivingChecks;
   /** The client that attacks the topology. Undefined unless `Setting.hostile` is set. */
@@ -216,7 +214,7 @@ export class World {
     return this.growth * this.setting.rewriteMs * this.random.between(0.7, 1.5);
   }
 
-  /** Logs an entry. `note` is evaluated only if there is a listener. */
+  /** Logs an entry. The function `note` creates the entry, and is called only if there is a listener. */
   note(note: () => Note): void {
     this.listener?.(this.events.now, note());
   }
@@ -262,7 +260,7 @@ export class World {
     }
   }
 
-  /** Notifies a replica's agent that a renewal of the master's lease has arrived. */
+  /** Notifies a replica's agent that the master has renewed its lease (its permission to accept writes). */
   leaseRenewed(server: SimulatedServer): void {
     this.pods[server.host]?.agent?.leaseRenewed();
   }
@@ -276,8 +274,8 @@ export class World {
   }
 
   /**
-   * Delivers a hello message that was published on `server` to the subscribed Sentinels. It skips Sentinels that
-   * already have the information.
+   * Delivers a hello message that was published on `server` to the subscribed Sentinels. Sentinels that already have
+   * the message's information are skipped.
    */
   spreadHello(server: SimulatedServer, from: Sentinel | undefined, hello: Hello): void {
     for (const sentinel of this.sentinels) {

@@ -37,7 +37,7 @@ export class SimulatedWriter {
     private readonly world: World,
     readonly host: number,
     index: number,
-    /** The only Sentinel that this client asks, as on an isolated node. By default, it tries all of them in turn. */
+    /** The only Sentinel that this client asks, as if on an isolated node. If undefined, it tries each in turn. */
     private readonly only?: Sentinel,
     /** The fraction of writes that are followed by `WAIT`. */
     private readonly waitShare = world.setting.waitShare,
@@ -136,7 +136,7 @@ export class SimulatedWriter {
     if (!this.isWatched) this.watch(this.openSince);
   }
 
-  /** Enforces the reply timeout. One timer is reused across writes, which is cheaper than a timer for each. */
+  /** Enforces the reply timeout. All writes share one timer, which is cheaper than a timer for each write. */
   private watch(since: number): void {
     this.isWatched = true;
     this.world.events.at(since + REPLY_TIMEOUT_MS, () => {

@@ -8,13 +8,13 @@ import type { FaultSchedule } from './schedule.js';
 /** The mean pause of a virtual machine during a live migration, in milliseconds. */
 const NODE_PAUSE_MS = 1000;
 /**
- * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. Each pause is as long as the
- * master's lease.
+ * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. Each pause lasts as long as the
+ * master may accept writes without renewing its lease.
  */
 const AGENTS_PAUSE = { ms: 700, every: 3000 };
 /** The simulated time at which an unfinished rolling restart is abandoned, in milliseconds. */
 const ROLLOUT_DEADLINE = FAULTS_END + 20_000;
-/** How long a forged Sentinel hello message counts as a failure of the whole topology, in milliseconds. */
+/** How long the topology gets to recover from a forged Sentinel hello message, in milliseconds. */
 const REPAIR_MS = 3000;
 const PARTS = ['agent', 'server', 'sentinel'] as const;
 
@@ -89,8 +89,8 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     const { world, victims } = schedule;
     victims.spareUntil = world.events.now + REPAIR_MS;
     const { server, agent } = schedule.pod(host);
-    // Only the master's agent repairs the Sentinels. While that agent hangs, the Sentinels fail over from the forged
-    // master to a replica.
+    // Only the master's agent repairs the Sentinels after a forged hello message. If that agent hangs, the Sentinels
+    // fail over from the attacker's server to a replica.
     if (agent?.stopped) schedule.disturb(host, REPAIR_MS);
     if (server) world.hostileClient?.forgeHello(server, chance < 0.5);
   },
@@ -176,7 +176,7 @@ function crashNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fau
   });
 }
 
-/** Isolates the pod, in half of the cases together with a client. */
+/** Cuts the pod off from the network. In half of the cases, a client is cut off with it and keeps writing. */
 function isolateNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fault): void {
   const heal = schedule.isolate([host]);
   schedule.disturb(host, lasts);

@@ -47,7 +47,6 @@ export function isChange(kind: FaultKind): kind is SecretChange {
   return CHANGES.some((change) => change === kind);
 }
 
-/** One entry in a fault schedule. */
 export interface Fault {
   /** When the fault is injected, in milliseconds. */
   readonly at: number;
@@ -103,8 +102,9 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 };
 
 /**
- * The fraction of schedules that include a change to a Secret. It is small because a new certificate takes a minute or
- * two to roll out. Changes use a separate random number generator, so they do not affect a seed's other faults.
+ * The fraction of schedules that change a Secret. The fraction is small because these runs are slow: a new certificate
+ * takes a minute or two to roll out. Secret changes use a separate random number generator, so they do not affect a
+ * seed's other faults.
  */
 const CHANGES_SHARE = 0.15;
 
@@ -119,7 +119,7 @@ const HARMLESS: ReadonlySet<FaultKind> = new Set([
   'hang-sentinel',
 ]);
 
-/** Whether a schedule contains only faults that must not lose acknowledged writes. */
+/** Whether every fault in a schedule is of a kind that must preserve all acknowledged writes. */
 export function losesNothing(faults: readonly Fault[]): boolean {
   return faults.every(({ kind }) => HARMLESS.has(kind));
 }
@@ -173,8 +173,8 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
 }
 
 /**
- * Generates one switchover request at a random time, and one just before or after each fault. A switchover is so short
- * that a fault would rarely hit one by chance.
+ * Generates one switchover request at a random time, and another just before or after each fault. Without this timing,
+ * a fault would rarely occur during a switchover, which is very short.
  */
 function drawSwitchovers({ seed }: Setting, faults: readonly Fault[]): Fault[] {
   const random = new Random(seed, 'switchovers');

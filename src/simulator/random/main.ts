@@ -18,8 +18,9 @@ interface Batch {
 }
 
 /**
- * Runs `npm run simulate`: the agents' real decision logic against models of everything else, in virtual time, with one
- * fault schedule per seed. Returns the exit status: 0 for success, 1 for a violation, 2 for a usage error.
+ * Runs `npm run simulate`, which tests the agents' real decision logic against simulated servers, Sentinels and pods.
+ * Each seed generates one schedule of faults. Returns the exit status: 0 for success, 1 for a violation, 2 for a usage
+ * error.
  */
 async function main(args: readonly string[]): Promise<number> {
   let parsed: Arguments;
@@ -60,8 +61,8 @@ function runBatch({ seeds, choice: options }: Batch): SeedOutcome[] {
 }
 
 /**
- * Prints one seed's timeline. If it has a violation, also prints the timeline for a minimal list of faults that causes
- * it.
+ * Prints one seed's timeline. If the run violates an invariant, also prints the timeline of a run with the fewest
+ * faults found to cause the same violation.
  */
 function explainSeed(seed: number, options: SettingOptions): number {
   const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, options)), options);

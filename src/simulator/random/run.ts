@@ -16,13 +16,13 @@ const MASTER_WITHIN_MS = 45_000;
 const HEALTHY_WITHIN_MS = 75_000;
 /**
  * The deadline for the final checks, in milliseconds after recovery. By then, every process must use the new password
- * or certificate, and Sentinels must have cleared their stale votes. The deadline is long because Sentinels restart one
- * at a time, each after the others have been healthy for a while.
+ * or certificate, and Sentinels must have cleared their stale "master down" votes. The deadline is long because
+ * Sentinels restart one at a time, each after the others have been healthy for a while.
  */
 const CHANGED_WITHIN_MS = 600_000;
 /**
- * The deadline for a simulated migration to promote the topology after the faults. It is long because loading may have
- * to start again, and takes two full syncs in a row.
+ * The deadline for a simulated migration to promote the topology after the faults. It is long because the migration may
+ * have to load the data again, which takes two full syncs in a row: to server 0, and from there to the others.
  */
 const PROMOTED_WITHIN_MS = 120_000;
 const POLL_INTERVAL_MS = 500;
@@ -52,8 +52,8 @@ export interface SeedOptions extends SettingOptions {
 }
 
 /**
- * Simulates one seed: first the faults, during which safety is checked, and then a quiet period in which the topology
- * must recover.
+ * Simulates one seed. The run first injects the faults while it checks the safety invariants. A period without faults
+ * follows, in which the topology must recover.
  */
 export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const setting = options.setting ?? drawSetting(seed, options);

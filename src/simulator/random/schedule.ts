@@ -7,11 +7,12 @@ import { type Fault, type FaultKind, isChange } from './faults.js';
 import { Victims } from './victims.js';
 
 /**
- * How long before a fault the clients start to write at their full rate. They continue until `LOAD_AFTER_MS` after it.
+ * How long before a fault the clients start to write at their full rate. They keep that rate until `LOAD_AFTER_MS`
+ * after the fault.
  */
 const LOAD_BEFORE_MS = 500;
 const LOAD_AFTER_MS = 3000;
-/** The range of delays from a migration's `promote` order to a fault that is timed to hit that promotion. */
+/** The range of delays between a migration's `promote` order and a fault that is meant to interrupt the promotion. */
 const INTO_PROMOTION_MS = [3, 600] as const;
 
 /** Injects the faults of a random schedule, and reports the affected pods to the invariant checks. */
@@ -34,7 +35,7 @@ export class FaultSchedule extends FaultInjector {
     }
   }
 
-  /** Marks a pod as affected by a fault for `ms` milliseconds, so that a failover away from it is not a violation. */
+  /** Marks a pod as affected by a fault for `ms` milliseconds. Replacing its server as master is then no violation. */
   disturb(host: number, ms: number): void {
     const { checks } = this.world;
     checks.disturbed(host);
@@ -48,8 +49,8 @@ export class FaultSchedule extends FaultInjector {
   }
 
   /**
-   * In a run with a simulated migration, postpones half of the faults until the first `promote` order. The promotion is
-   * so short that a fault would rarely hit it by chance. Returns whether this fault was postponed.
+   * In a run with a simulated migration, postpones half of the faults until the first `promote` order. Otherwise, a
+   * fault would rarely occur during the promotion, which is very short. Returns whether this fault was postponed.
    */
   private delayUntilPromotion(fault: Fault): boolean {
     const { feeder } = this.world;
@@ -90,8 +91,8 @@ export class FaultSchedule extends FaultInjector {
   }
 
   /**
-   * Changes the password or certificate. Does nothing during an earlier change, because the runbook allows only one at
-   * a time.
+   * Changes the password or certificate. Does nothing while an earlier change is still rolling out, because the runbook
+   * allows only one change at a time.
    */
   private changeCredentials({ kind, lasts, chance }: Fault): void {
     const { secrets } = this.world;

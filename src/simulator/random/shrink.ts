@@ -9,8 +9,9 @@ export interface Shrunk {
 }
 
 /**
- * Minimizes a failing schedule while it still violates the invariant. It removes halves, then quarters, down to single
- * faults (Zeller's ddmin), and then repeatedly halves the duration of each remaining fault.
+ * Reduces a failing schedule to fewer and shorter faults that still violate the invariant. It tries removing half of
+ * the faults, then a quarter, and so on down to single faults (Zeller's ddmin). It then repeatedly halves the duration
+ * of each remaining fault.
  */
 export function shrink(seed: number, invariant: Invariant, options: SeedOptions = {}): Shrunk {
   const setting = options.setting ?? drawSetting(seed, options);

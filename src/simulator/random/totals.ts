@@ -8,7 +8,6 @@ export interface SeedFailure {
   readonly what: string;
 }
 
-/** The combined outcomes of many schedules. */
 export interface Totals {
   schedules: number;
   virtualMs: number;
@@ -17,7 +16,7 @@ export interface Totals {
   acknowledged: number;
   confirmed: number;
   lost: number;
-  /** The longest recovery time, excluding runs of severity `beyond`. */
+  /** The longest time until writes succeeded again. Runs whose faults exceed the guarantees are excluded. */
   masterAfterMs: number;
   healthyAfterMs: number;
   failures: SeedFailure[];
@@ -54,7 +53,6 @@ export function addOutcome(totals: Totals, outcome: SeedOutcome): void {
   for (const { invariant, what } of outcome.violations) totals.failures.push({ seed, invariant, what });
 }
 
-/** Returns a one-line summary. */
 export function summary(totals: Totals, tookMs: number): string {
   const faults = KINDS.filter((kind) => totals.faults[kind]).map((kind) => `${kind} ${totals.faults[kind]}`);
   const virtualSeconds = totals.virtualMs / 1000;

@@ -14,7 +14,7 @@ const SERVER_FAULTS: ReadonlySet<FaultKind> = new Set([
 export class Victims {
   /** The hosts that are permanently lost. */
   readonly lost = new Set<number>();
-  /** No further fault is injected before this time, unless the severity is `beyond`. */
+  /** The time before which no further fault is injected. Ignored if the severity is `beyond`. */
   spareUntil = 0;
   private seed = 0;
 
@@ -68,7 +68,7 @@ export class Victims {
     if (!server) return true;
     if (!server.alive || server.stopped || server.loading) return false;
     if (server.role === 'master') return !server.isPaused;
-    // The head has no link while it waits for the feeder or for its promotion.
+    // Server 0 has no replication link while it waits for the migration or for its own promotion.
     if (host === HEAD_ORDINAL && (phase === 'receiving' || phase === 'promoting')) return true;
     if (phase === 'receiving' && !world.receivingChecks?.isOrdered) return true;
     return server.link.state === 'up' && server.priority > 0;

@@ -10,7 +10,8 @@ export interface TimedAction {
 }
 
 /**
- * The actions on a specific pod, link, node or zone. `takes` is the number of arguments, which are zero-based indexes.
+ * The actions on a specific pod, link, node or zone. `takes` is the number of arguments. Each argument is a zero-based
+ * index.
  */
 const ACTIONS: Readonly<
   Record<string, { readonly takes: number; readonly run: (target: FaultTarget, on: number[]) => void }>

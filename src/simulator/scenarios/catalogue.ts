@@ -9,7 +9,7 @@ import { VOLUMES } from './catalogue/volumes.js';
 export type { NamedFault } from './catalogue/fault.js';
 
 /**
- * All predefined faults. Those that also run on a real cluster (test/e2e/faults/catalogue) have the same names there.
+ * All predefined faults. A fault that is also tested on a real cluster has the same name in test/e2e/faults/catalogue.
  */
 export const CATALOGUE: readonly NamedFault[] = [...SERVERS, ...PODS, ...NODES, ...VOLUMES, ...DISKS, ...SIDECARS];
 

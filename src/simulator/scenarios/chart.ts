@@ -36,8 +36,8 @@ const MARK_LINE = 15;
 const AXIS = 22;
 
 /**
- * Renders the series as an SVG, with one lane of acknowledged writes per server and a vertical line for each fault. It
- * uses the page's colors when embedded, and its own otherwise.
+ * Renders the series as an SVG, with one row of acknowledged writes per server and a vertical line for each fault. The
+ * SVG includes its own styles.
  */
 export function chartSvg(series: Series, width: number, title: string): string {
   const { from, to, slots, slotMs, marks } = series;

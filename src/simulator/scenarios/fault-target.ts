@@ -30,12 +30,12 @@ export class FaultTarget extends FaultInjector {
     return this.world.servers.map(({ host }) => host).filter((host) => host !== master);
   }
 
-  /** The replica that scenarios inject their faults into. */
+  /** The pod index of the replica into which scenarios inject their faults. */
   get replica(): number {
     return this.replicas[0] as number;
   }
 
-  /** Whether another server is master, and most Sentinels no longer report `old`. */
+  /** Whether the server in pod `old` has been replaced as master, and most Sentinels report another server. */
   replaced(old: number): boolean {
     const { sentinels, servers } = this.world;
     const named = sentinels.filter(({ alive, master }) => alive && master.target.host !== old);
@@ -131,9 +131,11 @@ export class FaultTarget extends FaultInjector {
   }
 
   /**
-   * Starts a client on the same node as the pod `host`. Call it before the node is cut off, so that the client can find
-   * the master. `WAIT` would block this client for the whole partition, so it uses `WAIT` only if all clients always
-   * do.
+   * Starts a client on the same node as the pod `host`. Call this before the node is cut off, so that the client can
+   * still find the master.
+   *
+   * The client sends `WAIT` only if the scenario requires it after every write, because `WAIT` would block the client
+   * during the partition.
    */
   startClientOnNode(host: number): void {
     const { world } = this;

@@ -6,7 +6,7 @@ import { type FaultResult, type Measurement, measure } from './measure.js';
 import { type ResultRow, rowOf } from './rerun.js';
 import type { Shape } from './shape.js';
 
-/** The largest job that runs on the main thread. This many runs take less time than starting a worker thread. */
+/** The maximum number of runs for which no worker threads are used. Starting a thread would take longer. */
 const MAX_RUNS_WITHOUT_THREADS = 40;
 
 /** A set of simulations: each fault on each topology, with each seed. */

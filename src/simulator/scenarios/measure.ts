@@ -11,7 +11,7 @@ import type { Shape } from './shape.js';
 export interface FaultResult {
   readonly seed: number;
   /**
-   * The longest time without an acknowledged write for the clients outside the pods. Infinity if writes never resumed.
+   * The longest time in which no client outside the pods had a write acknowledged. Infinity if writes never resumed.
    */
   readonly gap: number;
   readonly acknowledged: number;
@@ -26,19 +26,19 @@ export interface FaultResult {
 /** The earliest time at which the fault is injected, in milliseconds. */
 const EARLIEST_FAULT_MS = 10_000;
 /**
- * The maximum random delay of a fault, in milliseconds. The delay varies the fault's timing relative to periodic
- * timers.
+ * The maximum random delay of a fault, in milliseconds. The delay makes each seed inject the fault at a different point
+ * in the cycles of the servers' and Sentinels' timers.
  */
 const FAULT_JITTER_MS = 2000;
 const POLL_INTERVAL_MS = 250;
 /**
- * How long to wait for recovery after the fault has ended, in milliseconds. It exceeds a topology's longest wait, which
- * is `whenAbandonedAfter` (120 s).
+ * How long to wait for recovery after the fault has ended, in milliseconds. It is longer than the 120 s that the agents
+ * may wait for a missing master (`whenAbandonedAfter`).
  */
 const RECOVERY_TIMEOUT_MS = 180_000;
 /** How long the topology must stay healthy to count as recovered, in milliseconds. */
 const STABLE_FOR_MS = 1000;
-/** How long to wait for a fault whose end depends on an event such as a failover, in milliseconds. */
+/** The timeout for a fault that ends only after an event such as a failover, in milliseconds. */
 const MAX_DURATION_MS = 120_000;
 
 export function injectionTime(seed: number): number {

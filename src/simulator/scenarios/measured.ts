@@ -6,8 +6,8 @@ export interface Measured {
   readonly runs: number;
   readonly gap: number;
   /**
-   * The write outage that the topology caused: `gap` minus the longest time in it during which the clients sent no
-   * requests. That idle time was a stall of the test machine.
+   * The write outage that the topology caused. It is `gap` minus the longest part of the gap in which the clients sent
+   * no requests, because the test machine had stalled.
    */
   readonly ofTopology: number;
   readonly maxGap: number;
@@ -25,8 +25,8 @@ export type Medians = Readonly<Record<string, Readonly<Partial<Record<Profile, M
 const BUNDLED = record as unknown as Medians;
 
 /**
- * The topologies that were measured on the cluster: three servers with each profile's defaults. A test compares these
- * values with the profiles.
+ * The topologies that were measured on the cluster: three servers with each profile's defaults. A test checks that
+ * these values still match the profiles.
  */
 export const MEASURED_TOPOLOGIES: Readonly<Record<Profile, Partial<Shape>>> = {
   strict: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always' },
@@ -57,8 +57,8 @@ const RELATIVE_TOLERANCE = 0.25;
 const ABSOLUTE_TOLERANCE_MS = 300;
 
 /**
- * Whether a simulated write outage, in milliseconds, is close enough to the one measured on a cluster. Stalls of the
- * test clients are left out of the measurement.
+ * Whether a simulated write outage, in milliseconds, is close enough to the outage measured on a cluster. The measured
+ * value excludes the time in which the test clients had stalled.
  */
 export function agrees(simulated: number, { ofTopology }: Measured): boolean {
   return Math.abs(simulated - ofTopology) <= Math.max(ABSOLUTE_TOLERANCE_MS, RELATIVE_TOLERANCE * ofTopology);

@@ -9,7 +9,6 @@ export interface Placement {
   readonly zoneOf: readonly number[];
 }
 
-/** The size of the simulated cluster. */
 export interface ClusterSize {
   /**
    * The number of nodes.

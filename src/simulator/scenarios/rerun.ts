@@ -18,7 +18,9 @@ export function rerun(measurement: Measurement, seed: number): { result: FaultRe
   return { result, notes };
 }
 
-/** Summarizes the results of all seeds. To explain them, it reruns the seed with the median write outage. */
+/**
+ * Summarizes the results of all seeds. The explanation (`why`) comes from rerunning the seed with the median outage.
+ */
 export function rowOf(measurement: Measurement, results: readonly FaultResult[]): ResultRow {
   const { shape, fault } = measurement;
   const summary = summarize(results);

@@ -18,7 +18,7 @@ export interface ScenarioRunProps {
   readonly load: Load;
   readonly acts: readonly TimedAction[];
   /**
-   * When the clients go from a quarter of the write rate to the full rate, in milliseconds.
+   * When the clients raise their write rate from 25 % to 100 %, in milliseconds.
    * @default - 1 s before the first entry of `acts`
    */
   readonly fullRateAt?: number;
@@ -44,8 +44,8 @@ interface Step {
 /**
  * A scenario in progress: a simulated topology, and the timed faults and repairs (`acts`) to apply to it.
  *
- * These actions are applied only between events. The same topology, seed and actions therefore give the same events,
- * regardless of the steps in which time is advanced.
+ * Faults and repairs are applied only between simulated events. The same topology, seed and `acts` therefore always
+ * give the same events, however the caller divides the time into calls of `runTo()`.
  */
 export class ScenarioRun {
   readonly target: FaultTarget;
@@ -53,7 +53,6 @@ export class ScenarioRun {
   private readonly steps: Step[];
   private next = 0;
 
-  /** Creates a scenario for a given topology and load. */
   static of({ shape, seed, load, acts, fullRateAt, listener }: ScenarioRunProps): ScenarioRun {
     const world = new World(settingOf(shape, seed, load), {}, listener);
     return new ScenarioRun(

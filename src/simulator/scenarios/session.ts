@@ -7,17 +7,17 @@ import { ScenarioRun } from './scenario-run.js';
 import { describeShape, type Shape, shapeOf } from './shape.js';
 import type { UrlState } from './url-state.js';
 
-/** The file name assumed for a topology that is pasted into the page. The topology's default name comes from it. */
+/** The file name assumed for a topology that is pasted into the page. It determines the topology's default name. */
 const FILE = 'topology.yaml';
 /**
- * When the clients start writing at the full rate by default, in milliseconds. This is before the first moment that the
- * page shows, so that adding a fault does not change earlier events.
+ * The default time at which the clients start writing at the full rate, in milliseconds. It is fixed, and earlier than
+ * anything that the page shows, so that adding a fault does not change the events before that fault.
  */
 const FULL_RATE_AT_MS = 7000;
 
 /**
- * An interactive run in the web simulator. The simulation is deterministic, so going back in time replays it from the
- * start, which takes a few milliseconds.
+ * An interactive run in the web simulator. To go back in time, the session replays the deterministic simulation from
+ * the start, which takes a few milliseconds.
  */
 export class InteractiveSession {
   readonly notes: TimedNote[] = [];
@@ -73,7 +73,9 @@ export class InteractiveSession {
     this.scenario.runTo(time);
   }
 
-  /** Applies a fault or repair at the current time, and discards those that were scheduled for later. */
+  /**
+   * Applies a fault or repair at the current time, and discards all faults and repairs that were scheduled for later.
+   */
   act(act: string): void {
     const at = Math.round(this.now);
     const acts = [...this.urlState.acts.filter((other) => other.at <= at), { at, act }];

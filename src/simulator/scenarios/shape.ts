@@ -6,8 +6,8 @@ import type { ProfileName } from '../model/setting.js';
 import { type ClusterSize, type Placement, placementOf } from './placement.js';
 
 /**
- * The properties of a topology that matter to the simulator, as plain data for worker threads and URLs. Durations are
- * in milliseconds.
+ * The properties of a topology that matter to the simulator. They are plain data, so that they can be passed to worker
+ * threads and in URLs. Durations are in milliseconds.
  */
 export interface Shape extends Policy {
   readonly name: string;
@@ -26,7 +26,7 @@ export interface Shape extends Policy {
 
 /**
  * Extracts the properties that the simulator needs from a topology's settings.
- * @throws If `spread` is required and there are too few nodes.
+ * @throws If the topology has `spread: required` and there are too few nodes.
  */
 export function shapeOf(settings: TopologySettings, clusterSize: ClusterSize = {}): Shape {
   const { servers, profile, pollPeriods } = settings;

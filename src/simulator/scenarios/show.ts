@@ -4,7 +4,7 @@ import { injectionTime } from './measure.js';
 import { FULL_RATE_LEAD_MS } from './scenario-run.js';
 import { DEFAULT_URL_STATE, formatUrlState, type UrlState } from './url-state.js';
 
-/** How long before the fault a link to the web simulator starts its replay, in milliseconds. */
+/** How long before the fault the replay starts when a user opens a link to the web simulator, in milliseconds. */
 const LEAD_TIME_MS = 500;
 
 /** Returns the URL fragment that replays one fault and seed in the web simulator, starting just before the fault. */

@@ -7,7 +7,7 @@ export { urlStateOfRun } from './show.js';
 export { rowsAsData, tableText } from './table.js';
 export { timelineText } from './timeline.js';
 
-/** Runs a set of simulations. Its worker threads load this same file. */
+/** Runs a set of simulations. The worker threads run this file too. */
 export function simulate(job: SimulationJob, onProgress?: (progress: JobProgress) => void): Promise<ResultRow[]> {
   return runJob(job, __filename, onProgress);
 }

@@ -5,7 +5,7 @@ export interface Story {
   readonly name: string;
   readonly title: string;
   readonly urlState: UrlState;
-  /** The narration. Each text is shown from its time onward. */
+  /** The narration. Each text is shown from the time `at` until the next text replaces it. */
   readonly narration: readonly { readonly at: number; readonly text: string }[];
 }
 

@@ -3,7 +3,7 @@ import { parseAction, type TimedAction } from './actions.js';
 
 /** The state of the web simulator as stored in the URL fragment. It is enough to reproduce a run exactly. */
 export interface UrlState {
-  /** The topology's profile. If it is omitted and `test` is set, the seed determines it. */
+  /** The topology's profile. If `profile` is omitted and `test` is set, the seed determines the profile. */
   readonly profile?: ProfileName;
   /** The contents of a topology file, which take precedence over `profile`. */
   readonly yaml?: string;
@@ -21,8 +21,9 @@ export interface UrlState {
   /** The simulated time to show, in milliseconds. */
   readonly time: number;
   /**
-   * If set, the page replays the random faults that `npm run simulate` generates for `seed`. The value is their
-   * severity, or `drawn` to let the seed determine it. Only `seed`, `profile` and `acts` then affect the run.
+   * If set, the page replays the random faults that `npm run simulate` generates for `seed`. The value is the faults'
+   * severity, or `drawn` for the severity that the seed generates. Of the other fields, only `seed`, `profile` and
+   * `acts` then affect the run.
    */
   readonly test?: FaultSeverity | 'drawn';
   readonly story?: string;

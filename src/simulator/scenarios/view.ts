@@ -169,7 +169,7 @@ export interface LedgerView {
   readonly refused: number;
   /** The lost writes. Undefined while there is no master. */
   readonly losses?: Losses;
-  /** The longest time since `from` without an acknowledged write for the clients outside the pods, in milliseconds. */
+  /** The longest time after `from` in which no client outside the pods had a write acknowledged, in milliseconds. */
   readonly gap: number;
 }
 

@@ -16,15 +16,12 @@ import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
 import { Writes } from './writes.js';
 
-/**
- * The playback speeds, in simulated seconds per real second. The slow ones exist because a failover takes only
- * milliseconds.
- */
+/** The playback speeds, in simulated seconds per real second. The slow speeds make a fast failover visible. */
 const SPEEDS = [0.01, 0.1, 0.5, 1, 4] as const;
 const DEFAULT_SPEED = 1;
 /**
- * The maximum real time that counts for one animation frame, in milliseconds. It keeps the simulation from jumping
- * ahead after the tab was suspended.
+ * The maximum real time by which one animation frame advances the simulation, in milliseconds. The limit keeps the
+ * simulation from jumping ahead after the browser tab was suspended.
  */
 const MAX_FRAME_MS = 100;
 /** The refresh interval for everything except the clock, the topology diagram and the log, in milliseconds. */
@@ -90,7 +87,7 @@ export class App {
 
   // User actions.
 
-  /** Starts the run that the URL describes, unless it is already shown. */
+  /** Starts the run that the URL describes, unless that run is already shown. */
   private open(): void {
     if (location.hash.slice(1) === formatUrlState(this.session.urlState)) return;
     const { urlState, problems } = parseUrlState(location.hash);

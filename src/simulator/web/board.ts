@@ -17,8 +17,8 @@ interface PodElements {
 }
 
 /**
- * The diagram of zones, nodes, pods and clients. All information is available as text, so the lines between replicas
- * and masters are only a visual aid.
+ * The diagram of zones, nodes, pods and clients. The lines from replicas to masters are only a visual aid, because the
+ * diagram also gives all information as text.
  */
 export class Board {
   readonly root = h('div', { class: 'zones', id: 'board', tabindex: -1 });

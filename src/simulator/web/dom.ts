@@ -2,8 +2,8 @@ type Properties = Record<string, string | number | boolean | undefined | ((event
 export type Child = Node | string;
 
 /**
- * Creates an element. Function properties such as `onclick` become event listeners. `true` sets an empty attribute, and
- * `undefined` or `false` omits it.
+ * Creates an HTML element. A property whose value is a function, such as `onclick`, becomes an event listener. The
+ * value `true` sets an empty attribute, and `undefined` or `false` omits the attribute.
  */
 export function h<Name extends keyof HTMLElementTagNameMap>(
   name: Name,

@@ -1,7 +1,6 @@
 import type { InteractiveSession } from '../scenarios/session.js';
 import { h, section } from './dom.js';
 
-/** The maximum number of log entries shown. */
 const MAX_ENTRIES = 200;
 
 /** The event log on the page, newest entry first. */
@@ -16,7 +15,6 @@ export class EventLog {
   readonly root = section('events', 'Events', this.list);
   private shown = 0;
 
-  /** Clears the log before a replay. */
   clear(): void {
     this.shown = 0;
     this.entries.clear();

@@ -1,6 +1,6 @@
 /**
- * Browser replacements for the Node.js functions that the topology loader uses. The loader's code that reads files and
- * generates passwords is never called in a browser.
+ * Browser replacements for the Node.js functions that the topology loader uses. Functions for reading files and
+ * generating passwords are left out, because the loader never calls them in a browser.
  */
 export function basename(path: string, suffix = ''): string {
   const name = path.slice(path.lastIndexOf('/') + 1);

@@ -6,7 +6,6 @@ const DISK_FULL_MS = 12_000;
 const FSYNC_DELAY_MS = 300;
 const SLOW_FOR_MS = 10_000;
 
-/** Faults that fill or slow down a disk. */
 export const DISKS: readonly NamedFault[] = [
   {
     name: 'disk of the master full',

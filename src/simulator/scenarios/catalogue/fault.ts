@@ -1,6 +1,5 @@
 import type { FaultTarget } from '../fault-target.js';
 
-/** A fault in the catalogue of scenarios. */
 export interface NamedFault {
   readonly name: string;
   /** Alternative names for the fault. */
@@ -14,7 +13,7 @@ export interface NamedFault {
 }
 
 /**
- * How long a process hangs, in milliseconds. This is longer than a topology waits for an unresponsive process. The
- * cluster tests use 30 s, which shows the same behavior but takes longer to simulate.
+ * How long a process hangs, in milliseconds. This is long enough for the topology to react. The cluster tests use 30 s,
+ * which gives the same behavior but would take longer to simulate.
  */
 export const HANG_MS = 12_000;

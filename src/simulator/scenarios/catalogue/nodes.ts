@@ -2,14 +2,13 @@ import type { FaultTarget } from '../fault-target.js';
 import type { NamedFault } from './fault.js';
 
 /**
- * How long a node stays isolated, in milliseconds. It matches the cluster tests, because it determines how many writes
- * a client on the isolated node loses.
+ * How long a node stays isolated, in milliseconds. The cluster tests use the same duration, so that both lose a
+ * comparable number of writes from a client on that node.
  */
 const ISOLATION_MS = 30_000;
 const REPLICA_AWAY_MS = 20_000;
 const PAUSE_MS = 1000;
 
-/** Faults that affect a whole node or zone. */
 export const NODES: readonly NamedFault[] = [
   {
     name: 'node of the master crashes',

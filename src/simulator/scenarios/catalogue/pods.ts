@@ -2,12 +2,11 @@ import type { FaultTarget } from '../fault-target.js';
 import type { NamedFault } from './fault.js';
 
 /**
- * The delay between a pod becoming ready and the deletion of the next one, in milliseconds. The real `minReadySeconds`
- * is 15 s.
+ * The delay in a rolling restart between one pod becoming ready and the deletion of the next pod, in milliseconds. On a
+ * real cluster, `minReadySeconds` makes it 15 s.
  */
 const NEXT_DELETION_DELAY_MS = 2000;
 
-/** Graceful pod deletions. */
 export const PODS: readonly NamedFault[] = [
   {
     name: 'pod of the master deleted',

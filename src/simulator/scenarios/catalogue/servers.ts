@@ -1,12 +1,11 @@
 import { HANG_MS, type NamedFault } from './fault.js';
 
 /**
- * The delay between killing the replica and killing the master, in milliseconds. It was measured at 0.9 to 1.4 s on an
- * idle cluster.
+ * The delay between killing the replica and killing the master, in milliseconds. In the same test on an idle cluster,
+ * this delay was 0.9 to 1.4 s.
  */
 const BETWEEN_STEPS_MS = 1200;
 
-/** Faults that kill or hang a server process. */
 export const SERVERS: readonly NamedFault[] = [
   {
     name: 'master killed',

@@ -6,7 +6,6 @@ const TILT_MS = 3000;
 /** The time until the kubelet has noticed a container's change of state, in milliseconds. */
 const KUBELET_DELAY_MS = 2000;
 
-/** Faults that affect Sentinels and agents. */
 export const SIDECARS: readonly NamedFault[] = [
   {
     name: 'sentinel killed',

@@ -5,8 +5,8 @@ import { HANG_MS, type NamedFault } from './fault.js';
 const LARGE = 130;
 const SLOW_FULL_SYNC_MS = 8000;
 /**
- * How long the kernel takes to free a killed server's memory before it closes the connections, in milliseconds. It was
- * measured at 150 to 175 ms for a process of 1.2 GB.
+ * How long the kernel takes to free a killed server's memory, in milliseconds. The server's connections stay open until
+ * then. Measured at 150 to 175 ms for a process of 1.2 GB.
  */
 const MEMORY_RELEASE_MS = 170;
 
@@ -79,7 +79,7 @@ export const VOLUMES: readonly NamedFault[] = [
   },
 ];
 
-/** Slows down the master's full syncs, so that a fault can be injected during one. */
+/** Slows down the master's full syncs, so that there is time to inject a fault during a sync. */
 function slowFullSyncs(target: FaultTarget): void {
   const { server } = target.pod(target.master);
   if (server) server.copyMs = SLOW_FULL_SYNC_MS;
