@@ -2,8 +2,8 @@ import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { ObservedPod } from '../status/observe.js';
 
 /**
- * Returns each server's incarnation status, as reported by its agent. Agents that did not reply are left out. An
- * incarnation is one lifetime of a topology's data, and has its own folder of backups.
+ * Returns each server's incarnation status, as reported by its agent. An incarnation is one lifetime of a topology's
+ * data, and has its own folder of backups. Servers whose agent did not reply are left out.
  */
 export function incarnationsOf(pods: readonly ObservedPod[]): IncarnationStatus[] {
   return pods.flatMap(({ component, agent }) => (component === 'server' && agent?.incarnation) || []);

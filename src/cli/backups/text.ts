@@ -11,7 +11,7 @@ const MAX_FLUSHES = 10;
 /**
  * Formats the list of backups, grouped by incarnation (one lifetime of a topology's data). The incarnation with the
  * newest backup comes first.
- * @param running the incarnation ID of the running topology
+ * @param running the running topology's incarnation ID, whose heading is labeled "(running)"
  */
 export function catalogText({ namespace, incarnations }: Catalog, running: string | undefined, now: number): string {
   if (incarnations.length === 0) return 'There are no backups yet.';
@@ -22,7 +22,8 @@ export function catalogText({ namespace, incarnations }: Catalog, running: strin
     const heading = `Incarnation ${entry.id} in namespace ${entry.namespace}${isRunning(entry) ? ' (running)' : ''}`;
     return [heading, ...incarnationLines(entry, now).map((line) => `  ${line}`)].join('\n');
   });
-  // `restore --replace` needs the running ID, and a topology that was just recreated has no folder in the bucket yet.
+  // Always show the running incarnation, because `restore --replace` needs its ID. It is missing from the bucket if the
+  // topology was just recreated.
   if (running !== undefined && !incarnations.some(isRunning)) {
     blocks.unshift(`Incarnation ${running} in namespace ${namespace} (running)\n  No backup yet.`);
   }

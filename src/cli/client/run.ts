@@ -17,7 +17,7 @@ function environmentOf(facts: ClientFacts, prefix: string, user: string | undefi
   }
 }
 
-/** Formats the client settings as `NAME=value` lines, with comments for the required mounts and labels. */
+/** Formats the client settings as `NAME=value` lines, with comments that list the Secrets and pod labels to add. */
 function environmentText(facts: ClientFacts, prefix: string, user?: string): string {
   const { variables, secrets } = environmentOf(facts, prefix, user);
   const labels = Object.entries(facts.labels).map(([key, value]) => `${key}: "${value}"`);

@@ -8,8 +8,8 @@ import { encode } from '../shared/yaml.js';
 const OWN_CERTIFICATE = 'application-tls';
 
 /**
- * Formats the proxy sidecar as values for an application's Helm chart, followed by the ConfigMap that the sidecar needs
- * if it runs in another namespace.
+ * Formats the proxy sidecar as values for an application's Helm chart. A second YAML document holds the sidecar's
+ * ConfigMap, for applications that run outside the topology's namespace.
  */
 export function sidecarText(settings: TopologySettings, client?: ClientFacts): string {
   const sidecar = new Sidecar(settings, client);

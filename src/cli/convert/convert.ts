@@ -17,7 +17,7 @@ export interface UnconvertedKeys {
   readonly reason: string;
 }
 
-/** A Service that applications use today, and its replacement in the topology. */
+/** A Service of the old installation, and the topology's Service that applications must use instead. */
 export interface ServiceReplacement {
   readonly old: string;
   /** The new address. Undefined if the topology has no equivalent Service. */
@@ -32,11 +32,11 @@ export interface Conversion {
   readonly from: string;
   /** The keys and values of the topology file. */
   readonly topology: Readonly<Record<string, unknown>>;
-  /** The ways in which the topology's defaults differ from the source's behavior. */
+  /** Sentences that describe how the topology's defaults differ from those of the chart or operator. */
   readonly differences: readonly string[];
   /**
-   * Maps each converted key of the source file to the topology key that it set. The value is an empty string if the
-   * source key has no direct counterpart.
+   * Maps each converted key of the input file to the topology key that it set, or to an empty string if no topology key
+   * corresponds to it directly.
    */
   readonly taken: Readonly<Record<string, string>>;
   readonly notTaken: readonly UnconvertedKeys[];
@@ -108,7 +108,7 @@ function network(draft: TopologyDraft, { metrics }: TopologySettings, name: stri
   ];
 }
 
-/** Returns the full path of a key in the source file, including the parent chart's key if the values are nested. */
+/** Returns the full path of a key in the input file, with the subchart's prefix if the values are nested. */
 function inFile({ below }: SourceFile, key: string): string {
   return below === '' ? key : `${below}.${key}`;
 }
@@ -153,8 +153,8 @@ function parentOf(
 }
 
 /**
- * Returns shell commands that copy the password to the topology's own Secret. The old Secret is not reused, because it
- * is deleted when the old release is uninstalled.
+ * Returns shell commands that copy the password from the old release's Secret to the topology's own Secret. The
+ * topology cannot keep using the old Secret, because uninstalling the release deletes it.
  */
 function secretCommands({ format, release }: SourceFile, name: string, { namespace }: TopologySettings): string[] {
   const namespaceFlag = namespace === undefined ? '' : ` -n ${namespace}`;

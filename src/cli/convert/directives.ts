@@ -6,8 +6,8 @@ import { type ConversionRule, count, milliseconds, plainText, sets, wholeNumber 
 type Directive = readonly [name: string, value: string];
 
 /**
- * Converts redis.conf directives or the equivalent command-line flags. If a topology key exists for a directive, that
- * key is set. Other directives go to `redisConfig`, except those that this library sets itself.
+ * Converts redis.conf directives or the equivalent command-line flags. A directive that has its own topology key sets
+ * that key. Directives that this library manages are reported as not converted, and the rest go to `redisConfig`.
  */
 export const redisConf: ConversionRule = (draft, value, key) => {
   const directives = directivesIn(value);
@@ -59,7 +59,7 @@ const isYes = (value: unknown) => value === 'yes' || value === 'true';
 const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0);
 const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
 
-/** The rules for directives that are not copied to `redisConfig` as is, mostly because a topology key exists. */
+/** The conversion rules for special redis.conf directives. Most of them have their own topology key. */
 const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   maxmemory(draft, value, key) {
     const bytes = bytesInConf(String(value));

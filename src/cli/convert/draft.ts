@@ -1,6 +1,6 @@
 /**
- * The dotted path of a topology key, such as `persistence.size`. A path that starts with `$` holds an intermediate
- * value and is not written to the file.
+ * The dotted path of a topology key, such as `persistence.size`. A path that starts with `$` names a temporary value,
+ * which is used during the conversion and is not written to the topology file.
  */
 export type KeyPath = string;
 
@@ -10,22 +10,22 @@ interface Entry {
   readonly keys: readonly string[];
 }
 
-/** Resolves a conflict between two values for one topology key. Returns true to keep the first. */
+/** Chooses between two conflicting values for one topology key. Returns true to keep `one`, false to keep `other`. */
 export type ConflictResolver = (one: unknown, other: unknown) => boolean;
 
 /**
- * The topology that `convert` is building. The draft tracks which keys of the input file (source keys) each value came
- * from, so that every source key can be reported as converted or not converted.
+ * The topology that `convert` is building. For each value, the draft records which keys of the input file produced it.
+ * These are called source keys, and each is finally reported as converted or not converted.
  */
 export class TopologyDraft {
   private readonly entries = new Map<KeyPath, Entry>();
-  /** The source keys that were not converted, each with the reason. */
+  /** The input file's keys that were not converted, each with the reason. */
   readonly notTaken = new Map<string, string>();
   /** Comments for the topology file, by top-level key. */
   readonly comments = new Map<string, string>();
   private readonly convertedWithoutValue = new Map<string, KeyPath>();
 
-  /** Maps each converted source key to its topology key, or to an empty string if it has no direct counterpart. */
+  /** Maps each converted key of the input file to its topology key, or to `''` if there is no direct match. */
   get taken(): ReadonlyMap<string, KeyPath> {
     const current = [...this.entries].flatMap(([keyPath, { keys }]) => keys.map((key) => [key, keyPath] as const));
     const all = [...this.convertedWithoutValue, ...current].map(
@@ -34,7 +34,7 @@ export class TopologyDraft {
     return new Map(all.filter(([key]) => !this.notTaken.has(key)));
   }
 
-  /** The dotted paths of the topology keys that are set, excluding intermediate values (prefix `$`). */
+  /** The dotted paths of the topology keys that are set. Temporary values, whose paths start with `$`, are left out. */
   get paths(): readonly KeyPath[] {
     return [...this.entries.keys()].filter((keyPath) => !keyPath.startsWith('$'));
   }
@@ -49,7 +49,8 @@ export class TopologyDraft {
   }
 
   /**
-   * Returns `[text]` if the topology key was never set, and an empty list otherwise. Used to report differing defaults.
+   * Returns `[text]` if the topology key was never set, and an empty list otherwise. `text` describes how the key's
+   * default differs from that of the chart or operator.
    */
   unlessSet(keyPath: KeyPath, text: string): string[] {
     return this.isSet(keyPath) ? [] : [text];
@@ -60,8 +61,8 @@ export class TopologyDraft {
   }
 
   /**
-   * Sets the topology key `keyPath` from the source key `key`. If `keyPath` already has a different value, one value is
-   * discarded, and its source keys are reported as not converted.
+   * Sets the topology key `keyPath` to `value`, which came from the input file's `key`. If a different value is already
+   * set, only one of the two is kept. The input keys that produced the other are reported as not converted.
    * @param wins decides which value is kept @default - the first value
    */
   put(keyPath: KeyPath, value: unknown, key: string, wins: ConflictResolver = () => true): void {
@@ -78,13 +79,13 @@ export class TopologyDraft {
     }
   }
 
-  /** The source keys that set a topology key or any key nested under it. */
+  /** Returns the input file's keys that produced the value at `keyPath` or any value nested under it. */
   keysBelow(keyPath: KeyPath): readonly string[] {
     const inside = [...this.entries].filter(([one]) => one === keyPath || one.startsWith(`${keyPath}.`));
     return inside.flatMap(([, { keys }]) => keys);
   }
 
-  /** Replaces the value at `keyPath`, and records `key` as another source key that contributed to it. */
+  /** Replaces the value at `keyPath`, and adds `key` to the input file's keys that produced the value. */
   extend(keyPath: KeyPath, value: unknown, key: string): void {
     this.entries.set(keyPath, { value, keys: [...this.keysOf(keyPath), key] });
   }
@@ -94,14 +95,14 @@ export class TopologyDraft {
     if (!this.entries.has(keyPath)) this.entries.set(keyPath, { value, keys: [] });
   }
 
-  /** Moves an entry and its source keys to another topology key, optionally with a new value. */
+  /** Moves a value to another topology key, along with the input keys that produced it. `value` can replace it. */
   move(from: KeyPath, to: KeyPath, value: unknown = this.get(from)): void {
     const keys = this.keysOf(from);
     this.entries.delete(from);
     this.entries.set(to, { value, keys });
   }
 
-  /** Moves all entries nested under `from` to `to`. If `to` is undefined, drops them with `reason`. */
+  /** Moves all values nested under `from` to `to`. If `to` is undefined, calls `drop()` on each with `reason`. */
   moveBelow(from: KeyPath, to: KeyPath | undefined, reason?: string): void {
     for (const keyPath of [...this.entries.keys()].filter((one) => one.startsWith(`${from}.`))) {
       if (to === undefined) this.drop(keyPath, reason);
@@ -109,15 +110,14 @@ export class TopologyDraft {
     }
   }
 
-  /** Replaces the value at `keyPath`, and keeps the record of which source keys it came from. */
+  /** Replaces the value at `keyPath`, and keeps the record of which keys of the input file produced it. */
   change(keyPath: KeyPath, value: unknown): void {
     this.entries.set(keyPath, { value, keys: this.keysOf(keyPath) });
   }
 
   /**
-   * Removes the value at `keyPath`.
-   * @param reason if given, the value's source keys are reported as not converted, with this reason
-   * @default - the source keys count as converted, because the topology behaves the same without the value
+   * Removes the value at `keyPath`. With a `reason`, the input file's keys that produced the value are reported as not
+   * converted. Omit `reason` if the topology behaves the same without the value. The keys then count as converted.
    */
   drop(keyPath: KeyPath, reason?: string): void {
     for (const key of this.keysOf(keyPath)) {
@@ -127,7 +127,7 @@ export class TopologyDraft {
     this.entries.delete(keyPath);
   }
 
-  /** Marks a source key as converted without setting a value. */
+  /** Records a key of the input file as converted, without setting a value in the topology. */
   markConverted(key: string, keyPath: KeyPath = ''): void {
     this.convertedWithoutValue.set(key, keyPath);
   }

@@ -47,7 +47,7 @@ function validate(topology: object, name: string): Validation {
   return { settings, errors: violations };
 }
 
-/** Returns the draft's key that best matches the path of a validation error, or its last key if none matches. */
+/** Returns the draft's key that best matches the path of a validation error. Falls back to the draft's last key. */
 function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | undefined {
   for (let length = path.length; length > 0; length--) {
     const part = path.slice(0, length).join('.');

@@ -8,7 +8,7 @@ import type { ConflictResolver, KeyPath, TopologyDraft } from './draft.js';
  */
 export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string) => string | undefined;
 
-/** Conversion rules by the dotted path of their source key. A rule also handles everything nested under its key. */
+/** Conversion rules, indexed by the dotted path of a key in the input file. A rule also handles all nested keys. */
 export type RuleTable = Readonly<Record<string, ConversionRule>>;
 
 interface Kind {
@@ -135,7 +135,10 @@ export function sets(
   };
 }
 
-/** Returns a factory of rules for boolean keys. Each rule sets `keyPath` to `value` if the key equals `wanted`. */
+/**
+ * Returns a factory of conversion rules for boolean keys. Each rule sets the topology key `keyPath` to `value` if the
+ * boolean in the input file equals `wanted`.
+ */
 const onlyIf =
   (wanted: boolean) =>
   (keyPath: KeyPath, value: unknown = true): ConversionRule =>
@@ -148,7 +151,10 @@ const onlyIf =
 export const ifTrue = onlyIf(true);
 export const ifFalse = onlyIf(false);
 
-/** Creates a rule for a setting that is fixed in a topology. It accepts `value`, and rejects others with `reason`. */
+/**
+ * Creates a conversion rule for a setting that a topology always has at `value`. Any other value in the input file is
+ * reported as not converted, with `reason`.
+ */
 export const is =
   (value: unknown, reason: string): ConversionRule =>
   (_, input) =>

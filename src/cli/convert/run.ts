@@ -21,13 +21,12 @@ export interface ConvertOptions {
   readonly home: string;
 }
 
-/** A conversion and its output file. */
 export interface ConversionOutput extends Conversion {
   /** The file that was written, if any. */
   readonly file?: string;
 }
 
-/** The topology's name if `--output` is not given. Otherwise the topology is named after the output file. */
+/** The topology's name if `--output` is not given. With `--output`, the topology is named after that file. */
 const DEFAULT_NAME = 'cache';
 
 /**
@@ -57,7 +56,6 @@ function converted(file: string, name: string, from?: string): Conversion {
 
 const WIDTH = 110;
 
-/** Formats the report that `convert` prints for the user. */
 export function report({
   from,
   notTaken,

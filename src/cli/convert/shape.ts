@@ -8,7 +8,7 @@ import { bytesIn } from './rules.js';
 import type { SourceFormat } from './source-format.js';
 
 /**
- * Completes the draft after the source file has been read. Turns intermediate values (paths that start with `$`) into
+ * Completes the draft after the source file has been read. Turns temporary values (paths that start with `$`) into
  * topology keys, and adjusts values that a topology would reject. These steps are the same for all source formats.
  */
 export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
@@ -196,7 +196,7 @@ function engine(draft: TopologyDraft): void {
   draft.moveBelow('$image', undefined);
 }
 
-/** Whether `ours` has the same minor version as `theirs` and at least the same patch level. */
+/** Whether the version `ours` has the same major and minor version as `theirs`, and the same or a later patch level. */
 function isPatchOf(ours: string, theirs: string): boolean {
   const minor = (version: string) => version.split('.', 2).join('.');
   return /^[\d.]+$/.test(theirs) && minor(ours) === minor(theirs) && isAtLeast(ours, theirs);
@@ -222,7 +222,7 @@ function tls(draft: TopologyDraft): void {
   if (draft.get('$tlsClients') === 'required') draft.move('$tlsClients', 'tls.clients');
 }
 
-/** Sets `access.master`, `access.read` and `metrics.rules` to `true` if they are wanted but have no settings. */
+/** Sets `access.master`, `access.read` or `metrics.rules` to `true` if the feature is on but has no settings. */
 function services(draft: TopologyDraft): void {
   for (const [flag, keyPath] of [
     ['$wantsMaster', 'access.master'],

@@ -31,8 +31,8 @@ export const OWN_NAME = not(
 );
 
 /**
- * Returns the rules for a container's `resources`, which store the requests and limits under `keyPath`. For the Redis
- * container, `keyPath` is the intermediate path `$redis`, because its memory limit later moves to the key `memory`.
+ * Returns the conversion rules for a container's `resources`. They store the requests and limits under `keyPath`. For
+ * the Redis container, pass the temporary path `$redis`, from which a later step moves the memory limit to `memory`.
  */
 export function resources(keyPath: KeyPath): RuleTable {
   const ephemeral = not('not needed: the pods write only to their volumes');
@@ -53,7 +53,7 @@ export const AFFINITY: RuleTable = {
   'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': spread(() => false),
 };
 
-/** Creates a rule that sets `spread` to `required` or `preferred`. If source keys disagree, `required` wins. */
+/** Creates a rule that sets `spread` to `required` or `preferred`. If input keys disagree, `required` wins. */
 export function spread(isRequired: (value: unknown) => boolean): ConversionRule {
   return sets(
     'spread',
@@ -62,12 +62,12 @@ export function spread(isRequired: (value: unknown) => boolean): ConversionRule 
   );
 }
 
-/** Records the key of a plain-text password. The password itself is never copied. */
+/** The conversion rule for a plain-text password. It records only the key's name, and never copies the password. */
 export const password = sets('$plainPassword', (_, key) => key);
 
 /**
  * Returns the conversion rules for a chart's `serviceAccount` section.
- * @param tokenKey the chart's key for mounting the token
+ * @param tokenKey the chart's key that controls whether the ServiceAccount token is mounted
  */
 export function serviceAccount(tokenKey: string): RuleTable {
   const noToken = 'not needed: the pods do not use the Kubernetes API, so no token is mounted';
@@ -91,7 +91,6 @@ export const IMAGE: RuleTable = {
   pullPolicy: PULL_POLICY,
 };
 
-/** Copies tolerations, provided that they are a list. */
 const tolerations: ConversionRule = (draft, value, key) =>
   Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'the value is not a list of tolerations';
 
@@ -148,13 +147,12 @@ export function service(keyPath: KeyPath): RuleTable {
   };
 }
 
-/** The rules for a chart's ServiceMonitor or PodMonitor section. */
 export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
   return {
     enabled: ifTrue('metrics.monitor.kind', kind),
     interval: text('metrics.monitor.interval'),
-    // The monitor stays in the topology's namespace. The chart's value shows where Prometheus runs, so the
-    // NetworkPolicy must allow that namespace.
+    // A chart's monitor namespace is where Prometheus runs, so the NetworkPolicy must admit that namespace. The
+    // topology's monitor itself stays in the topology's namespace.
     namespace: sets('network.metrics.namespaces', (value) => [value]),
     additionalLabels: texts('metrics.monitor.labels'),
     labels: texts('metrics.monitor.labels'),
@@ -162,7 +160,6 @@ export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
   };
 }
 
-/** The rules for an operator's PVC template. */
 export const CLAIM: RuleTable = {
   'spec.storageClassName': text('persistence.storageClass'),
   'spec.resources.requests.storage': size('persistence.size'),
@@ -175,7 +172,6 @@ export const CLAIM: RuleTable = {
   status: not('not needed: Kubernetes writes this field'),
 };
 
-/** The rules for a custom resource's `metadata`. */
 export const METADATA: RuleTable = {
   name: OWN_NAME,
   namespace: text('namespace'),

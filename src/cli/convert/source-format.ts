@@ -12,25 +12,25 @@ export interface SourceFormat {
   readonly id: SourceFormatId;
   /** A description of the format that completes the sentence "Converted from …". */
   readonly title: string;
-  /** The conversion rule for each source key. */
+  /** The conversion rule for each key of the input file. */
   readonly table: RuleTable;
   /** The keys that identify a file as being in this format. For an operator, the kinds of its custom resources. */
   readonly signatureKeys: readonly string[];
   /**
-   * The top-level keys to convert first, in order of precedence. List first the section that the chart itself prefers,
-   * so that its values win a conflict.
+   * The top-level keys to convert first, in order of precedence. If two sections set the same value, the earlier one
+   * wins, so start with the section that the chart itself prefers.
    */
   readonly order: readonly string[];
   /**
-   * The chart's default values by key. Values that equal these defaults are not converted: users often copy the whole
-   * values file, so they probably did not choose them.
+   * The chart's default values by key. An input value that equals its default is not converted. Users often copy the
+   * chart's whole values file, so they probably did not choose that value.
    */
   readonly defaults: Readonly<Record<string, unknown>>;
   /** The sections that have no effect unless their `enabled` key is true. */
   readonly offByDefault: readonly string[];
   /** Whether the chart runs Sentinels only if the values enable them. @default false */
   readonly sentinelsAreOptional?: boolean;
-  /** The key that holds the password in the Secret of the chart or operator, by default. */
+  /** The default key of the password in the Secret of the chart or operator. */
   readonly secretKey: string;
   /**
    * Returns the name of the Secret with the password.
@@ -39,23 +39,23 @@ export interface SourceFormat {
    */
   secret?(objects: string): string;
   /**
-   * Applies the source's defaults and resolves settings that depend on several keys. Runs after all keys have been
-   * read.
+   * Applies the defaults of the chart or operator, and resolves settings that depend on several keys. Runs after all
+   * keys have been read.
    */
   prepare(draft: TopologyDraft): void;
-  /** Describes how the topology's defaults differ from the source's, for settings that the source file does not set. */
+  /** Describes the topology's defaults that differ from the chart's or operator's, unless the input file sets them. */
   differences(draft: TopologyDraft, ours: TopologySettings): readonly string[];
   /** The base name of the Kubernetes objects of a release. */
   objects(release: string): string;
   /**
-   * The source's Services and the pods that each one routes to.
-   * @param objects the base name of the source's objects
+   * Returns the Services of the old installation, and the pods that each Service routes to.
+   * @param objects the base name of the installation's objects
    * @param sentinels the name of the Sentinels' custom resource, if they have their own
    */
   services(objects: string, sentinels?: string): readonly { readonly old: string; readonly routesTo: ServiceTarget }[];
   /**
-   * Returns the name of the Service to use in `migrateFrom`, through which the migration reaches the old servers and
-   * Sentinels. Applications must use a different Service, so that `cutover` can point that Service at the topology.
+   * Returns the name of the Service for `migrateFrom`, through which the migration reaches the old servers and
+   * Sentinels. It should differ from the applications' Service, which `cutover` may point at the new topology.
    * @default - the Service that applications use
    */
   headless?(objects: string): string;

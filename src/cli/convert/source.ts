@@ -92,7 +92,8 @@ function fromOperator(objects: readonly Values[]): SourceFile | undefined {
 }
 
 /**
- * Inlines the directives of the ConfigMap that `additionalRedisConfig` names, if that ConfigMap is in the same file.
+ * Replaces the ConfigMap name in an Opstree resource's `additionalRedisConfig` with the ConfigMap's directives, if the
+ * ConfigMap is among `objects`.
  */
 function withConfigMap(object: Values, objects: readonly Values[]): Values {
   const { spec } = object;
@@ -134,7 +135,6 @@ const CHARTS: Readonly<Record<string, SourceFormatId>> = {
   'redis-ha': 'redis-ha',
 };
 
-/** Detects the format from the name of the release's chart. */
 function idOfChart({ chart, source }: Values, values: Values): SourceFormatId | undefined {
   const fluxChart = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
   const name = String(fluxChart ?? (isMapping(source) ? source.chart : ''));
@@ -212,7 +212,7 @@ function keysOutside(top: Values, below: string): string[] {
   return [...inside.map((key) => `${first}.${key}`), ...Object.keys(top).filter((key) => key !== first)];
 }
 
-/** Keys that identify the chart of another database. */
+/** Keys that occur in the charts of other databases. Values that contain one are not considered to be for Redis. */
 const OTHER_DATABASE_KEYS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
 
 function candidatesAt(values: Values, below: string, formats: readonly SourceFormat[]): Candidate[] {
@@ -230,8 +230,8 @@ function signatureKeysIn(values: Values, { signatureKeys }: SourceFormat): numbe
 }
 
 /**
- * Returns extra points for a format's detection score, from the image name and a few distinctive keys. Bitnami's two
- * charts and the official Valkey chart share too many keys to be detected otherwise.
+ * Returns extra points for a format's detection score, based on the image name and a few distinctive keys. The
+ * signature keys are not enough, because Bitnami's two charts and the official Valkey chart share many of them.
  */
 function bonusScore(values: Values, format: SourceFormat): number {
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));

@@ -38,8 +38,8 @@ import { memoryDifference, type SourceFormat } from './source-format.js';
 const USER = [1000];
 
 /**
- * Converts the `default` user in `auth.aclUsers`. Other users are reported as not converted, because adding them takes
- * three rolling updates and needs a separate review.
+ * Converts the `default` user in `auth.aclUsers`. Other users are reported as not converted, because introducing ACL
+ * users takes three rolling updates and needs a separate review.
  */
 const aclUsers: ConversionRule = (draft, users, key) => {
   if (!isMapping(users)) return 'the value is not a map of users';
@@ -77,7 +77,10 @@ const SENTINEL: RuleTable = {
   ...below('resources', resources('resources.sentinel')),
 };
 
-/** The rules for keys of chart versions 0.x. Version 1.0 rejects these keys, so they reveal the file's version. */
+/**
+ * The conversion rules for keys that exist only in chart versions 0.x. A file with any of these keys is treated as 0.x,
+ * because version 1.0 rejects them.
+ */
 const BEFORE_1_0: RuleTable = {
   valkeyConfig: redisConf,
   'dataStorage.enabled': ifTrue('$volume'),

@@ -4,7 +4,6 @@ import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import type { TopologyDraft } from './draft.js';
 import type { SourceFormat } from './source-format.js';
 
-/** The reason that is reported for an unknown key. */
 const UNKNOWN =
   'unknown key; check what it does in the chart, and look for an equivalent with `cdk8s-redis-sentinel explain`';
 
@@ -64,7 +63,7 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
   return leaves;
 }
 
-/** Sorts entries: the keys in `order` first, then the rest, then `global`, which more specific keys override. */
+/** Sorts entries: the keys in `order`, then the rest. `global` comes last, so that more specific keys win. */
 function inOrder(value: Readonly<Record<string, unknown>>, order: readonly string[]): [string, unknown][] {
   const rank = (name: string) =>
     name === 'global' ? order.length + 1 : order.includes(name) ? order.indexOf(name) : order.length;

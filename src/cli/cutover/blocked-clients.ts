@@ -9,16 +9,16 @@ import type { Service } from '../shared/switched-service.js';
 import type { MoverPod } from './mover-pod.js';
 
 export interface ClientCheck {
-  /** An error message with the pods that the topology's NetworkPolicy would block, and the fix. Undefined if none. */
+  /** An error message about the client pods that the NetworkPolicy would block. Undefined if there are none. */
   readonly problem?: string;
   readonly warnings: readonly string[];
 }
 
 /**
- * Checks that the topology's NetworkPolicy admits the client pods that use the old master before a cutover.
+ * Checks, before a cutover, that the topology's NetworkPolicy admits the client pods of the old master.
  * @param addresses the IP addresses of those clients
- * @param switched the Services that the cutover points at the topology. Their current pods, such as proxies, are not
- * checked.
+ * @param switched the Services that the cutover will point at the topology. The pods that they select now, such as
+ * proxies, are not checked.
  */
 export async function checkClients(
   kubectl: Kubectl,

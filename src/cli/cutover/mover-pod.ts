@@ -40,8 +40,8 @@ export class MoverPod {
   }
 
   /**
-   * Returns whether the migration's source or its target accepts writes. Undefined if the migration pod is unreachable
-   * or cannot determine the answer.
+   * Returns the side of the migration that accepts writes. Undefined if the migration pod is unreachable or cannot
+   * determine the side.
    */
   async writer(): Promise<MigrationSide | undefined> {
     let writer: MigrationSide | undefined;
@@ -55,8 +55,8 @@ export class MoverPod {
   /** Runs a command in the mover's container. Throws if the command fails. */
   async send(command: MoverCommand, onEvent: (event: MoverEvent) => void): Promise<void> {
     const isCutover = command.command === 'cutover';
-    // A comparison has no timeout, because its duration depends on the data. A cutover may first wait for the receiving
-    // side to catch up.
+    // `check` has no timeout, because the time to compare the keys depends on the data. `cutover` has a long timeout,
+    // because it may first wait for the receiving side to catch up.
     const timeout = command.command === 'check' ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
     const uninterruptible = isCutover || command.command === 'disconnect-clients';
     await this.pod.send(command, onEvent, { timeout, uninterruptible });

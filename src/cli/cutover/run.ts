@@ -12,7 +12,7 @@ export interface CutoverOptions {
   readonly request: CutoverRequest;
   /** Only run the preflight checks. */
   readonly isCheck: boolean;
-  /** If set, no cutover happens. Instead, this side's data is deleted and copied again from the other side. */
+  /** If set, no cutover happens. The named side of the migration is emptied and copied again from the other side. */
   readonly discard?: MigrationSide;
   readonly compare: number | 'all';
   readonly ignoreClients: boolean;
@@ -22,15 +22,18 @@ export interface CutoverOptions {
   readonly report: (line: string) => void;
 }
 
-/** How long to wait for the nodes to apply a changed Service, before its old clients are disconnected. */
+/**
+ * How long to wait after patching a Service before the old master's clients are disconnected. The nodes need this time
+ * to update their routing.
+ */
 const SERVICE_DELAY_MS = 1000;
 /** How long to keep asking the migration pod which side accepts writes, after the cutover command has failed. */
 const OUTCOME_TIMEOUT_MS = 60_000;
 const OUTCOME_POLL_MS = 250;
 
 /**
- * Runs the `cutover` command, and throws if it fails. If the destination already accepts writes, only the Services are
- * switched.
+ * Runs the `cutover` command, and throws if it fails. If the writes have already moved to the requested side, the
+ * command only switches the Services.
  */
 export async function cutOverInCluster(target: Target, options: CutoverOptions): Promise<void> {
   const kubectl = new Kubectl(target.kubectl);
@@ -61,7 +64,7 @@ class Cutover {
     else if (!request.force) await this.check(switches);
     if (hasMoved && switches.length === 0) return;
     await this.announce(this.describeChange(hasMoved));
-    // From here on Ctrl-C waits. Otherwise applications could be left on a side that refuses writes.
+    // From here on, Ctrl-C does not abort the cutover, which could leave applications on a side that refuses writes.
     await interruptible((signal) => this.move(switches, hasMoved, signal));
   }
 
@@ -131,8 +134,8 @@ class Cutover {
   }
 
   /**
-   * Has the migration pod move the writes to the other side.
-   * @param onMoved called as soon as the writes have moved, because applications wait until the Services are switched
+   * Sends the `cutover` command to the migration pod, which moves the writes to the other side.
+   * @param onMoved called as soon as the writes have moved, so that the Services can be switched without delay
    */
   private async cutOver(onMoved: () => void, signal: AbortSignal): Promise<void> {
     const { request, report } = this.options;

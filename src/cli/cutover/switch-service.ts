@@ -10,15 +10,15 @@ import {
 } from '../shared/switched-service.js';
 import type { MoverPod } from './mover-pod.js';
 
-/** A Service, and the JSON patch that switches it. */
+/** A Service, and the JSON patch that changes which pods it routes to. */
 export interface ServiceSwitch {
   readonly service: Service;
   readonly patch: readonly object[];
 }
 
 /**
- * The timeout for `kubectl patch`, which starts before the cutover and waits for it. The timeout must cover the
- * cutover, including any wait for an earlier, interrupted cutover.
+ * The timeout for the `kubectl patch` that switches a Service. kubectl is started in advance, so the timeout must cover
+ * the whole cutover, including any wait for an earlier, interrupted cutover.
  */
 const PATCH_TIMEOUT_MS = 300_000;
 
@@ -66,7 +66,10 @@ export async function planSwitch(
   };
 }
 
-/** Returns a warning if a tool such as Argo CD or Helm manages the Service, because it would revert the patch. */
+/**
+ * Returns a warning if a tool such as Argo CD or Helm manages the Service. That tool would undo the switch to the
+ * topology the next time it applies the Service.
+ */
 export function ownerWarning({ metadata }: Service): string | undefined {
   const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
   const operator = metadata.ownerReferences?.find(({ controller }) => controller);
@@ -96,7 +99,7 @@ export async function applySwitch(
     () => undefined,
     (error: Error) => error,
   );
-  // Without input kubectl fails, which is expected.
+  // If the cutover failed, kubectl received no input, so its failure is expected.
   if (!(await moved)) return false;
   if (failure)
     throw new Error(

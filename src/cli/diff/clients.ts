@@ -117,7 +117,7 @@ function variableRule(
   };
 }
 
-/** The peers that the NetworkPolicy admits, excluding the topology's own pods. */
+/** Returns the peers that the NetworkPolicy admits, as text for comparison. The topology's own pods are left out. */
 function admittedPeers(topology: TopologyManifest): string | undefined {
   const policy = topology.find('NetworkPolicy', new Names(topology.name).networkPolicy);
   const rules = (policy?.spec as NetworkPolicySpec | undefined)?.ingress;

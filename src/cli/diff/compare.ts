@@ -40,8 +40,8 @@ export interface TopologyPair {
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
   /**
-   * Whether `before` was read from the cluster. The API server returns more objects and fields than were applied, so in
-   * that case only the diff rules run, and whole objects are not compared.
+   * Whether `before` was read from the cluster. If so, only the specific fields in the `diff` rules are compared. Whole
+   * objects would always differ, because the API server returns more objects and fields than were applied.
    * @default false
    */
   readonly isLive?: boolean;

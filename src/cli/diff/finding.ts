@@ -24,7 +24,10 @@ export interface DiffFinding {
   readonly commands?: readonly string[];
 }
 
-/** The result of a `diff` rule. `area` and `field` are later copied from the rule. `kind` defaults to `change`. */
+/**
+ * The effect that a `diff` rule reports: a `DiffFinding` without `area` and `field`, which come from the rule itself.
+ * `kind` defaults to `change`.
+ */
 export type RuleFinding = Omit<DiffFinding, 'area' | 'field' | 'kind'> & { readonly kind?: DiffFinding['kind'] };
 
 export interface DiffSides {
@@ -36,7 +39,7 @@ export interface DiffSides {
   readonly operand: string;
 }
 
-/** Reads one value from both versions of a topology, and describes the effect if it differs. */
+/** A `diff` rule, which compares one value in a topology's old and new versions, and describes the effect. */
 export interface DiffRule {
   readonly area: Area;
   /** The manifest field that the rule reads, such as `StatefulSet spec.replicas`. */

@@ -50,7 +50,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
     advice: advice && text(advice),
     commands: commands?.map(command),
   });
-  // Objects are only shown for a change without findings.
+  // The output lists the objects only for a change without findings, so they are otherwise ignored for grouping.
   const isShown = change === 'changed' && findings.length === 0;
   const names = (list: readonly string[]) =>
     isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];
@@ -63,7 +63,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
 
 /**
  * Lists the topology IDs in `members` by folder, in the shortest of these forms: `prod/*`, `prod/* except shop` or
- * `prod/shop, prod/mail`. Returns `all` if every topology is a member.
+ * `prod/shop, prod/mail`. Returns the word "all" if every topology is a member.
  */
 function membersText(members: readonly string[], all: readonly string[]): string {
   if (members.length === all.length) return 'all';

@@ -75,8 +75,8 @@ export const GUARANTEES: readonly DiffRule[] = [
 ];
 
 /**
- * An isolated master may accept writes for this many seconds longer than `min-replicas-max-lag`. The reason is that
- * Redis measures the lag in whole seconds and checks it once a second (see docs/guarantees.md).
+ * The seconds for which an isolated master may accept writes beyond `min-replicas-max-lag`. The margin exists because
+ * Redis measures the lag in whole seconds, and checks it only once a second (see docs/guarantees.md).
  */
 const LAG_MARGIN_SECONDS = 2;
 

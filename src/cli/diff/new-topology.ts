@@ -81,7 +81,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => securityContextOf(topology)?.runAsUser?.toString(),
     describe(to, from, { before, after }) {
       const hasVolumes = after.setting('PERSISTENT') !== 'no';
-      // The kubelet makes existing files accessible to the group only if the group of the volume changes.
+      // The kubelet updates the group permissions of existing files only if `fsGroup` changes.
       const keepsGroup = securityContextOf(before)?.fsGroup === securityContextOf(after)?.fsGroup;
       if (!to || !from || !hasVolumes || !keepsGroup) return;
       return {

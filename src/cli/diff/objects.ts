@@ -3,8 +3,8 @@ import { COMPONENT, MANAGED_BY, topologyOf } from '../../contract/labels.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 
 /**
- * The old or new version in a comparison: the Kubernetes objects of each topology, keyed by the topology's name. If the
- * name is not unique, the key has a folder or a namespace as its prefix, such as `prod/shop`.
+ * One side of a comparison, old or new: the Kubernetes objects of each topology, keyed by the topology's name. If
+ * several topologies have the same name, their keys start with a folder or a namespace, as in `prod/shop`.
  */
 export type DiffSide = ReadonlyMap<string, readonly KubeObject[]>;
 

@@ -47,8 +47,8 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
 }
 
 /**
- * Returns `side` with its keys changed to match those of the same topologies in `other`. The keys can differ because
- * only one side has a folder or namespace prefix, such as `shop` and `prod/shop`.
+ * Returns `side` with each topology under the same key as in `other`. The keys can differ if only one side has a folder
+ * or namespace prefix, as with `shop` and `prod/shop`.
  */
 function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   const candidates = [...other].filter(([key]) => !side.has(key));

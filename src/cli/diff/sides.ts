@@ -14,7 +14,7 @@ import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 /**
  * Loads the old or new version of the topologies to compare.
  * @param operand a topology's name or file, a file or folder of manifests, or `-` for standard input
- * @param as the topology's name if its file does not set `name`. This allows comparing files with different names.
+ * @param as the name for a topology whose file does not set `name`, so that differently named files can be compared
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
 export function sideOf(operand: string, as?: string): DiffSide {
@@ -58,8 +58,8 @@ function topologiesBelow(folder: string): DiffSide {
 }
 
 /**
- * The kinds of object that are compared with the cluster. Secrets are never read. Jobs are left out because a changed
- * Job is a new object.
+ * The kinds of object that are compared with the cluster. Secrets are never read. Jobs are left out because a change
+ * creates a new Job instead of updating the old one.
  */
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies'];
 

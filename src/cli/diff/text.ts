@@ -11,7 +11,6 @@ const SUMMARY = { new: 'new', gone: 'gone', changed: 'changed', none: 'no change
 /** The width of the left column, which shows a finding's severity or area. */
 const MARGIN = 12;
 
-/** Formats a comparison for a terminal. */
 export function comparisonText({ topology, change, findings, objects, members }: Group): string {
   const rest = othersText(objects, findings);
   return [
@@ -34,7 +33,6 @@ function findingLines({ kind, area, message, advice, commands = [] }: DiffFindin
   return [`${mark}${first}`, ...below.map((line) => `${' '.repeat(MARGIN)}${line}`)];
 }
 
-/** Formats a comparison as Markdown, for a pull request. */
 export function comparisonMarkdown({ topology, change, findings, objects, members }: Group): string {
   const of = (kind: DiffFinding['kind']) => findings.filter((finding) => finding.kind === kind);
   const rest = othersText(objects, findings);
@@ -80,7 +78,6 @@ function othersText(objects: Comparison['objects'], findings: readonly DiffFindi
   return `No pod is replaced, and clients are not affected. Objects: ${named.join(', ')}`;
 }
 
-/** Removes Markdown backticks. */
 function plain(text: string): string {
   return text.replaceAll('`', '');
 }

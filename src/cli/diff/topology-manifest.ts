@@ -29,7 +29,6 @@ export class TopologyManifest {
     return this.objects.filter(isOurs) as Workload[];
   }
 
-  /** The StatefulSet or Deployment of a component, if there is one. */
   workload(component: Component): Workload | undefined {
     return this.workloads.find(({ metadata }) => metadata.labels?.[COMPONENT] === component);
   }
@@ -45,7 +44,7 @@ export class TopologyManifest {
 
   /**
    * Returns the non-empty lines of a configuration file, such as redis.conf. Only the ConfigMaps that the server pods
-   * mount are read, because a cluster also has ConfigMaps from earlier versions.
+   * mount are read, because the cluster may still have ConfigMaps from earlier deployments.
    */
   configuration(file: string): readonly string[] {
     const volumes = this.workload('server')?.spec.template.spec.volumes ?? [];

@@ -6,7 +6,7 @@ import type { TopologyManifest } from './topology-manifest.js';
 /** The first Redis version whose data files Valkey cannot read. */
 const FIRST_INCOMPATIBLE_REDIS = '7.4';
 
-/** The `diff` rules for changes to the whole topology. Several such changes need more than one rolling update. */
+/** The `diff` rules for changes to the whole topology, such as its namespace, its engine or TLS. */
 export const TOPOLOGY: readonly DiffRule[] = [
   {
     area: 'topology',
@@ -123,7 +123,7 @@ function describeEngineChange(to: string, from: string): string | RuleFinding {
   };
 }
 
-/** The major and minor version. Patch releases share a file format. */
+/** Returns the major and minor version, such as `8.2`. These two numbers determine the format of the data files. */
 function lineOf(version: string): string {
   return version.split('.').slice(0, 2).join('.');
 }

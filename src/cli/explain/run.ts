@@ -63,7 +63,6 @@ function summaries(entries: object, parent: readonly string[] = []): Explanation
   return paths.map((path) => ({ key: path.join('.'), meaning: keyDocs(path).summary }));
 }
 
-/** The dotted paths of all keys. */
 export function allKeys(): string[] {
   return pathsOf(topologyKeys.entries).map((path) => path.join('.'));
 }
@@ -121,8 +120,8 @@ interface Step {
 }
 
 /**
- * Formats the sibling keys that an example of `key` needs to be valid. These are the parent's required keys, plus its
- * first alternative if the parent requires one of several alternatives and `key` is not among them.
+ * Formats the sibling keys that an example of `key` needs to be valid: the parent's required keys. If the parent
+ * requires one of several alternative keys and `key` is not among them, the first alternative is added.
  */
 function requiredSiblings(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;

@@ -6,7 +6,6 @@ import { colored } from '../shared/terminal.js';
 /** The maximum line width of the help, in characters. */
 export const WIDTH = 100;
 
-/** Formats the overview of all commands. */
 export function overviewHelp(commands: readonly Command[]): string {
   const rows = commands.map(({ name, summary }) => [name, summary] as const);
   return [
@@ -24,7 +23,6 @@ export function overviewHelp(commands: readonly Command[]): string {
   ].join('\n');
 }
 
-/** Formats the help for one command. */
 export function helpOf(command: Command): string {
   const { name, summary, usage, notes, options, examples } = command;
   return [

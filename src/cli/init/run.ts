@@ -19,7 +19,7 @@ export interface InitOptions {
   readonly home: string;
 }
 
-/** The settings in a new topology file. A setting is commented out unless its `isEnabled` is true. */
+/** The settings in a new topology file. Only those with `isEnabled` are active. The others are commented out. */
 const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly isEnabled?: true }[] = [
   { key: 'profile', line: 'profile: default', isEnabled: true },
   { key: 'memory', line: 'memory: 1Gi', isEnabled: true },
@@ -110,8 +110,8 @@ export function topologyText(file: string, home: string): string {
 }
 
 /**
- * The path of the JSON schema, relative to the topology file. If this package is outside the current directory, the
- * path points to where a local installation would be.
+ * Returns the path of the JSON schema, relative to the topology file. If this package is installed outside the current
+ * directory, the path points into ./node_modules instead.
  */
 export function schemaPath(file: string, home: string): string {
   const here = resolve('.');

@@ -7,7 +7,7 @@ import { UsageError } from '../shared/command.js';
 
 /**
  * Writes the Docker build context of an image for `images.programs`. The folder is created atomically.
- * @returns the digest of the image's files, which the generated manifests check at pod startup
+ * @returns the digest of the image's files, which each pod verifies at startup
  * @throws UsageError if the folder is not empty
  */
 export function writeBuildContext(folder: string, version: string): string {
@@ -30,8 +30,8 @@ export function writeBuildContext(folder: string, version: string): string {
 }
 
 /**
- * Returns the Dockerfile for an image with the in-pod programs. It sets the file mode explicitly, because the pods run
- * as several users and a strict umask would make the files unreadable.
+ * Returns the Dockerfile for an image with the in-pod programs. It makes the files readable by all users regardless of
+ * the umask, because the pods run as several different users.
  */
 function dockerfile(version: string): string {
   return `# The programs of cdk8s-redis-sentinel ${version}. The base can be any image with Node.js 20 or newer.

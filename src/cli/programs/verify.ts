@@ -7,14 +7,17 @@ import { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
 
-/** The result of comparing one program file with this release, or of failing to read a ConfigMap or container. */
+/** The result of checking one program file against this release, or an error from reading the files. */
 export interface ProgramCheck {
   readonly source: string;
   /** A description of the mismatch or read error. Undefined if the file matches the release. */
   readonly problem?: string;
 }
 
-/** Matches the names of files with code. Releases have no `.js` or `.mjs` files, but Node.js would run them too. */
+/**
+ * Matches the names of program and script files. It includes `.js` and `.mjs`, which no release contains, because
+ * Node.js would run such a file if it were added.
+ */
 const CODE = /\.([cm]?js|sh)(\.part\d+)?$/;
 
 /** A Node.js script that prints `[[name, SHA-256], …]` for the files in the given directories. Needs no shell. */
@@ -62,8 +65,8 @@ export async function checkPrograms({ name, kubectl: kubectlProps }: Target): Pr
 }
 
 /**
- * Returns `FILE SHA-256` for each file of this release. A large program is included in both of its forms: whole, as in
- * an image, and split into a loader and parts, as in ConfigMaps.
+ * Returns a string `FILE SHA-256` for each file of this release. A large program has entries for the whole file, as
+ * found in an image, and for the loader and parts into which ConfigMaps split it.
  */
 function releaseChecksums(): Set<string> {
   const parts = Object.entries(RELEASE_FILES).flatMap(([file, text]) => configMapData({ file, text }));
@@ -110,8 +113,8 @@ function phaseOf(object: KubeObject): string | undefined {
 }
 
 /**
- * Returns the names of the ConfigMaps that a pod mounts. This can include `kube-root-ca.crt`, which Kubernetes adds to
- * pods with a token. That is harmless, because only files with code are checked.
+ * Returns the names of the ConfigMaps that a pod mounts. The result can include Kubernetes' own `kube-root-ca.crt`,
+ * which is harmless because the caller checks only program and script files.
  */
 function configMapsOf({ volumes = [] }: PodSpec): string[] {
   return volumes

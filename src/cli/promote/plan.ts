@@ -1,8 +1,8 @@
 import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
 /**
- * The next step of `promote`, which swaps the roles of the active site and the standby. `reactivate` makes a demoted
- * site active again, so that the standby can catch up before the next attempt.
+ * The next step of `promote`, which swaps the roles of the active site and the standby. `switch` swaps them.
+ * `reactivate` makes the demoted site active again, so that the standby can catch up before the next `switch`.
  */
 export type SiteSwitchStep =
   | { readonly do: 'finish' | 'switch' | 'reactivate' }
@@ -10,8 +10,8 @@ export type SiteSwitchStep =
   | { readonly do: 'refuse'; readonly reason: string };
 
 /**
- * The maximum replication lag of the standby at which a planned promotion starts. Writes are paused until the standby
- * has caught up, so the lag must be small.
+ * The maximum replication lag of the standby for starting a planned promotion. The limit is small, because the
+ * promotion pauses writes until the standby has caught up.
  */
 const MAX_LAG_SECONDS = 3;
 
@@ -78,7 +78,7 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
     sentences.push(
       `The writes of the last ${lagSeconds} s may be missing, as well as any writes that the other site still accepts.`,
     );
-    // The lag was measured on server 0, and a restart can take that server back to older files.
+    // The lag was measured on server 0, which may load older data from its files when it restarts.
     if (!site?.position)
       sentences.push('Server 0 is down or has restarted since the lag was measured, so more writes may be missing.');
   }

@@ -36,7 +36,7 @@ export async function runOnSite({ operands, json, value, has }: Call, operation:
     const status = await bridge.status();
     if (operation.do === 'follow') {
       await announce(describeReplacement(status, site));
-      // A dump takes as long as the data needs.
+      // No timeout, because the duration of a dump depends on the amount of data.
       const options = { timeout: Number.POSITIVE_INFINITY };
       await bridge.send({ command: 'follow', skipDump: operation.skipDump }, progressTo(report), options);
     } else {

@@ -14,7 +14,7 @@ export interface SwitchOptions {
 const SITE_POLL_MS = 500;
 /**
  * The maximum number of attempts to promote the standby (`switch`), and to make the demoted site active again
- * (`reactivate`). The second limit is higher, so that the original site is active if all attempts fail.
+ * (`reactivate`). `reactivate` gets one more attempt, so that the original site ends up active if every `switch` fails.
  */
 const MAX_STEPS = { switch: 2, reactivate: 3 };
 
@@ -36,7 +36,7 @@ export async function switchSites(target: SiteBridge, source: SiteBridge, option
     if (!isConfirmed) {
       await options.confirm();
       isConfirmed = true;
-      // A person can take minutes to confirm, so the step is planned again.
+      // The user can take minutes to confirm, so plan the step again from the current state.
       continue;
     }
     taken[step]++;
@@ -63,8 +63,8 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
 }
 
 /**
- * Promotes `to` and demotes `from`. The promote command is sent first and waits for the demotion, so that the pause of
- * writes does not include kubectl's startup time.
+ * Promotes the site `to` and demotes the site `from`. The promote command is sent first, and waits in the pod until the
+ * demotion has happened. Writes therefore do not stay paused while kubectl starts.
  */
 async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
 /**
- * Returns a loopback address in a form that counts as a host name, such as `0x7f.64.0.1` for `127.64.0.1`. The system
- * resolver resolves this form without DNS or /etc/hosts.
+ * Rewrites a loopback address so that programs treat it as a host name, such as `0x7f.64.0.1` for `127.64.0.1`. The
+ * system resolver turns this form back into the address without DNS or /etc/hosts.
  */
 export function nameOf(address: string): string {
   return address.replace(/^127/, '0x7f');
@@ -20,13 +20,13 @@ export interface AddressBlock {
   release(): void;
 }
 
-/** The port that serves as a lock: a process reserves a /24 address block by listening on its address .254. */
+/** The port that serves as a lock. To reserve the block 127.x.y.0/24, a process listens on this port at 127.x.y.254. */
 const CLAIM_PORT = 26378;
 const MAX_ATTEMPTS = 30;
 
 /**
- * Reserves a random /24 block in which `ports` are free on all `hosts`. Blocks are taken from 127.64.0.0/10, which
- * avoids 127.0.0.1 and Debian's 127.0.1.1.
+ * Reserves a random /24 block of loopback addresses in which `ports` are free on all `hosts` (the last octets). Blocks
+ * are taken from 127.64.0.0/10, which avoids 127.0.0.1 and Debian's 127.0.1.1.
  */
 export async function claimAddresses(hosts: readonly number[], ports: readonly number[]): Promise<AddressBlock> {
   let lastError = '';

@@ -52,7 +52,7 @@ export class Assembly {
   readonly secret: SecretValue = { passwordSeed: randomBytes(18).toString('base64url'), changed: new Map() };
   /** The pod of the verification Job, if the manifest has one. */
   verification?: LocalPod;
-  /** The temporary CA that signs the pods' certificate. Undefined if TLS is off or the manifest has the TLS Secret. */
+  /** The temporary CA that signs the pods' certificate. Undefined without TLS, or if the manifest has a certificate. */
   authority?: CertificateAuthority;
   private applied: RehearsedManifest;
   private readonly hosts: ReadonlyMap<string, number>;
@@ -127,7 +127,7 @@ export class Assembly {
     );
   }
 
-  /** Builds the pods' connection details. Credentials are read on each access, because they can be rotated. */
+  /** Builds the pods' connection details. The credentials are getters, so that they stay current after a rotation. */
   private podEndpoints(): RehearsalEndpoints {
     const { manifest, pods, hosts, secret, addressOf } = this;
     const userOf = (pod = '') =>
@@ -195,7 +195,7 @@ function passwordOf(pods: Iterable<LocalPod | undefined>, part: 'server' | 'sent
   return file && readFileSync(file, 'utf8').replace(/\n+$/, '');
 }
 
-/** Whether to connect to a pod with TLS. During `transition: accept`, clients still use plain text. */
+/** Whether to connect to a pod with TLS. False with `tls.transition: accept`, because clients still use plain text. */
 function usesTls(pod: LocalPod | undefined): boolean {
   return (pod?.containers ?? []).some(
     ({ plan: { env } }) => env.TLS_DIR !== undefined && env.TLS_TRANSITION !== 'accept',

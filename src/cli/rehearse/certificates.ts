@@ -73,7 +73,6 @@ export class CertificateAuthority {
   }
 }
 
-/** Maps the file names in a TLS volume to their contents. */
 export function contentOf(files: IssuedCertificate): Record<string, string> {
   return {
     [TLS_FILES.certificate]: files.certificate,
@@ -83,8 +82,8 @@ export function contentOf(files: IssuedCertificate): Record<string, string> {
 }
 
 /**
- * Runs `make` in a temporary folder that contains `files`. `make` returns a list of file names, and this function
- * returns the contents of those files.
+ * Runs `make` in a temporary folder that contains `files`, and returns the contents of the files whose names `make`
+ * returns.
  */
 function inFolder(
   make: (openssl: (...words: string[]) => void) => readonly string[],

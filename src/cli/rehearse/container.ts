@@ -22,7 +22,7 @@ export interface ExecResult {
   readonly code: number;
 }
 
-/** The restart backoff is reset if a container ran for longer than this time. The real kubelet uses 10 minutes. */
+/** How long a container must run before its restart backoff is reset. The real kubelet uses 10 minutes. */
 const BACKOFF_RESET_MS = 10_000;
 
 /**
@@ -50,7 +50,7 @@ export class LocalContainer {
     return this.leader !== undefined;
   }
 
-  /** The processes in the container's main session, parents first. Hooks and probes are not included. */
+  /** The container's main process and its descendants, parents first. Hooks and probes are not included. */
   get processes() {
     return this.leader === undefined ? [] : sessionMembers(this.leader);
   }
@@ -90,7 +90,7 @@ export class LocalContainer {
     await this.kill();
   }
 
-  /** Kills all processes and waits for the container to exit. It is not restarted. */
+  /** Kills all processes and waits for the container to exit. The container is not restarted. */
   async kill(): Promise<void> {
     this.stopRestarting();
     if (this.leader === undefined) return;
@@ -98,7 +98,7 @@ export class LocalContainer {
     await this.exited;
   }
 
-  /** Kills all processes synchronously, so it can be called from an exit handler. */
+  /** Kills all processes of the container. This method is synchronous, so an exit handler can call it. */
   killNow(): void {
     this.stopRestarting();
     for (const session of [this.leader, ...this.executing]) if (session !== undefined) killSession(session);
@@ -119,7 +119,8 @@ export class LocalContainer {
   }
 
   /**
-   * The output of the container, its hooks and its probes across all restarts, with marker lines for starts and exits.
+   * Returns the output of the container, its hooks and its probes across all restarts. Added lines show each start and
+   * exit.
    */
   output(): string {
     return readFileSync(this.plan.log, { encoding: 'utf8', flag: 'a+' });

@@ -5,7 +5,6 @@ import type { PodPlan, RehearsedManifest } from './manifest.js';
 export interface PodContext {
   readonly plan: PodPlan;
   readonly manifest: RehearsedManifest;
-  /** The pod's IP address. */
   readonly address: string;
   /** Returns the loopback address of any locally emulated pod, by the pod's name. */
   addressOf(pod: string): string;
@@ -25,8 +24,8 @@ const SHORT_NAME = /(?<![\w.-])[a-z][a-z0-9-]*(?=:\d)/g;
  * Builds a container's environment for this machine. It resolves field references and `$(NAME)`, replaces Service names
  * with pod addresses, and maps mount paths to local folders. Nothing is inherited from this process.
  *
- * `BIND` and `LOCAL` are set to the pod's address, because all pods share one network and cannot each listen on all
- * addresses.
+ * The variables `BIND` and `LOCAL` are set to the pod's own address. All pods share this machine's network, so they
+ * would collide if they listened on all addresses.
  */
 export function environmentOf(
   container: ContainerSpec,

@@ -17,13 +17,12 @@ export const SERVER_CONFIGURATION = 'redis.conf';
 
 /** Reads the pods, ConfigMaps and Secrets from a topology's manifest, in order to run them as local processes. */
 export class RehearsedManifest {
-  /** The name of the topology. */
   readonly topology: string;
   /** The namespace of the topology. @default 'default' - as `kubectl` does */
   readonly namespace: string;
   /**
-   * Whether the pods have metrics exporter containers. They are not run locally, because the exporter's binary exists
-   * only in its image.
+   * Whether the pods have metrics exporter containers. Those containers are not run locally, because the exporter's
+   * binary exists only in its image.
    */
   readonly hasExporters: boolean;
   /** The server pods, in ordinal order. */
@@ -47,7 +46,6 @@ export class RehearsedManifest {
     return this.separateSentinels.length > 0 ? this.separateSentinels : this.servers;
   }
 
-  /** The pod of the verification Job, if the manifest has one. */
   get verification(): PodPlan | undefined {
     const job = this.findOf('Job', 'verification');
     return job && { ...template(job), name: job.metadata.name, claims: [] };
@@ -65,7 +63,6 @@ export class RehearsedManifest {
     return found?.value ?? otherwise;
   }
 
-  /** The text of the servers' redis.conf. */
   get serverConfiguration(): string {
     const maps = (this.servers[0]?.spec.volumes ?? []).flatMap(configMapsIn);
     const found = maps.map(({ name = '' }) => this.content('ConfigMap', name)?.[SERVER_CONFIGURATION]);
@@ -116,14 +113,12 @@ export class RehearsedManifest {
   }
 }
 
-/** The ConfigMaps that a volume mounts, directly or through a projection. */
 export function configMapsIn({ configMap, projected }: Volume): ConfigMapProjection[] {
   return [configMap, ...(projected?.sources ?? []).map((source) => source.configMap)].filter(
     (each) => each !== undefined,
   );
 }
 
-/** The names of the Secrets that a volume mounts. */
 export function secretsIn({ secret, projected }: Volume): string[] {
   return [secret?.secretName, ...(projected?.sources ?? []).map((source) => source.secret?.name)].filter(
     (each) => each !== undefined,

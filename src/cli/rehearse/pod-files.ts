@@ -12,23 +12,26 @@ type MountedFile = [name: string, content: string | Buffer];
 export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly passwordSeed: string;
-  /** The passwords that were changed during the run, by Secret key. The entry for `''` applies to all unlisted keys. */
+  /**
+   * The passwords that were changed during the run, by Secret key. An entry with the empty string as its key applies to
+   * every Secret key that has no entry of its own.
+   */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
   certificate?: IssuedCertificate;
 }
 
 /**
- * The name of the ACL user with which a local run connects to the pods. It has all permissions, and is added only if
- * the topology has ACL users. The other users' permissions are unchanged.
+ * The name of the ACL user with which a local run connects to the pods. If the topology has ACL users, this user is
+ * added with all permissions, and the others stay unchanged.
  */
 export const REHEARSAL_USER = 'rehearsal';
 const USER_FILES = ['users.acl', 'sentinel-users.acl'];
 
 /**
- * Emulates a pod's volumes as local folders, `<folder>/<volume>`. PVCs survive when the pod is recreated, and all other
- * volumes are rebuilt at each start. ConfigMaps and Secrets are written unchanged, except for module paths, the
- * rehearsal's ACL user and changed passwords.
+ * Emulates a pod's volumes as local folders, `<folder>/<volume>`. PVCs keep their data when the pod is recreated. All
+ * other volumes are rebuilt at each start. The files from ConfigMaps and Secrets get three edits: local module paths,
+ * an extra ACL user (`REHEARSAL_USER`), and any passwords that were changed during the run.
  */
 export class PodFiles {
   constructor(
@@ -64,7 +67,6 @@ export class PodFiles {
     }
   }
 
-  /** Deletes the data in the pod's PVCs. */
   loseClaims(): void {
     for (const claim of this.plan.claims) rmSync(this.path(claim), { recursive: true, force: true });
   }

@@ -95,23 +95,20 @@ export class LocalPod {
     await Promise.all(this.containers.map((container) => container.kill()));
   }
 
-  /** Deletes the data in the pod's PVCs. The pod must be stopped. */
   loseVolume(): void {
     if (this.running) throw new Error(`pod '${this.name}' is running. Crash or delete it before you remove its volume`);
     this.files.loseClaims();
   }
 
-  /** Updates the pod's mounted Secret files to their current values. */
   refreshSecret(): void {
     this.files.refreshSecret();
   }
 
-  /** Sends a signal to all processes of the pod's containers. */
   signal(signal: NodeJS.Signals): void {
     for (const { processes } of this.containers) signalAll(processes, signal);
   }
 
-  /** Runs one kind of probe once. Returns true if all containers are running and none fails the probe. */
+  /** Runs each container's probe of this kind once. Returns true if all containers are running and no probe fails. */
   async probe(kind: ProbeKind): Promise<boolean> {
     const results = this.containers.map(async (container) => {
       const probe = container.plan.probes[kind];

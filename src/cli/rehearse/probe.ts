@@ -26,7 +26,6 @@ export function planProbe(
   return { timeoutMs, url: `http://${context.address}:${numberOf(port, container)}${path}` };
 }
 
-/** Runs a probe once and returns whether it succeeded. */
 export async function runProbe(probe: ProbePlan, container: LocalContainer): Promise<boolean> {
   if ('command' in probe) return (await container.execute(probe.command, probe.timeoutMs)).code === 0;
   return runHttpProbe(probe.url, probe.timeoutMs);

@@ -14,16 +14,16 @@ export interface ProcessInfo {
 /**
  * Returns the live processes of a Linux session, parents first.
  *
- * Each emulated container runs in its own session. A process group would not be enough, because `timeout` moves its
- * command into a new group.
+ * Each emulated container runs in its own session. A process group could not track all of its processes, because the
+ * `timeout` program moves its child into a new group.
  */
 export function sessionMembers(session: number): ProcessInfo[] {
   return parentsFirst(processes().filter((found) => found.session === session));
 }
 
 /**
- * Sorts parents before their children, so that the first `redis-server` is the server and not its forked child. PIDs
- * cannot be used for this, because they wrap around.
+ * Sorts parents before their children, so that the first `redis-server` is the server and not its forked child. Sorting
+ * by PID would not work, because PIDs wrap around.
  */
 export function parentsFirst(members: readonly ProcessInfo[]): ProcessInfo[] {
   const known = new Map(members.map((member) => [member.pid, member]));
@@ -34,7 +34,7 @@ export function parentsFirst(members: readonly ProcessInfo[]): ProcessInfo[] {
   return [...members].sort((a, b) => depth(a) - depth(b) || a.pid - b.pid);
 }
 
-/** Kills all processes of a session synchronously. It repeats in case a process forked in the meantime. */
+/** Kills all processes of a Linux session synchronously. Runs several rounds, in case a process forks meanwhile. */
 export function killSession(session: number): void {
   for (let round = 0; round < 10; round++) {
     const members = sessionMembers(session);
@@ -78,8 +78,8 @@ export function processesInside(folder: string): ProcessInfo[] {
 }
 
 /**
- * Whether a process has a SIGTERM handler. Needed to emulate a container's PID 1, to which the kernel delivers SIGTERM
- * only if there is a handler.
+ * Whether a process has a SIGTERM handler. The kernel delivers SIGTERM to a container's PID 1 only if it has a handler,
+ * and local runs emulate that.
  */
 export function handlesTerm(pid: number): boolean {
   try {

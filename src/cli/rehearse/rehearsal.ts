@@ -15,8 +15,8 @@ import { RehearsalView } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 /**
- * The default timeout for waiting on a condition. It allows for one failed election, and is shorter than a test's
- * timeout.
+ * The default timeout for waiting on a condition. It is long enough for one failed Sentinel election, and expires
+ * before a test's own timeout does.
  */
 const DEFAULT_TIMEOUT_MS = 45_000;
 const VERIFY_TIMEOUT_MS = 120_000;
@@ -67,7 +67,6 @@ export class Rehearsal {
     return this.assembly.endpoints.servers;
   }
 
-  /** The names of the pods that run a Sentinel. */
   get sentinels(): readonly string[] {
     return this.assembly.endpoints.sentinels;
   }
@@ -94,12 +93,10 @@ export class Rehearsal {
     return this.assembly.notes;
   }
 
-  /** The version of the Redis or Valkey server. */
   get version(): string {
     return this.assembly.binaries.version;
   }
 
-  /** The temporary folder with all volumes and logs. */
   get folder(): string {
     return this.assembly.folder;
   }
@@ -139,7 +136,6 @@ export class Rehearsal {
     await this.pod(name).crash();
   }
 
-  /** Deletes the data in the PVCs of a stopped pod. */
   loseVolume(name: string): void {
     this.pod(name).loseVolume();
   }
@@ -205,22 +201,19 @@ export class Rehearsal {
     signalAll(this.container(pod, 'agent').processes, signal);
   }
 
-  /** Returns a container of a pod, for direct control over it. */
   container(pod: string, name: string): LocalContainer {
     return this.pod(pod).container(name);
   }
 
-  /** A container's log across all restarts. */
   log(pod: string, container: string): string {
     return this.container(pod, container).output();
   }
 
-  /** Runs a pod's readiness probes once. */
   ready(pod: string): Promise<boolean> {
     return this.endpoints.ready(pod);
   }
 
-  /** Waits until `view.problems()` is empty, and returns the name of the master pod. */
+  /** Waits until the topology is healthy (`view.problems()` is empty), and returns the name of the master pod. */
   async healthy(timeoutMs = DEFAULT_TIMEOUT_MS): Promise<string> {
     let problems: string[] = [];
     const isHealthy = async () => {
@@ -277,7 +270,6 @@ export class Rehearsal {
     return writer;
   }
 
-  /** Runs the verification Job. Returns undefined if the manifest has none. */
   async verify(): Promise<{ code: number; output: string } | undefined> {
     return this.assembly.verification?.runOnce(VERIFY_TIMEOUT_MS);
   }

@@ -37,8 +37,8 @@ export interface RehearsalEvent extends RehearsalFigures {
 const WRITE_BEFORE_FAULT_MS = 1000;
 
 /**
- * Returns the objects with `RECEIVE=no`, so that the servers do not wait for data from a migration or a restore. A
- * local run has no pod that would send this data, so the topology would never get a master.
+ * Returns the objects with the environment variable `RECEIVE` set to `no`. Otherwise the servers would wait forever for
+ * the data of a migration or a restore, because a local run has no pod that sends it.
  */
 function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
   return JSON.parse(JSON.stringify(objects), (_, value) =>

@@ -18,8 +18,8 @@ export function disown(folder: string): void {
 }
 
 /**
- * Cleans up after local runs whose process died without cleaning up, for example from SIGKILL. Kills their remaining
- * processes and deletes their folders. Folders without the PID file from `own()` are kept.
+ * Removes the leftovers of local runs whose owning process died, for example from SIGKILL. Kills their remaining
+ * processes and deletes their folders. A folder that lacks the PID file from `own()` is kept.
  */
 export function removeAbandonedRuns(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(FOLDER_PREFIX))) {

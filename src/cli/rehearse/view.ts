@@ -16,7 +16,7 @@ export interface RehearsalEndpoints {
   readonly sentinelPassword?: string;
   /** The CA bundle and client certificate. Undefined if the topology does not use TLS. */
   readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
-  /** The TLS settings for one pod, which can differ between pods while TLS is being turned on or off. */
+  /** Returns the TLS settings for one pod. They can differ between pods while TLS is being turned on or off. */
   tlsOf(pod: string): RehearsalEndpoints['tls'];
   /** The name of the pod with this address or host name. */
   podAt(host: string): string | undefined;
@@ -34,7 +34,7 @@ export interface RehearsalEndpoints {
   addressOf(pod: string): string;
   /** The ACL user to authenticate as on one pod. */
   userOf(pod: string): string | undefined;
-  /** The password for one pod's server or Sentinel, which can differ between pods during a password rotation. */
+  /** Returns the password for one pod's server or Sentinel. Passwords can differ between pods during a rotation. */
   passwordOf(pod: string, part: 'server' | 'sentinel'): string | undefined;
   ready(pod: string): Promise<boolean>;
 }
@@ -85,7 +85,7 @@ export function discoveryOf(
   };
 }
 
-/** Sends commands directly to locally running servers and Sentinels, which are selected by pod name. */
+/** Sends commands directly to the server or Sentinel of a locally emulated pod. The methods take the pod's name. */
 export class RehearsalView {
   constructor(private readonly endpoints: RehearsalEndpoints) {}
 
@@ -104,7 +104,6 @@ export class RehearsalView {
     return reply[0] === 'master' ? 'master' : 'replica';
   }
 
-  /** The fields of a server's `INFO` reply. */
   async info(pod: string, section = 'everything'): Promise<Record<string, string>> {
     return Object.fromEntries(parseInfo(String(await this.redis(pod, 'INFO', section))));
   }
@@ -118,7 +117,6 @@ export class RehearsalView {
     return { master, configEpoch: view.configEpoch, view };
   }
 
-  /** The replicas that a pod's Sentinel has discovered. */
   async replicasSeenBy(pod: string): Promise<ReplicaPeer[]> {
     return replicaPeers(await this.sentinel(pod, 'SENTINEL', 'REPLICAS', this.endpoints.masterName));
   }

@@ -64,7 +64,7 @@ export class Writer {
   private readonly running: Promise<unknown>[];
   private stopWatching = () => {};
 
-  /** Starts writing immediately. */
+  /** Creates the clients, which start writing immediately. */
   constructor(
     private readonly endpoints: RehearsalEndpoints,
     private readonly view: RehearsalView,

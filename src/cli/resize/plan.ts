@@ -17,8 +17,8 @@ export type ResizeStep =
     };
 
 /**
- * The field manager of a StatefulSet. `resize` recreates the StatefulSet under the same manager, to avoid conflicts on
- * the next apply.
+ * The field manager that owns a StatefulSet in `managedFields`. `resize` recreates the StatefulSet under the same
+ * manager name, to avoid conflicts on the next apply.
  */
 export interface FieldManager {
   readonly name: string;
@@ -33,12 +33,12 @@ export interface ResizePlan {
 }
 
 /**
- * Plans the steps that make the volumes in the cluster match the manifests. It does no I/O, and omits steps that are
- * already done.
+ * Plans the steps that make the volumes in the cluster match the manifests. Steps that are already done are omitted.
+ * This function does no I/O.
  *
  * Larger sizes, labels and annotations are patched into the existing PVCs. A smaller size or another storage class
- * needs new volumes, for which the plan lists manual commands. The StatefulSet is recreated with only its PVC templates
- * changed, so no pod restarts and Kubernetes accepts the manifests afterwards.
+ * needs new volumes, for which the plan lists manual commands. The StatefulSet is recreated with the new PVC templates,
+ * so that Kubernetes accepts the manifests afterwards. Nothing else in the StatefulSet changes, so no pod restarts.
  *
  * @param wanted the StatefulSets in the manifests
  * @param sets the StatefulSets in the cluster
@@ -107,7 +107,7 @@ function planOfClaim(
   };
 }
 
-/** Whether a PVC has the wanted size and class. Any class matches if the template sets none. */
+/** Whether a PVC has the size and storage class of the template `wanted`. Any class matches if `wanted` has none. */
 function isUpToDate(claim: Pvc, wanted: Pvc): boolean {
   const { storageClassName = claim.spec.storageClassName } = wanted.spec;
   return storageOf(claim) === storageOf(wanted) && claim.spec.storageClassName === storageClassName;

@@ -33,8 +33,7 @@ export interface ResizeResult {
 }
 
 /**
- * Makes the volumes in the cluster match the manifests without restarting any pod, so that the manifests can then be
- * applied.
+ * Makes the volumes in the cluster match the manifests, so that Kubernetes accepts those manifests. No pod restarts.
  * @throws if a step fails or is rejected by the cluster
  */
 export async function resize(options: ResizeOptions): Promise<ResizeResult[]> {
@@ -119,8 +118,8 @@ function remedyOf({ stderr }: KubectlResult): string {
 }
 
 /**
- * Deletes a StatefulSet without its pods and creates it again. Ctrl-C does not interrupt this, because the pods would
- * be left without a controller.
+ * Deletes a StatefulSet without its pods, and creates it again. Ctrl-C cannot interrupt these two steps, because the
+ * pods would be left without a controller.
  */
 async function replace({ name, set, manager }: SetStep, kubectl: Kubectl): Promise<void> {
   const by = `--field-manager=${manager.name}`;

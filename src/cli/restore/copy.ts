@@ -68,8 +68,8 @@ export function checkCopyName(name: string, oldName: string): void {
 }
 
 /**
- * Edits the new topology's file so that it uses the old topology's Secrets and backup ServiceAccount, whose default
- * names depend on the topology's name. As a result, applications keep their password.
+ * Edits the new topology's file to name the old topology's Secrets and backup ServiceAccount explicitly. Their default
+ * names would change with the topology's name. Sharing the Secrets lets applications keep their password.
  */
 function shareSecrets(document: Document, old: Names, backup: BackupOptions): void {
   if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);

@@ -11,7 +11,7 @@ export interface InPlaceOptions {
   readonly selector: RestoreSelector;
   /**
    * The value of `--replace`: the ID of the running data set (its incarnation). By giving this ID, the user confirms
-   * that the data may be discarded. If undefined, nothing is changed.
+   * that the data may be discarded. Without it, the restore is only previewed.
    */
   readonly replace?: string;
   readonly allowFunctions: boolean;
@@ -25,7 +25,7 @@ export type InPlaceResult = PinnedSelector &
     | { readonly outcome: 'restored'; readonly message: string; readonly previousData?: string }
   );
 
-/** The RBAC permissions that an in-place restore needs. They are checked first, so that it cannot stop halfway. */
+/** The RBAC permissions that an in-place restore needs. They are checked before anything is deleted. */
 const NEEDED_PERMISSIONS = [
   ['create', 'configmaps'],
   ['delete', 'configmaps'],
@@ -42,7 +42,7 @@ const NEEDED_PERMISSIONS = [
  * - the backup has passed a test restore, and
  * - the current data is backed up.
  *
- * If the topology is already waiting for data, as after an interrupted run, only the backup is loaded.
+ * If the topology is already waiting for data, as after an interrupted run, nothing is deleted before loading.
  */
 export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
   const { replace } = options;
@@ -86,8 +86,9 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 /**
  * Throws an error because `--replace` does not match the ID of the running data set (incarnation).
  *
- * The cause can be an earlier `restore` command that was killed while its Job went on to finish. In that case, the
- * leftover ConfigMap is deleted first. Otherwise the topology would be read-only after every later start without data.
+ * An earlier `restore` command may have been killed while its Job went on to replace the data. That command left its
+ * temporary ConfigMap behind, which this function deletes first. The ConfigMap would otherwise make the topology
+ * read-only whenever it starts without data.
  */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running incarnation is ${running}, not ${replace}.`;
@@ -135,8 +136,8 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
 }
 
 /**
- * Returns the ID of the running data set (incarnation), and whether it is active. If it is not active, the topology is
- * waiting for data and has accepted no writes. Throws if the topology is not ready for a restore.
+ * Returns the ID of the running data set (incarnation), and whether that data set is active. An inactive one is still
+ * waiting to be loaded, and has accepted no writes. Throws if the topology is not ready for a restore.
  */
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);

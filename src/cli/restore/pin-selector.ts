@@ -7,8 +7,8 @@ import {
 } from '../../contract/backups/selection.js';
 
 /**
- * A choice of what to restore that includes the backup folder (incarnation), so that it selects the same data in every
- * Job and when the command is repeated.
+ * A choice of what to restore that also names the backup folder (incarnation). It therefore selects the same data in
+ * every Job, and each time the command is repeated.
  */
 export interface PinnedSelector {
   readonly selector: RestoreSelector;
@@ -62,12 +62,13 @@ function pinLatest(entry: CatalogEntry, isRunning: boolean): PinnedSelector {
   const end = entry.windows.at(-1)?.to;
   if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
     checkIsLatest(entry, chosen.time);
-    // If the incarnation is no longer running, its last archived writes may be too few to form a recovery window. An
-    // empty selector restores them too.
+    // An incarnation that no longer runs may have archived writes after its last backup, but too few to form a recovery
+    // window. The empty selector restores those writes too.
     return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
   }
   checkIsLatest(entry, end);
-  // The latest state of a running incarnation keeps changing, so the test and the restore would load different data.
+  // Pin a running incarnation to a fixed time. Its latest state keeps changing, so the test and the restore would
+  // otherwise load different data.
   return { selector: isRunning ? { time: end } : {}, description: `${dumpText(chosen)} and the archive until ${end}` };
 }
 

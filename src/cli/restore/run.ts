@@ -24,7 +24,6 @@ const SELECTOR_OPTIONS = {
 } as const;
 const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup'] as const;
 
-/** Runs the `restore` command and returns its exit code. */
 export async function runRestore(call: Call, signal: AbortSignal): Promise<number> {
   const { json, value, has } = call;
   const [operand = ''] = call.operands;
@@ -74,8 +73,8 @@ function selectorOf({ value, has }: Call): RestoreSelector {
 }
 
 /**
- * Resolves the restore point for a new topology (`restore --output`). If the user gave `--incarnation`, the cluster is
- * not contacted, because the cluster may have been lost.
+ * Resolves the restore point for a new topology (`restore --output`). With `--incarnation`, the selector is returned
+ * unchecked, so that the command also works after the cluster has been lost.
  */
 async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<RestoreSelector> {
   if (selector.incarnation !== undefined) return selector;

@@ -12,8 +12,8 @@ const START_TIMEOUT_MS = 15 * 60_000;
  * Deletes the volumes and pods of all servers and Sentinels, for an in-place restore.
  *
  * The StatefulSets recreate the pods with empty volumes. A temporary ConfigMap makes the new pods wait for data instead
- * of accepting writes. No object from the manifests changes, so GitOps has nothing to revert, and the Services keep
- * their addresses.
+ * of accepting writes. The objects in the manifests stay unchanged, so a GitOps tool has nothing to revert, and the
+ * Services keep their addresses.
  * @param replaces the ID of the data set (incarnation) that is deleted
  */
 export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
@@ -25,7 +25,7 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
     metadata: { name: names.recovery },
     data: { receive: 'yes', replaces },
   };
-  // Ctrl-C does not interrupt these three steps. A volume is only deleted once its pod is gone.
+  // Ctrl-C does not interrupt these three steps. Kubernetes keeps a deleted PVC until its pod is gone.
   await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), uninterruptible: true });
   await remove(jobs, 'PersistentVolumeClaim', old);
   // All pods must stop at once. A new pod that still found an old master would copy its data instead of waiting.
@@ -64,8 +64,8 @@ async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string 
 }
 
 /**
- * Returns the unscheduled pods whose PVC does not exist. If a pod was recreated while its old PVC was being deleted, it
- * may never get a new PVC.
+ * Returns the unscheduled pods whose PVC does not exist. This happens if a pod is recreated while its old PVC is still
+ * being deleted. Such a pod may never get a new PVC unless it is deleted again.
  */
 function podsWithoutClaim(objects: readonly KubeObject[]): KubeObject[] {
   const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);

@@ -2,7 +2,7 @@ import { AGENT, type ObservedPod, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
 import type { Kubectl } from './kubectl.js';
 
-/** The timeout for reading an agent's status. A pod on a lost node never replies, and must not hold up a command. */
+/** The timeout for reading an agent's status. It keeps a command from hanging on a pod whose node is lost. */
 const STATUS_TIMEOUT_MS = 10_000;
 
 /**
@@ -16,7 +16,8 @@ export async function observeRunning(name: string, kubectl: Kubectl): Promise<Ob
 }
 
 /**
- * Finds the master's pod: its server has the role `master`, and a Sentinel with the highest epoch agrees.
+ * Finds the master's pod. Its server must report the role `master`, and a Sentinel with the highest configuration epoch
+ * must name that server as master.
  * @param advice a sentence to append to the error message
  * @throws Error if there is no such pod
  */

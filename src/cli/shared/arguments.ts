@@ -6,7 +6,7 @@ export interface ParsedArguments {
   readonly call: Call;
 }
 
-/** Maps options such as `--help` to the command that they run when they are the first argument. */
+/** The command that an option such as `--help` stands for if the option is the first argument. */
 const COMMAND_OPTIONS: Readonly<Record<string, string>> = {
   '-h': 'help',
   '--help': 'help',

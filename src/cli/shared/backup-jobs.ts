@@ -14,7 +14,6 @@ import type { KubeObject, Pod, Resource } from './kubernetes.js';
 export type CronJob = Resource<CronJobSpec, CronJobStatus>;
 export type BackupJob = Resource<JobSpec, JobStatus>;
 
-/** The container that runs the backup program. */
 export const BACKUP_CONTAINER = 'backup';
 
 const JOB_POLL_MS = 500;
@@ -30,8 +29,8 @@ interface JobRequest {
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly spec?: Partial<JobSpec>;
   /**
-   * Whether the CronJob owns the Job. An owned Job is treated like a scheduled backup: `status` and the alerts count
-   * it, and it stays in the CronJob's history.
+   * Whether the CronJob owns the Job. An owned Job counts as a scheduled backup for `status` and the alerts, and stays
+   * in the CronJob's history.
    */
   readonly isOwned?: boolean;
 }
@@ -53,7 +52,7 @@ export class BackupJobs {
     this.names = new Names(topology);
   }
 
-  /** Takes a backup, as the schedule would. */
+  /** Takes a backup now, which counts as a scheduled backup. */
   backUp() {
     return this.run('taken', { cronJob: this.names.backup, isOwned: true });
   }
@@ -130,7 +129,7 @@ export class BackupJobs {
 }
 
 function jobFrom({ metadata, spec: { jobTemplate } }: CronJob, request: JobRequest): KubeObject {
-  // The name of a CronJob has at most 52 characters, and that of a Job at most 63.
+  // The suffix always fits: a CronJob's name has at most 52 characters, and a Job's name may have 63.
   const name = `${metadata.name}-${randomBytes(4).toString('hex')}`;
   const labels = { [RUN_LABEL]: name };
   const spec = structuredClone(jobTemplate.spec) as JobSpec;
@@ -181,7 +180,7 @@ export function failureText({ reason, message }: { reason?: string; message?: st
   return problem ?? message ?? 'The Job failed.';
 }
 
-/** Returns the backup container's last log event, from its termination message. Undefined until it has exited. */
+/** Returns the last log event from the backup container's termination message. Undefined until the container exits. */
 export function finalEventOf({ status }: Pod): BackupEvent | undefined {
   const ended = status?.containerStatuses?.find(({ name }) => name === BACKUP_CONTAINER)?.state?.terminated;
   if (!ended) return undefined;

@@ -22,7 +22,7 @@ export class BridgePod implements SiteBridge {
     this.pod = new FeederPod(kubectl, topology, 'bridge');
   }
 
-  /** Returns the topology's name, kubectl context and namespace for messages. Throws if it has no bridge pod. */
+  /** Formats the topology's name, kubectl context and namespace. Throws if the topology has no bridge pod. */
   async describe(): Promise<string> {
     const { kubectl, topology } = this;
     const [context, found] = await Promise.all([contextOf(kubectl), this.pod.deployment()]);
@@ -47,7 +47,6 @@ export class BridgePod implements SiteBridge {
   }
 }
 
-/** Returns an event listener that passes the messages of `progress` events to `report`, and ignores other events. */
 export function progressTo(report: (line: string) => void): (event: BridgeEvent) => void {
   return ({ event, message }) => {
     if (event === 'progress') report(message);

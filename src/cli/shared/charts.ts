@@ -12,8 +12,8 @@ export const DIST = 'dist';
 const IGNORED = /^[._]/;
 
 /**
- * Whether charts/NAME.ts exists. That file is a cdk8s app that writes dist/NAME itself, so the CLI must not change that
- * folder.
+ * Whether charts/NAME.ts exists. Such a file is a cdk8s app that writes its own output, so the CLI must leave dist/NAME
+ * alone.
  */
 export function isTypeScriptChart(name: string): boolean {
   return existsSync(join(CHARTS, `${name}.ts`));
@@ -27,14 +27,14 @@ export function idOf({ file, name }: { readonly file: string; readonly name: str
   return posix.join(belowCharts(dirname(file)) ?? '', name);
 }
 
-/** A folder's path relative to charts/. Undefined if the folder is outside it. */
+/** Returns a folder's path relative to charts/, or undefined if the folder is outside charts/. */
 export function belowCharts(folder: string): string | undefined {
   const path = relative(CHARTS, folder);
   const steps = path.split(sep);
   return steps[0] === '..' || isAbsolute(path) ? undefined : steps.join('/');
 }
 
-/** The topology files in a folder, in byte order. Within charts/, subfolders are searched too. */
+/** Returns the topology files in a folder, sorted by byte order. Subfolders are searched only within charts/. */
 export function findSources(folder = CHARTS): string[] {
   if (!isFolder(folder)) {
     if (existsSync('cdk8s.yaml')) {
@@ -116,8 +116,8 @@ export function fileOfTopology(name: string): string {
 }
 
 /**
- * Lists all topologies in charts/. An invalid file is listed too, named after the file, so that a command can select it
- * and report its errors.
+ * Lists all topologies in charts/. An invalid file is listed under its file name, so that a command can still select
+ * the file and report its errors.
  */
 function topologiesInCharts(): { file: string; name: string; namespace?: string }[] {
   return topologyFilesIn(CHARTS).flatMap((file) => {

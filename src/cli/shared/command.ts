@@ -65,7 +65,6 @@ export const COMMON_OPTIONS: readonly Option[] = [
   { name: '--help', short: '-h', meaning: 'show this help' },
 ];
 
-/** The name of the CLI. */
 export const PROGRAM = 'cdk8s-redis-sentinel';
 /** The short alias of the CLI. */
 export const SHORT = 'cdkrs';

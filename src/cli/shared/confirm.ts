@@ -1,7 +1,6 @@
 import { createInterface } from 'node:readline/promises';
 import type { Kubectl } from './kubectl.js';
 
-/** Returns the name of the kubeconfig context that kubectl uses. */
 export async function contextOf(kubectl: Kubectl): Promise<string> {
   const { code, stdout } = await kubectl.attempt(['config', 'view', '--minify', '-o', 'jsonpath={.current-context}']);
   // Inside a pod, kubectl works without a kubeconfig.

@@ -1,4 +1,3 @@
-/** The exit codes of the CLI. */
 export const EXIT = {
   /** The command succeeded, the topology is healthy, or `diff` found no changes. */
   ok: 0,
@@ -14,7 +13,6 @@ export const EXIT = {
   interrupted: 130,
 } as const;
 
-/** The descriptions of the exit codes, for the help. */
 export const EXIT_MEANINGS: readonly (readonly [number, string])[] = [
   [EXIT.ok, 'success, or the topology is healthy; diff: no changes'],
   [EXIT.failed, 'failure, or the topology is unhealthy; diff: there are changes'],

@@ -21,7 +21,6 @@ export class FeederPod {
     this.name = new Names(topology)[component];
   }
 
-  /** Returns the pod's Deployment, or undefined if there is none. */
   async deployment(): Promise<Workload | undefined> {
     const text = await this.kubectl.run(['get', 'deployment', this.name, '-o', 'json', '--ignore-not-found']);
     return text.trim() === '' ? undefined : JSON.parse(text);

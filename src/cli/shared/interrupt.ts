@@ -16,8 +16,8 @@ export class Interrupted extends Error {
 }
 
 /**
- * Runs `work` with an `AbortSignal` that fires on SIGINT, SIGTERM or SIGHUP, so that it can clean up before the process
- * exits.
+ * Runs `work` with an `AbortSignal` that fires on SIGINT, SIGTERM or SIGHUP, so that `work` can clean up before the
+ * process exits.
  * @throws Interrupted if a signal arrived, after `work` has settled
  */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
@@ -38,7 +38,7 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
 
 /**
  * Registers a synchronous cleanup function that runs when the process exits or receives SIGINT, SIGTERM or SIGHUP.
- * After the cleanup, the signal is raised again, unless another handler is installed.
+ * After the cleanup, the signal is raised again to terminate the process, unless the signal has another handler.
  * @returns a function that unregisters the cleanup
  */
 export function onExit(cleanUp: () => void): () => void {

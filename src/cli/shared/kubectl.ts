@@ -13,7 +13,7 @@ export interface KubectlProps {
 export interface RunOptions {
   /** The text for standard input. If this is a promise, standard input stays open until the promise resolves. */
   readonly stdin?: string | Promise<string>;
-  /** Terminates kubectl when aborted. @default - kubectl cannot be aborted */
+  /** Aborting this signal terminates kubectl. @default - kubectl cannot be aborted */
   readonly signal?: AbortSignal;
   /** The timeout in milliseconds, or `Infinity` for none. @default 30 s */
   readonly timeout?: number;
@@ -28,7 +28,6 @@ export interface KubectlResult {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** Whether kubectl timed out. */
   readonly timedOut: boolean;
 }
 

@@ -2,7 +2,7 @@ import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 
-/** Any Kubernetes object. Unlike in the published Kubernetes types, the identifying fields are required. */
+/** Any Kubernetes object. `apiVersion`, `kind` and `metadata.name` are required, unlike in the published types. */
 export interface KubeObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -24,7 +24,6 @@ export type Workload = Resource<
   Omit<StatefulSetSpec, 'volumeClaimTemplates'> & { template: { spec: PodSpec }; volumeClaimTemplates?: Pvc[] }
 >;
 
-/** Returns the init containers and the containers of a pod. */
 export function containersOf(spec: PodSpec | undefined): Container[] {
   return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
 }

@@ -15,8 +15,8 @@ export interface ManifestFile {
   readonly source: string;
   readonly objects: readonly KubeObject[];
   /**
-   * Synthesizes the topology again under another name. If the topology sets a namespace, `namespace` replaces it.
-   * Comparing the results shows where the name and the namespace occur in the objects.
+   * Synthesizes the topology again under another name. `namespace` is used only if the topology sets a namespace.
+   * Comparing the result with `objects` shows where the name and the namespace occur.
    */
   readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
   /** Warnings about settings that are valid, but are unlikely to work as intended. */

@@ -2,14 +2,13 @@ import { writeSync } from 'node:fs';
 import { printable } from './terminal.js';
 
 /**
- * Writes a line to standard output. It avoids `console.log`, because initializing `process.stdout` takes about as long
- * as writing a manifest.
+ * Writes a line to standard output. It writes to the file descriptor directly, because `console.log` initializes
+ * `process.stdout`, which takes about as long as writing a manifest.
  */
 export function print(text: string): void {
   printBytes(Buffer.from(`${printable(text)}\n`));
 }
 
-/** Writes a line to standard error. */
 export function printError(text: string): void {
   console.error(printable(text));
 }

@@ -25,7 +25,7 @@ export async function withProgress<T>(json: boolean, work: (report: (line: strin
 
 /**
  * Prints the progress of a long command. On a terminal, a counter below the last line shows the seconds since that line
- * was printed. Otherwise only the lines are printed.
+ * was printed. Without a terminal, there is no counter.
  */
 export class Progress {
   private readonly live: boolean;
@@ -50,7 +50,6 @@ export class Progress {
     else print(line);
   };
 
-  /** Stops and erases the counter. */
   end(): void {
     clearInterval(this.timer);
     this.clear();

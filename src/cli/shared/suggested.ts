@@ -2,8 +2,8 @@
 import type { KubectlProps } from './kubectl.js';
 
 /**
- * Appends `--context` and `-n` to each command in a line. Without them, a pasted `kubectl delete` could hit a topology
- * of the same name in the current context.
+ * Appends `--context` and `-n` to each command in a line of shell. Without these flags, a suggested `kubectl delete`
+ * could hit another topology of the same name in the user's current context.
  */
 export function withTargetFlags({ context, namespace }: KubectlProps, line: string): string {
   const options = `${context ? ` --context ${shellQuote(context)}` : ''}${namespace ? ` -n ${namespace}` : ''}`;
@@ -14,8 +14,7 @@ export function withTargetFlags({ context, namespace }: KubectlProps, line: stri
 }
 
 /**
- * Prefixes a suggested CLI command with `npx` if the CLI was started through npx. In that case, the CLI may not be in
- * the user's `PATH`.
+ * Prefixes a suggested command with `npx` if this CLI was started through npx, and so may not be in the user's `PATH`.
  */
 export function asInvoked(command: string): string {
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;

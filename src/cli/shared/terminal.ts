@@ -8,7 +8,7 @@ export function onTerminal(stream: Stream = 1): boolean {
   return process.env.TERM !== 'dumb' && isTerminal(stream);
 }
 
-/** Whether a stream is a TTY. Loads `node:tty` only for a character device, so that piped commands start faster. */
+/** Whether a stream is a TTY. To keep startup fast, `node:tty` is loaded only if the stream is a character device. */
 function isTerminal(stream: Stream): boolean {
   try {
     return fstatSync(stream).isCharacterDevice() && process.getBuiltinModule('node:tty').isatty(stream);
@@ -33,7 +33,7 @@ const OWN_COLOR = `\x1b\\[(?:0|${Object.values(COLORS).join('|')})m`;
 const CONTROL = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 const KEPT_IN_OUTPUT = new RegExp(`(${OWN_COLOR}|[\n\t])`);
 
-/** Replaces all control characters, including line breaks, with `\uXXXX`, which is also valid inside a JSON string. */
+/** Replaces all control characters, including line breaks, with `\uXXXX` escapes, which are also valid in JSON. */
 export function escapeControls(text: string): string {
   return text.replace(CONTROL, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

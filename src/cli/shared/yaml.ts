@@ -1,8 +1,9 @@
 import { type ScalarTag, stringify } from 'yaml';
 
 /**
- * Matches strings that kubectl and Helm read as numbers although YAML 1.1 does not. Go's parser accepts `0o17` and
- * ignores underscores anywhere, so an unquoted label value `9e_1` would be rejected.
+ * Matches strings that are not numbers in YAML 1.1, but that kubectl and Helm read as numbers. Their Go parser accepts
+ * `0o17`, and ignores underscores anywhere. For example, they would read an unquoted label value `9e_1` as a number,
+ * and reject it.
  */
 const GO_NUMBER: ScalarTag = {
   tag: 'go-number',

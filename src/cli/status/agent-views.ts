@@ -1,12 +1,12 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import type { ObservedPod } from './observe.js';
 
-/** The maximum age of an agent's information about a server or Sentinel. Older information is ignored. */
+/** The maximum age at which an agent's observation of a server or Sentinel is still used. */
 const MAX_REPORT_AGE_MS = 5000;
 
 export type AgentView = { readonly pod: ObservedPod; readonly known: TopologyStatus };
 
-/** The state of one server, combined from all agents' reports. Unknown if `info` is absent and `down` is false. */
+/** One server's state, combined from all agents' reports. It is unknown if `info` is absent and `down` is false. */
 export interface CombinedInfo {
   readonly info?: ServerInfo;
   /** Whether an agent reports the server as stopped or unreachable. */
@@ -47,7 +47,7 @@ export function viewOf(address: string, agents: readonly AgentView[]): CombinedV
   return { down: agents.some(({ known }) => isUnreachable(known.sentinels[address]?.contact)) };
 }
 
-/** Orders the agents by reliability: the pod's own agent first, then those with the most recent information. */
+/** Sorts the agents that report on a pod: the pod's own agent first, then the others, newest report first. */
 function inOrder(
   own: AgentView | undefined,
   agents: readonly AgentView[],

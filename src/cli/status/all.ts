@@ -8,7 +8,7 @@ import type { Evaluation } from './evaluation.js';
 import { observe } from './observe.js';
 import { EXIT_CODES, type ShowOptions } from './show.js';
 
-/** How many topologies `status -A` checks in parallel. Kept low, because each runs several kubectl processes. */
+/** How many topologies `status -A` checks in parallel. Kept low, because each check runs several kubectl processes. */
 const CONCURRENT_TOPOLOGIES = 4;
 
 type Row = { readonly namespace: string } & Pick<
@@ -17,7 +17,7 @@ type Row = { readonly namespace: string } & Pick<
 >;
 
 /**
- * Prints one line for each topology in the cluster, after the same checks as for a single topology.
+ * Prints one status line for each topology in the cluster. Each topology gets the same checks as in `status NAME`.
  * @returns 1 if any topology is unhealthy or degraded, otherwise 2 if any is unknown, otherwise 0
  */
 export async function showAll(context: string | undefined, { json, ...options }: ShowOptions): Promise<number> {

@@ -25,7 +25,7 @@ function testText(test: ObservedSchedule | undefined): string {
 
 /**
  * Reports problems with a topology's backups, restore tests and continuous archiving.
- * @param running the ID of the running data set (incarnation), to detect a last backup that is from older data
+ * @param running the ID of the running data set (incarnation). A last backup with another ID causes a warning.
  */
 export function* backupFindings(
   topology: string,

@@ -31,7 +31,7 @@ export interface ObservedSchedule {
 }
 
 interface ObservedArchive extends ArchiveStatus {
-  /** The archiver's pod did not reply in time, so its state is unknown. */
+  /** Whether the archiver's pod failed to reply in time. If so, its state is unknown. */
   readonly isSilent?: boolean;
 }
 
@@ -42,12 +42,12 @@ export interface ObservedBackups {
   readonly archive?: ObservedArchive;
 }
 
-/** The topology has backup pods, but their CronJobs could not be read. */
+/** The error from reading a topology's backup CronJobs. Reported only if the topology has backup pods. */
 export interface BackupsUnreadable {
   readonly error: string;
 }
 
-/** How long a backup pod may stay Pending, for example for a node or a volume, before it counts as a problem. */
+/** How long a backup pod may stay Pending (waiting for a node or a volume) before `status` reports a problem. */
 const START_GRACE_MS = 5 * 60_000;
 
 /** Reads the state of a topology's backups from the cluster. Returns undefined if backups are not configured. */

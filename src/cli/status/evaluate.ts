@@ -117,8 +117,8 @@ function verdictOf(findings: readonly Finding[], hasAgents: boolean): StatusVerd
 }
 
 /**
- * Translates all agents' addresses to the form that the first agent uses. While TLS is being turned on or off, some
- * agents use IP addresses and others use host names.
+ * Translates the addresses in all agents' reports to the form that the first agent uses. This is needed while TLS is
+ * being turned on or off, when some agents use IP addresses and others use host names.
  */
 function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
   const first = agents[0]?.known.plan;
@@ -130,7 +130,7 @@ function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
   });
 }
 
-/** Recursively replaces the strings and keys that occur in `names`. */
+/** Returns a deep copy of `value` in which each string or object key is replaced with its entry in `names`, if any. */
 function renamed<T>(value: T, names: ReadonlyMap<string, string>): T {
   const rename = (text: string) => names.get(text) ?? text;
   if (typeof value === 'string') return rename(value) as T;

@@ -40,7 +40,7 @@ export interface SentinelRow {
   readonly flags: readonly string[];
 }
 
-/** A report from an agent that a component of its pod, such as the server or the Sentinel, is waiting, and why. */
+/** An agent's report that a process in its pod, such as the server or the Sentinel, is waiting. Includes the reason. */
 export interface Wait {
   readonly pod: string;
   readonly process: string;
@@ -69,8 +69,8 @@ export interface Finding {
   readonly message: string;
   readonly fix: string;
   /**
-   * The pods, Services or components that this problem concerns. If an earlier problem lists any of them in `explains`,
-   * this problem is only a symptom and is hidden. See `rootCauses`.
+   * The pods, Services or components that this problem concerns. If an earlier problem lists any of them in its
+   * `explains` field, this problem is hidden as a symptom of the earlier one. See `rootCauses`.
    */
   readonly about?: readonly string[];
   readonly explains?: readonly string[];
@@ -82,8 +82,8 @@ export interface Evaluation {
   readonly topology: string;
   readonly verdict: StatusVerdict;
   /**
-   * The state of the topology's data set: its ID, whether it accepts writes or is still receiving data, and the
-   * progress of loading that data.
+   * The state of the topology's data set: its ID, its phase (accepting writes or still receiving data), and the loading
+   * progress.
    * @default - no agent reports this state
    */
   readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'site'>;

@@ -3,7 +3,7 @@ import type { AgentView } from './agent-views.js';
 import type { Finding } from './evaluation.js';
 import type { Observation, ObservedPod } from './observe.js';
 
-/** How long `status` keeps reporting that a server disconnected clients. The Prometheus alert uses the same time. */
+/** How long `status` keeps reporting that a server disconnected clients. Equal to the Prometheus alert's window. */
 const DISCONNECT_REPORT_MS = 900_000;
 
 export function* clientFindings(agents: readonly AgentView[]): Generator<Finding> {
@@ -21,8 +21,8 @@ export function* clientFindings(agents: readonly AgentView[]): Generator<Finding
 }
 
 /**
- * Reports pods that still accept plain text because `tls.transition` is set. Nothing else would reveal a forgotten
- * transition.
+ * Reports pods that still accept plain-text connections because `tls.transition` is set. Without this check, a
+ * forgotten transition would go unnoticed.
  */
 export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   const found = new Map<string, string[]>();
@@ -71,8 +71,8 @@ export function* memoryFindings(pods: readonly ObservedPod[]): Generator<Finding
 }
 
 /**
- * The clock offset between servers at which `status` reports a problem. The agents measure offsets to within about 250
- * ms, and NTP normally keeps them within milliseconds.
+ * The smallest clock offset between servers that `status` reports. The agents measure offsets to within about 250 ms,
+ * and NTP normally keeps clocks within milliseconds of each other.
  */
 const MAX_CLOCK_OFFSET_MS = 1000;
 
@@ -90,8 +90,8 @@ export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding>
 }
 
 /**
- * `status` reports a certificate that expires in fewer days than this. Automatic renewal happens weeks before expiry,
- * so by then it has failed.
+ * The fewest days of remaining validity that `status` accepts for a certificate. Automatic renewal happens weeks before
+ * expiry, so a shorter time means that the renewal has failed.
  */
 const MIN_VALIDITY_DAYS = 14;
 const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';

@@ -7,14 +7,14 @@ import { isReady } from './pod-problem.js';
 import { type Reference, referencesOf, templateOf } from './references.js';
 import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
 
-/** Returns the advice to apply the manifests again, for an object that is missing or differs from them. */
+/** Returns the advice to apply the manifests again. Used if an object is missing or differs from its manifest. */
 export function applyAgain(topology: string): string {
   return `Apply the manifests again: kubectl apply -f dist/${topology}/`;
 }
 
 /**
- * Returns the severity of a problem with these components: `degraded` if all of them are backup components, because
- * clients are not affected, and `error` otherwise.
+ * Returns the severity of a problem that affects these components. It is `degraded` if they are all backup components,
+ * which do not serve clients, and `error` otherwise.
  */
 export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
   return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'error';
@@ -41,7 +41,7 @@ function isMissing(entry: InventoryEntry, { found, unreadable }: ObservedObjects
   return !findObject(found, entry) && unreadable[entry.kind] === undefined;
 }
 
-/** Returns the names of these components' pods that are not ready. They may be waiting for a missing object. */
+/** Returns the names of the unready pods of these components. Such pods may be waiting for a missing object. */
 function unreadyPods({ pods }: ObservedObjects, components: readonly (string | undefined)[]): string[] {
   const affected = pods.filter((pod) => !isReady(pod) && components.includes(componentOf(pod)));
   return affected.map(({ metadata }) => metadata.name);
@@ -70,8 +70,8 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
   for (const workload of found as Workload[]) {
     const { kind, metadata, spec } = workload;
     if (kind !== 'StatefulSet' && kind !== 'Deployment') continue;
-    // Each pod of a StatefulSet has a Service of the same name, which gives the expected number of pods. A Deployment
-    // may have an autoscaler, so only 0 replicas is a problem.
+    // Each pod of a StatefulSet has its own Service, so counting those Services gives the expected number of pods. A
+    // Deployment may have an autoscaler, so it is reported only if it has 0 replicas.
     const isMember = ({ kind, name }: InventoryEntry) =>
       kind === 'Service' && name.replace(/-\d+$/, '') === metadata.name;
     const members = inventory.filter((entry) => isMember(entry) && entry.name !== metadata.name);
@@ -99,8 +99,8 @@ function* referenceFindings(topology: string, seen: ObservedObjects): Generator<
     if (!problem) continue;
     const components = all.map(({ user }) => componentOf(user));
     const explains = [...unreadyPods(seen, components), ...components.map(componentSubject)];
-    // If the object is in the manifests, `missingFindings` has already reported it. This finding then serves only to
-    // hide the symptoms.
+    // If the object is in the manifests, `missingFindings` has already reported it. This finding is then hidden itself,
+    // but its `explains` list still hides the unready pods.
     const isReported = isMissing(first, seen) && seen.inventory.some((entry) => isSame(entry, first));
     yield {
       kind: severityOf(components),

@@ -9,8 +9,8 @@ export interface ObservedObjects {
   /** The kinds and names of the objects in the topology's manifests. */
   readonly inventory: readonly InventoryEntry[];
   /**
-   * The objects from `inventory` that exist in the cluster, plus the existing objects that their pods refer to. For
-   * Secrets and ConfigMaps, `data` holds only the keys. A Secret's keys with empty values are left out.
+   * The objects from `inventory` that exist in the cluster, plus the existing objects that the pod templates refer to.
+   * In Secrets and ConfigMaps, `data` has the keys but not their values. A Secret's empty keys are left out.
    */
   readonly found: readonly KubeObject[];
   /** The kinds that could not be read, each with kubectl's error. */
@@ -41,13 +41,13 @@ export async function observeObjects(
         kubectl,
         options,
       ).catch(({ message }: Error) => {
-        // The objects of a kind whose CRD is not installed are missing.
+        // If a kind's CRD is not installed, its objects count as missing instead of unreadable.
         if (!message.includes("doesn't have a resource type")) unreadable[kind] = message;
         return [];
       });
     return (await Promise.all([...new Set(entries.map(({ kind }) => kind))].map(getKind))).flat();
   };
-  // One forbidden or unknown kind fails the whole request.
+  // One forbidden or unknown kind fails the whole request, so fall back to one request per kind.
   const getAll = (entries: readonly InventoryEntry[]) => get(entries, kubectl, options).catch(() => getByKind(entries));
   const unseen = (entries: readonly InventoryEntry[], seen: readonly KubeObject[]) =>
     entries.filter((entry) => !findObject(seen, entry));
@@ -63,8 +63,9 @@ export function findObject(objects: readonly KubeObject[], { kind, name }: Inven
 }
 
 /**
- * Returns the objects that a topology should have, from an annotation on the servers' StatefulSet. If the StatefulSet
- * is missing, returns it and its headless Service. Whether that Service exists shows if the topology was ever deployed.
+ * Returns the objects that a topology should have, as listed in an annotation on the servers' StatefulSet. If that
+ * StatefulSet is missing, returns only the StatefulSet and its headless Service. The caller can then tell from the
+ * Service whether the topology was ever deployed.
  */
 function inventoryOf(names: Names, sets: readonly KubeObject[]): InventoryEntry[] {
   const servers = { kind: 'StatefulSet', group: 'apps', name: names.servers };
@@ -81,7 +82,7 @@ async function get(entries: readonly InventoryEntry[], kubectl: Kubectl, options
   return ((result.items ?? [result]) as KubeObject[]).map(withoutValues);
 }
 
-/** Drops the values of Secrets and ConfigMaps, so that they cannot reach any output. */
+/** Drops the values of Secrets and ConfigMaps, so that no value can be printed by accident. */
 function withoutValues(object: KubeObject): KubeObject {
   const { apiVersion, kind, metadata, data, binaryData } = object;
   if (kind !== 'Secret' && kind !== 'ConfigMap') return object;

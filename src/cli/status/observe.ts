@@ -63,18 +63,18 @@ export interface Observation {
 }
 
 /**
- * The minimum for the default request timeout of `status`. A cluster normally replies within a second, but `kubectl
- * exec` hangs for half a minute if the pod's node is gone.
+ * The lower bound of the request timeout that `status` chooses without `--timeout`. A cluster normally replies within a
+ * second. The timeout is short because `kubectl exec` hangs for half a minute if the pod's node is gone.
  */
 const MIN_TIMEOUT_MS = 4000;
 /**
- * The default request timeout of `status`, as a multiple of the time that its first request took. `kubectl exec` needs
- * this margin, because it takes several round trips and starts a process.
+ * The request timeout that `status` chooses without `--timeout`, as a multiple of the duration of its first request.
+ * The later `kubectl exec` calls are slower, because each takes several round trips and starts a process.
  */
 const SLOW_CLUSTER_FACTOR = 5;
 /**
- * The maximum for the default request timeout of `status`. A restore always uses this timeout, because it has to work
- * on an overloaded cluster.
+ * The upper bound of the request timeout that `status` chooses without `--timeout`. `restore` always waits this long,
+ * because it has to work on an overloaded cluster.
  */
 const SLOW_TIMEOUT_MS = 30_000;
 const CONCURRENT_EXECS = 8;
@@ -88,7 +88,7 @@ export const AGENT = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${
 /**
  * Reads the topology's objects and queries all agents for their status. The queries use `kubectl exec`, which
  * NetworkPolicies cannot block.
- * @param options `timeout` applies to each request. By default, it adapts to the speed of the API server.
+ * @param options `timeout` applies to each request. The default depends on how fast the API server replies.
  * @throws Error if the cluster does not reply, or has no such topology
  */
 export async function observe(target: Target, kubectl: Kubectl, { signal, timeout }: RunOptions): Promise<Observation> {
@@ -130,14 +130,14 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   };
 }
 
-/** Lists a topology's StatefulSets and pods, and asks the agents of the servers and Sentinels for their status. */
+/** Lists a topology's StatefulSets and pods, and reads the status of the agent in each server and Sentinel pod. */
 export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = SLOW_TIMEOUT_MS) {
   const options = { signal, timeout };
   const members = membersOf(await kubectl.listTopology('pods,statefulsets', name, options));
   return { ...members, pods: await queryAgents(members.pods, kubectl, options) };
 }
 
-/** Picks the StatefulSets and the pods of servers and Sentinels from a list of objects. */
+/** Returns the StatefulSets and pods of the servers and Sentinels in `listed`. `allPods` also has all other pods. */
 export function membersOf(listed: readonly KubeObject[]) {
   const allPods = listed.filter(({ kind }) => kind === 'Pod') as Pod[];
   const sets = (listed.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
@@ -155,8 +155,8 @@ function queryAgents(pods: readonly ObservedPod[], kubectl: Kubectl, options: Re
 }
 
 /**
- * Tests the Services by having one agent open new connections through them. Returns undefined if the test is skipped,
- * for example because the topology is still loading data and has no master.
+ * Tests the Services by having one agent open new connections through them. Returns undefined if the test is skipped.
+ * That happens, for example, while the topology is loading data and has no master.
  */
 async function observeConnections(
   names: Names,
@@ -166,7 +166,7 @@ async function observeConnections(
   options: RequestOptions,
 ): Promise<ObservedConnections | undefined> {
   const pod = pods.find(({ agent, problem }) => agent?.known && agent.canTestConnections && !problem)?.name;
-  // If an agent has timed out, the topology is not healthy anyway, and its connections would only time out too.
+  // If an agent did not reply, the topology is not healthy anyway, and connections to its pod would also time out.
   const hasSilentAgent = pods.some(({ silence }) => silence !== undefined);
   if (pod === undefined || hasSilentAgent || isReceiving(incarnationOf(pods))) return undefined;
   const services = [names.sentinels, names.master, names.read].flatMap((name) => {
@@ -206,7 +206,7 @@ function byName(a: ObservedPod, b: ObservedPod): number {
   return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
-/** Returns whether an object's label assigns it to the servers or the Sentinels. Undefined for other components. */
+/** Returns the object's component label if it is `server` or `sentinel`, and undefined otherwise. */
 function componentOf({ metadata }: KubeObject): 'server' | 'sentinel' | undefined {
   const component = metadata.labels?.[COMPONENT];
   return component === 'server' || component === 'sentinel' ? component : undefined;

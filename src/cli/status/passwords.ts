@@ -14,7 +14,7 @@ export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
   return [...rows].map(([owner, states]) => ({ owner, states: [...states.values()] }));
 }
 
-/** The passwords that are not stable on all pods, for example during a rotation. */
+/** Returns the passwords that at least one pod reports as not `stable`, for example during a rotation. */
 export function unstablePasswords(rows: readonly PasswordRow[]): PasswordRow[] {
   return rows.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
 }

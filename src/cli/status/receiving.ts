@@ -3,8 +3,9 @@ import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
 /**
- * Returns the state of the topology's data set (incarnation), from the agent that reports the most advanced phase. One
- * active pod makes the whole topology active. Before that, server 0 has the newest state.
+ * Returns the state of the topology's data set (incarnation), from the agent that reports the most advanced phase. If
+ * one pod is `active`, so is the topology. Within a phase the lowest ordinal wins, because server 0 has the newest
+ * state while data is loading.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
@@ -16,8 +17,8 @@ export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarna
 }
 
 /**
- * Whether the topology is loading data, as in a migration, a restore or a standby. It is then read-only by design, and
- * has no master and no running Sentinels.
+ * Whether the topology is loading data, as in a migration, a restore or a standby. Such a topology is read-only by
+ * design, and has no master and no running Sentinels.
  */
 export function isReceiving(incarnation: Evaluation['incarnation']): boolean {
   return incarnation?.phase === 'receiving' || incarnation?.phase === 'promoting';

@@ -50,8 +50,9 @@ interface Source {
 }
 
 /**
- * Returns references to the objects in `sources` that a pod needs. Optional sources are skipped, unless they have
- * `items`. Those are passwords and certificates, which are optional only so that the agent can start and report them.
+ * Returns references to the objects in `sources` that a pod needs. An optional source counts as needed only if it has
+ * `items`. Such sources are passwords and certificates, which are marked optional only so that the agent can start and
+ * report that they are missing.
  */
 function required(kind: string, sources: readonly (Source | undefined)[]): Reference[] {
   return sources.flatMap(({ name, optional, key, items } = {}) => {

@@ -68,7 +68,6 @@ const FLAGS: Readonly<Record<string, string>> = {
   failover: 'failing over',
 };
 
-/** Reports servers that are down. */
 export function* serverFindings(servers: readonly ServerRow[]): Generator<Finding> {
   for (const { pod, role } of servers) {
     const about = [pod];

@@ -11,14 +11,17 @@ export function componentSubject(component: string | undefined): string {
 }
 
 /**
- * The name that stands for a deleted StatefulSet or Deployment in a finding's `about` and `explains` lists. It is
- * generic because the component of a deleted workload is not known.
+ * The name that stands for any deleted StatefulSet or Deployment in a finding's `about` and `explains` lists. All share
+ * one name, because the component label of a deleted workload can no longer be read.
  */
 export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
-/** Removes the findings that are only symptoms: those whose `about` overlaps an earlier finding's `explains`. */
+/**
+ * Removes the findings that are only symptoms. A finding is a symptom if an entry of its `about` list is also in an
+ * earlier finding's `explains` list.
+ */
 export function rootCauses(findings: readonly Finding[]): Finding[] {
   const explained = new Set<string>();
   return findings.flatMap(({ about = [], explains = [], ...finding }) => {
@@ -28,7 +31,7 @@ export function rootCauses(findings: readonly Finding[]): Finding[] {
   });
 }
 
-/** Adds the context and the namespace to the kubectl commands of the findings, so that they can be pasted. */
+/** Adds the context and the namespace to the kubectl commands in the findings, so that users can paste the commands. */
 export function withTarget(findings: readonly Finding[], { context, namespace }: KubectlProps = {}): Finding[] {
   const options = `${context ? `--context ${shellQuote(context)} ` : ''}${namespace ? `-n ${namespace} ` : ''}`;
   return findings.map((finding) => ({

@@ -67,7 +67,7 @@ export function* serviceFindings(topology: string, { found, pods }: ObservedObje
   }
 }
 
-/** Reports failed test connections through the Services. `rootCauses` later hides those that have a known cause. */
+/** Reports failed test connections through the Services. `rootCauses` hides those that another finding explains. */
 export function* connectionFindings(
   seen: ObservedConnections | undefined,
   objects: ObservedObjects | undefined,

@@ -2,7 +2,7 @@ import { RUN_DIR } from '../../contract/paths.js';
 import type { Finding } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
-/** Reports Redis settings that the agent monitors and that a client has changed at run time. */
+/** Reports Redis settings that a client has changed at run time. Covers only the settings that the agent monitors. */
 export function* settingFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, agent } of pods) {
     for (const { setting, found, expected, isRestored } of agent?.settingChanges ?? []) {

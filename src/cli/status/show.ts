@@ -24,7 +24,6 @@ export const EXIT_CODES: Readonly<Record<StatusVerdict, number>> = {
 };
 const WATCH_INTERVAL_MS = 2000;
 
-/** Prints the status once and returns the exit code. */
 export async function showStatus(target: Target, { json, ...options }: ShowOptions): Promise<number> {
   const evaluation = evaluate(await observe(target, new Kubectl(target.kubectl), options));
   if (json) printJson(evaluation);
@@ -33,8 +32,8 @@ export async function showStatus(target: Target, { json, ...options }: ShowOptio
 }
 
 /**
- * Polls the status until interrupted. On a terminal, the screen is redrawn each time. Otherwise the status is printed
- * only when it changes.
+ * Polls the status until interrupted. On a terminal, the screen is redrawn each time. Without a terminal, the status is
+ * printed only when it changes.
  */
 export async function watchStatus(target: Target, { json, ...options }: ShowOptions): Promise<never> {
   const kubectl = new Kubectl(target.kubectl);
@@ -59,7 +58,7 @@ function textOf(shown: Evaluation | Error, json: boolean): string {
   return failed ? `error: ${shown.message}` : evaluationText(shown);
 }
 
-/** Returns a string for detecting a change of the status. It omits values that always change, such as offsets. */
+/** Returns a string that changes when the status does. It omits values that change constantly, such as offsets. */
 function changeKey(shown: Evaluation | Error): string {
   if (shown instanceof Error) return shown.message;
   const { verdict, servers, sentinels, waiting, passwords, transferPhase, incarnation } = shown;

@@ -13,7 +13,7 @@ export type ObservedBridge = BridgeStatus | { readonly error: string };
 
 /**
  * Queries the bridge, the pod that connects to the other disaster recovery site. Returns undefined if the topology has
- * no such pod.
+ * no bridge.
  */
 export async function observeBridge(
   topology: string,

@@ -12,7 +12,7 @@ export async function observeSwitchedServices(
   options: RunOptions,
 ): Promise<string[]> {
   const listing = kubectl.list<Service>('services', { [SWITCHED_LABEL]: topology }, options);
-  // The rest of the status does not need permission to list Services.
+  // Ignore errors, so that `status` also works without permission to list Services.
   const services = await listing.catch(() => []);
   return services.filter(isReverted).map(({ metadata }) => metadata.name);
 }

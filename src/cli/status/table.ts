@@ -24,7 +24,6 @@ const FINDING_LABELS: Readonly<Record<Finding['kind'], string>> = {
   warning: 'warning',
 };
 
-/** Formats the status for a terminal. */
 export function evaluationText(evaluation: Evaluation): string {
   const { topology, verdict, certificateExpires, transfer, backups, servers, sentinels, findings } = evaluation;
   const passwords = unstablePasswords(evaluation.passwords);

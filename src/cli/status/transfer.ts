@@ -39,7 +39,7 @@ export async function observeTransfer(
   return mover && queryMover(mover.metadata.name, query);
 }
 
-/** Reports a stalled migration or restore. It is only a warning, because the topology's servers are not affected. */
+/** Reports a stalled migration or restore as a warning. It is not an error, because the servers are not affected. */
 export function* transferFindings(seen: ObservedTransfer | undefined): Generator<Finding> {
   if (seen?.phase !== 'waiting') return;
   yield {

@@ -7,7 +7,7 @@ import type { Target } from '../shared/target.js';
 const SWITCHOVER_TIMEOUT_MS = 60_000;
 
 export interface SwitchoverSummary {
-  /** The pod that was the master before. It equals `master` if there was nothing to do. */
+  /** The pod that was the master before. It equals `master` if the requested pod already was the master. */
   readonly from: string;
   readonly master: string;
   readonly writesPausedMs: number;

@@ -113,7 +113,7 @@ async function write(
   for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(removalWarning(name, path));
   for (const [index, manifest] of built.entries()) {
     if (written[index]?.change !== 'changed') continue;
-    // Most runs change nothing, so the rules of `diff` are loaded only now.
+    // Load the rules of `diff` only now, because most runs change nothing and do not need them.
     const { warnings } = await import('../diff/warnings.js');
     for (const warning of warnings(before[index] ?? [], manifest)) process.stderr.write(`${warning}\n`);
   }

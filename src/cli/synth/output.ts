@@ -19,16 +19,17 @@ import { isGenerated } from '../shared/dist.js';
 export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';
-/** The age at which a staging folder is deleted as the leftover of a killed `synth`. No run takes this long. */
+/** The age at which a staging folder is deleted. No `synth` takes this long, so a killed run must have left it. */
 const STAGING_MAX_AGE_MS = 3_600_000;
 
 /**
  * Updates the files of an output folder as a transaction.
  *
- * `add` writes changed files to a hidden staging folder, so a full disk is detected before anything is replaced. The
- * staging folder is inside the output folder to be on the same file system. `commit` renames each file into place and
- * rolls back on failure, so a reader never sees a partial file or a missing folder. If the process is killed during the
- * renames, old and new files can be mixed until the next run.
+ * `add` writes changed files to a hidden staging folder, so a full disk is detected before anything is replaced.
+ * `commit` renames each file into place, and rolls back on failure. A reader therefore never sees a partial file or a
+ * missing folder. The staging folder is inside the output folder, because a rename needs both on one file system.
+ *
+ * If the process is killed during the renames, old and new files can be mixed until the next run.
  */
 export class Output {
   private stagingFolder: string | undefined;
@@ -112,7 +113,7 @@ export class Output {
     }
   }
 
-  /** Discards the staged files, and the output folder if this run created it. */
+  /** Discards the staged files. Also deletes the output folder if this run created it. */
   discard(): void {
     this.removeStaging();
     if (this.created !== undefined) rmSync(this.created, { recursive: true, force: true });

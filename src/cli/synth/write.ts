@@ -6,8 +6,8 @@ import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
 
 /**
- * The `output` folder that is set in cdk8s.yaml. `cdk8s synth` empties this folder before it starts the app. So the
- * folder cannot be dist/, whose files must survive a failed run.
+ * The `output` folder that is set in cdk8s.yaml. It differs from dist/ because `cdk8s synth` empties its output folder
+ * before it starts the app, and the files in dist/ must survive a failed run.
  */
 const CDK8S_STAGING = 'build/synth';
 
@@ -42,7 +42,7 @@ export interface WrittenFolder {
 export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
   const [shown = DIST, ...others] = targets(output);
   const outputs: Output[] = [];
-  // Install a signal handler, so that Ctrl-C cannot leave partial output. It runs only after this synchronous work.
+  // Defer Ctrl-C, so that it cannot leave partial output. A signal handler runs only after this synchronous work.
   const release = onExit(() => {});
   try {
     for (const folder of [shown, ...others]) outputs.push(openOutput(folder));
@@ -74,8 +74,8 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
 }
 
 /**
- * Returns the error message for a likely rename: a topology with volumes is removed while another is added. The new
- * topology would start empty, and GitOps pruning would delete the old topology.
+ * Returns the error message for a likely rename, in which one topology with volumes is removed and another is added.
+ * After such a rename, the new topology would start empty, and a GitOps tool that prunes would delete the old one.
  */
 function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSources: readonly string[]): string {
   return `${path} would be removed while ${newSources.join(', ')} is new. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.
@@ -84,15 +84,15 @@ function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSource
   To remove '${name}', delete ${path} and run synth again`;
 }
 
-/** Combines the changes to a folder's files. Mixed changes count as `changed`. */
+/** Returns one change for a whole folder: the change that all its files share, or `changed` if they differ. */
 function changeOfAll(changes: readonly FileChange[]): FileChange {
   const [first = 'new', ...others] = changes;
   return others.every((change) => change === first) ? first : 'changed';
 }
 
 /**
- * The folders to write to: `--output` if given, else the folder that `cdk8s synth` sets in `CDK8S_OUTDIR`, else dist/.
- * If cdk8s uses `CDK8S_STAGING`, dist/ is written too.
+ * Returns the folders to write to: `--output` if given, else the folder that `cdk8s synth` sets in `CDK8S_OUTDIR`, else
+ * dist/. If `CDK8S_OUTDIR` is build/synth (`CDK8S_STAGING`), both that folder and dist/ are written.
  */
 function targets(output: string | undefined): string[] {
   const { CDK8S_OUTDIR: cdk8s } = process.env;

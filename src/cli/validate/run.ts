@@ -16,7 +16,10 @@ import { manifests } from '../synth/run.js';
 
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
-/** Matches the hash suffix of immutable ConfigMaps. The StatefulSet's inventory annotation does not list those. */
+/**
+ * Matches the hash suffix in the name of an immutable ConfigMap. These ConfigMaps are found by name, because the
+ * StatefulSet's annotation that lists the topology's objects omits them.
+ */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
 
 /**

@@ -44,8 +44,8 @@ export class JobLogFollower {
   }
 
   /**
-   * Prints a pod's log and returns the report in it. An `unknown` report is discarded if the pod was evicted and the
-   * Job continues, because the eviction caused that result.
+   * Prints a pod's log and returns the verification report from that log. Returns undefined if an eviction of the pod
+   * caused the verdict `unknown` and the Job continues with another pod.
    */
   private async readReport(pod: string): Promise<VerificationReport | undefined> {
     await this.readLog(pod);
@@ -57,10 +57,7 @@ export class JobLogFollower {
     return state.phase === 'ended' || state.pod === pod ? report : undefined;
   }
 
-  /**
-   * Prints a pod's log until it ends. After an interruption, the log is read from the start again, and the lines that
-   * were already printed are skipped.
-   */
+  /** Prints a pod's log until it ends. If called again for the same pod, skips the lines that were already printed. */
   private async readLog(pod: string): Promise<void> {
     let count = 0;
     await this.kubectl.attempt(['logs', '--follow', `pod/${pod}`], {

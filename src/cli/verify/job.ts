@@ -14,7 +14,7 @@ export interface Verification {
   readonly needs: readonly KubeObject[];
 }
 
-/** The label that identifies a Job that the CLI created, and the Job's pods. The value is the Job's name. */
+/** The label that the CLI puts on each Job that it creates, and on that Job's pods. The value is the Job's name. */
 export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
 
 /** Synthesizes a topology's verification Job, even if its file does not enable `verification`. */
@@ -47,7 +47,7 @@ export function readyTimeoutOf(job: KubeObject): number {
   return 1000 * Number(readyTimeoutVariable(job)?.value ?? DEFAULT_READY_TIMEOUT_SECONDS);
 }
 
-/** Returns a copy of the verification Job that waits `ms` for readiness. Its deadline is adjusted to match. */
+/** Returns a copy of the verification Job that waits `ms` for readiness. The Job's deadline shifts accordingly. */
 export function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
   const copy = structuredClone(job);
   const spec = copy.spec as JobSpec;
@@ -66,7 +66,7 @@ const CONTROLLER_LABELS = [
 
 /**
  * Copies a verification Job under a new name, because a finished Job cannot run again. Annotations are dropped, so that
- * a GitOps tool does not treat the copy as its own.
+ * no GitOps tool tries to manage the copy.
  */
 export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4).toString('hex')): KubeObject {
   const { apiVersion, kind, metadata } = job;

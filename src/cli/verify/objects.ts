@@ -23,8 +23,7 @@ export interface ObjectCheckOptions {
 }
 
 /**
- * Checks the topology's Kubernetes objects. The verification Job cannot do this, because it has no access to the API
- * server.
+ * Checks the topology's Kubernetes objects from the CLI, because the verification Job has no access to the API server.
  * @returns a failed check for each root cause
  */
 export async function checkObjects(
@@ -63,7 +62,7 @@ async function findProblems(
   return rootCauses([
     ...objectFindings(topology, objects),
     ...podFindings(pods, sets),
-    // The Job finds out whether there is a master.
+    // Skip the findings that may be due to a missing master, because the Job checks the master itself.
     ...[...deploymentFindings(objects)].filter(({ about }) => !about?.includes(NO_MASTER)),
     ...serviceFindings(topology, objects),
   ]);

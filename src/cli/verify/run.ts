@@ -29,7 +29,8 @@ export interface VerifyResult {
 }
 
 /**
- * Checks the topology's objects. Then creates the verification Job, follows its log and deletes it, even after Ctrl-C.
+ * Checks the topology's objects, then creates the verification Job and follows its log. The Job is deleted afterwards,
+ * even after Ctrl-C.
  * @throws Error if the Job could not be created
  */
 export async function verifyInCluster(target: Target, options: VerifyOptions): Promise<VerifyResult> {
@@ -76,7 +77,6 @@ function reportOf(topology: string, startedAt: Date, checks: readonly CheckRepor
   return { exitCode, report };
 }
 
-/** Finds the topology's newest verification Job in the cluster. */
 async function lastVerification(topology: string, kubectl: Kubectl): Promise<Verification> {
   const jobs = await kubectl.listTopology('jobs', topology);
   const items = jobs.filter(({ metadata }) => metadata.labels?.[COMPONENT] === 'verification');

@@ -13,8 +13,8 @@ export interface OutputFile {
 }
 
 /**
- * Distributes objects over files. With `split`, each object gets its own file. Otherwise the bundled programs get a
- * file of their own, so that the file with all other objects stays easy to review.
+ * Distributes a topology's objects over files. With `split`, each object gets its own file. Without it, there are two
+ * files: one for the bundled programs, and one for the other objects, which stays easy to review.
  * @param texts serializes the objects of one file
  * @param written the objects to write instead of `objects`, in the same order, such as Helm templates
  */

@@ -1,3 +1,3 @@
-/** The values of `--format`. They have their own module, so that parsing the command line does not load `yaml`. */
+/** The values of `--format`. Kept in their own module, so that parsing arguments does not load the `yaml` package. */
 export const FORMATS = ['plain', 'kustomize', 'helm'] as const;
 export type Format = (typeof FORMATS)[number];

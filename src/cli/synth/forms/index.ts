@@ -3,7 +3,6 @@ import type { Format } from './formats.js';
 import { helmFiles } from './helm/chart.js';
 import { kustomizeFiles } from './kustomize.js';
 
-/** Returns the output format for `--format` and `--split`. */
 export function outputFormatOf(format: Format, split: boolean, version: string): OutputFormat {
   if (format === 'kustomize') return (manifest) => kustomizeFiles(manifest, split);
   if (format === 'helm') return (manifest) => helmFiles(manifest, split, version);

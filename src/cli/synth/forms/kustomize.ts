@@ -8,11 +8,10 @@ const FIXED = 'fixed.yaml';
  * Generates a Kustomize base for a topology. An overlay can set the namespace, labels, annotations and images, and
  * apply patches.
  *
- * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because the names and the number of servers also
- * appear in configuration text that Kustomize does not update. Kustomize cannot forbid these transformers. Instead,
- * fixed.yaml makes them also overwrite the `restartPolicy` of init containers, so that the API server rejects the
- * result. This field was chosen because fixed.yaml applies to the whole overlay, and few other StatefulSets have the
- * field.
+ * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`: the names and the number of servers also appear in
+ * configuration text that Kustomize does not update. Kustomize cannot forbid these three transformers. So the generated
+ * fixed.yaml makes them also overwrite the `restartPolicy` of init containers, and the API server rejects the result.
+ * Few other StatefulSets set that field, which matters because fixed.yaml applies to the whole overlay.
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
@@ -28,9 +27,10 @@ export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFi
 }
 
 /**
- * Synthesizes the objects without a namespace, and returns the namespace separately for kustomization.yaml. This lets
- * an overlay change the namespace. Otherwise the namespace would be in text that Kustomize does not update, such as the
- * Sentinels' addresses. If a Certificate depends on the namespace, the objects keep their namespace.
+ * Synthesizes the objects without a namespace, and returns the namespace separately for kustomization.yaml. An overlay
+ * can then change the namespace, because no text such as a Sentinel's address contains it.
+ *
+ * If the topology has a Certificate, whose DNS names contain the namespace, the objects are returned unchanged.
  */
 export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'namespace' | 'objects'> {
   const { name, namespace, renamed, objects } = manifest;
@@ -38,7 +38,7 @@ export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'na
   return { namespace, objects: renamed(name) };
 }
 
-/** Whether the namespace cannot be changed, because a Certificate contains it in its DNS names. */
+/** Whether the topology's namespace cannot be changed, because it is part of the DNS names of a Certificate. */
 function isFixed({ objects }: ManifestFile): boolean {
   return objects.some(({ kind }) => kind === 'Certificate');
 }

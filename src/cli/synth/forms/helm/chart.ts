@@ -15,7 +15,7 @@ import { valuesSchema, valuesText } from './values-files.js';
 /**
  * Generates a Helm chart for a topology. With its default values, it renders the same objects as the plain format,
  * except for three Helm annotations.
- * @param version the version of this package, with which the chart's version starts
+ * @param version the version of this package, which is the first part of the chart's version
  */
 export function helmFiles(manifest: ManifestFile, split: boolean, version: string): OutputFile[] {
   const { name } = manifest;
@@ -69,8 +69,8 @@ function helpersText(chart: string): string {
 }
 
 /**
- * Adapts an object for Helm. The verification Job becomes a `helm test` hook. The names of other Jobs change with the
- * image registry, because a Job's pod template is immutable.
+ * Adapts an object for Helm. The verification Job becomes a `helm test` hook. Other Jobs get a name that depends on the
+ * image registry: a Job's pod template is immutable, so another registry needs a new Job.
  */
 function adapted(object: KubeObject, all: readonly KubeObject[], chart: string): KubeObject {
   const { kind, metadata } = object;
@@ -81,7 +81,7 @@ function adapted(object: KubeObject, all: readonly KubeObject[], chart: string):
     const name = metadata.name.replace(/[0-9a-f]{8}$/, (hash) => included(`${chart}.hash`, hash));
     return { ...object, metadata: { ...metadata, name } };
   }
-  // Helm would delete the previous ConfigMap during an upgrade, while pods that have not been replaced yet still mount
+  // Keep mounted ConfigMaps. Helm would otherwise delete the previous one during an upgrade, while old pods still mount
   // it.
   return kind === 'ConfigMap' && object.immutable === true && isMounted(metadata.name, all)
     ? annotated(object, { 'helm.sh/resource-policy': 'keep' })

@@ -4,7 +4,6 @@ import type { ManifestFile } from '../../../shared/manifests.js';
 
 /** The template expression for the topology's name. */
 export const NAME = '{{ .Values.name }}';
-/** The template expression for the namespace. */
 const NAMESPACE = '{{ .Release.Namespace }}';
 
 /** Placeholders for the topology's name and namespace. These strings occur nowhere else in a manifest. */
@@ -42,8 +41,8 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
 
   function mergeText(plain: string, other: string): string {
     if (plain === other) return escaped(plain);
-    // The placeholders change the content hashes, so restore the real ones. A different name prefix already makes an
-    // object's name unique.
+    // The placeholders change the content hashes, so restore the original hashes. Object names stay unique, because
+    // they also contain the topology's name.
     const withHashes = other.replaceAll(HASH, (hash, before: number) => {
       const at = named(other.slice(0, before)).length;
       return plain.slice(at, at + hash.length);

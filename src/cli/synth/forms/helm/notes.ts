@@ -3,7 +3,6 @@ import { GENERATED_MARK } from '../../../shared/dist.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import { NAME } from './names.js';
 
-/** The text of NOTES.txt, which Helm prints after an install or upgrade. */
 export function notesText(objects: readonly KubeObject[]): string {
   const hasTest = objects.some(({ kind, metadata }) => kind === 'Job' && /-verify-/.test(metadata.name));
   return [
@@ -16,8 +15,8 @@ export function notesText(objects: readonly KubeObject[]): string {
 }
 
 /**
- * The commands that run the verification and show its log. `helm test --logs` does not work, because it looks for a pod
- * with the hook's name and this hook is a Job.
+ * Returns the shell commands that run the verification and show its log. They avoid `helm test --logs`, which looks for
+ * a pod with the hook's name, and finds none because the hook is a Job.
  */
 function verifyLines(): string[] {
   const labels = `${TOPOLOGY}=${NAME},${COMPONENT}=verification`;

@@ -6,7 +6,6 @@ import type { Values } from './values.js';
 const QUANTITY = '^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$';
 const REGISTRY = { type: 'string', pattern: '^[A-Za-z0-9._:/-]*$' };
 
-/** The text of values.yaml. */
 export function valuesText({ name, cpu, storage }: Values): string {
   return [
     `# ${GENERATED_MARK}. Override values with -f or --set, because synth overwrites this file.`,
@@ -93,8 +92,8 @@ function refusals(): Record<string, object> {
 }
 
 /**
- * Returns a JSON schema that rejects a key. The text of `reason` is the only allowed value, so that Helm's error
- * message shows that text.
+ * Returns a JSON schema that rejects a key and explains why. It allows only the text of `reason` as a value, because
+ * Helm's error message lists the allowed values.
  */
 function refused(reason: string): { readonly description: string; readonly enum: readonly string[] } {
   return { description: reason, enum: [reason] };

@@ -17,8 +17,8 @@ type Tree<T> = Readonly<Record<string, Readonly<Record<string, T>>>>;
 const LONG_RUNNING = ['server', 'sentinel', 'proxy'];
 
 /**
- * Replaces the registry, CPU and storage settings in `objects` with template expressions, in place. Returns the
- * original settings as the chart's defaults.
+ * Replaces the registry, CPU and storage settings in `objects` with Helm template expressions, modifying the objects.
+ * Returns the original settings, which become the chart's default values.
  */
 export function useValues(objects: readonly KubeObject[], name: string): Values {
   const cpu: Record<string, Record<string, { requests?: string; limits?: string }>> = {};
@@ -72,7 +72,7 @@ function useStorage({ spec }: Pvc, component: string): { size: string; className
   return defaults;
 }
 
-/** Returns the Helm expression for the value at a path. It uses `index` if a key contains a hyphen or similar. */
+/** Returns the Helm expression that reads the value at a path. Keys with hyphens or the like need Helm's `index`. */
 function valueExpression(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
