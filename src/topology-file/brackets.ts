@@ -32,7 +32,7 @@ export function scanBrackets(lines: readonly string[], start: TextPosition, ends
   return stop(last, `this ${last.bracket} is never closed. Add a ${CLOSING[last.bracket]} after its contents.`);
 }
 
-/** Updates `open` with the brackets of one line. Returns undefined if the value continues in the next line. */
+/** Updates `open`, the stack of unclosed brackets, from one line. Returns undefined if the value continues below. */
 function scanLine(text: string, { line, column: first }: TextPosition, open: OpenBracket[]): Scan | undefined {
   for (let column = first; column < text.length; column++) {
     const letter = text[column] ?? '';

@@ -70,10 +70,11 @@ export class TopologyDocument {
 
   /**
    * Returns the syntax errors.
-   * @param layout finds a clearer explanation for text that is not valid YAML
+   * @param layout returns a clearer error than the parser's, if it can find one
    */
   private findErrors(layout: () => LayoutError | undefined): LayoutError[] {
-    // A closing bracket at the indentation of its key causes this warning, but it is common and parsers accept it.
+    // Ignore BAD_INDENT, which the parser reports for a closing bracket that is aligned with its key. That style is
+    // common, and parsers accept it.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
     const errors = [...this.document.errors, ...warnings];
     const explained = errors.flatMap(({ code, pos: [offset] }) => {
@@ -102,7 +103,7 @@ export class TopologyDocument {
   /**
    * Returns errors for keys that schema validation would miss: keys that are not strings, and keys such as `__proto__`.
    *
-   * Also reports aliases that have no anchor. This is done here in one pass, because the YAML library's `resolve`
+   * The same pass reports aliases that have no anchor. The YAML library's `resolve` would be slower, because it
    * searches the whole document for each alias.
    */
   private findUnsupported(): LayoutError[] {
@@ -180,7 +181,6 @@ function findChild(node: unknown, key: PropertyKey): Pair | { key: undefined; va
   return undefined;
 }
 
-/** Whether a key is the merge key `<<`. */
 function isMerge(key: unknown): boolean {
   return isScalar(key) && (key.value === '<<' || typeof key.value === 'symbol');
 }

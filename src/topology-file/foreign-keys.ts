@@ -373,7 +373,7 @@ export const FOREIGN_KEYS = {
     return BY_KEY.get(path.join('.'));
   },
 
-  /** Returns the advice for the last two keys of the path or, if there is none, for its last key. */
+  /** Returns the advice for the last two keys of the path. Falls back to the advice for the last key alone. */
   adviceAnywhere(path: readonly (string | number)[]): string | undefined {
     return BY_KEY.get(path.slice(-2).join('.')) ?? BY_KEY.get(String(path.at(-1)));
   },

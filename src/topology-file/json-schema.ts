@@ -12,7 +12,7 @@ export function schemaLine(path: string): string {
 
 /**
  * Returns the JSON Schema of a topology file, for editors and other tools. It has every key with its type and
- * description. Rules that involve several keys are only checked by `synth`.
+ * description. It lacks the rules that involve several keys, which `synth` checks.
  */
 export function topologyJsonSchema(): JsonSchema {
   const schema = described(topologyKeys.schema(), []);

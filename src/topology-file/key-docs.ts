@@ -7,7 +7,7 @@ export interface KeyDocs {
   readonly summary: string;
   /** The default as shown to users: its value, a remark about it, or both. */
   readonly default?: string;
-  /** The default as YAML, if the docstring states a value. A test checks it against the manifests. */
+  /** The default as YAML, if the prop's docstring states a value. A test checks that the manifests use this default. */
   readonly defaultValue?: string;
 }
 

@@ -10,13 +10,13 @@ import { readTopologyText } from './read.js';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * The maximum number of base files that a topology may include through `extends`. The limit bounds the work for a
- * malicious file, even if symbolic links hide a cycle.
+ * The maximum number of base files that a topology may include through `extends`. It also stops a cycle that symbolic
+ * links hide from the cycle check, as in a malicious file.
  */
 const MAX_FILES = 20;
 /**
- * The key whose value replaces the value in a base file, instead of being merged with it. Merging would combine a new
- * version with the base's `image` or `digest`, which belong to the old version.
+ * The key whose value is never merged with the value in an `extends` base file, but replaces it. Merging `engine` would
+ * combine a new version with the base's `image` or `digest`, which belong to the old version.
  */
 const REPLACED_KEY = 'engine';
 
@@ -30,7 +30,7 @@ interface Layer {
 /** A topology file merged with the base files that it extends. Each value can be traced to its file and position. */
 export class LayeredTopology {
   readonly values: Values;
-  /** The bases in the order in which they apply, and then the file itself. */
+  /** The base files from `extends`, in the order in which they are applied, followed by the topology file itself. */
   private readonly layers: Layer[] = [];
   private filesRead = 0;
 
@@ -46,8 +46,8 @@ export class LayeredTopology {
   }
 
   /**
-   * Returns the file and position of a key or its value, in the last file that sets the key. If the key is not set,
-   * returns the location of its nearest ancestor.
+   * Returns the file and position of a key or its value. If several files set the key, the one that takes effect is
+   * used. If no file sets the key, returns the location of its nearest ancestor.
    */
   locationOf(part: 'key' | 'value', path: Path): Required<Omit<Problem, 'message'>> {
     const { file, document } = this.layerOf(path);
@@ -110,7 +110,10 @@ function readDocument(file: string, text: string): TopologyDocument {
   }
 }
 
-/** Merges mappings key by key. Lists and scalars replace the base's value, and an explicit `null` removes it. */
+/**
+ * Merges a file's values into those of its base file, key by key. Lists and scalars replace the base's value, and an
+ * explicit `null` removes the key.
+ */
 function merge(base: Values, override: Values, layer: Layer, path: readonly string[]): Values {
   const merged = new Map(Object.entries(base));
   // Alternatives such as `auth.secret` and `auth.generated` exclude each other, so the later choice wins.

@@ -22,11 +22,11 @@ interface Level {
 const SPACES = ['no spaces', '1 space'];
 
 /**
- * Finds the first error in indentation, colons, quotes or brackets, by reading the text line by line. It runs only on
- * text that the YAML parser has rejected. The parser notices most of these errors several lines later, and describes
- * them in terms of its grammar.
- * @param isKnown whether a path is a valid key. It is used to suggest the right indentation.
- * @returns undefined if it finds no error, in which case the parser's message is used
+ * Finds the first error in indentation, colons, quotes or brackets, in text that the YAML parser has rejected. This
+ * line-by-line scan gives better messages than the parser, which notices most such errors several lines too late, and
+ * describes them in terms of its grammar.
+ * @param isKnown returns whether a path is a valid key, so that the error can suggest the right indentation
+ * @returns undefined if no error is found, in which case the parser's message is used
  */
 export function findLayoutError(
   text: string,
@@ -109,7 +109,7 @@ function place(
   return layoutError(first.line, first.indent, message);
 }
 
-/** Returns the error for an entry whose indentation is between those of two blocks. */
+/** Returns the error for an entry that is indented more than its outer block, but less than the inner block. */
 function between(
   { line, indent, name, isItem }: Entry,
   outer: Level,

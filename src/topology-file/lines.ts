@@ -15,7 +15,7 @@ export interface Entry {
   readonly isItem: boolean;
   /** The key, or `-` for a list item. */
   readonly name: string;
-  /** The rest of the line after any anchor or tag. It is empty if only a comment follows. */
+  /** The text after the key or `-`, without any leading anchor or tag. Empty if only a comment follows. */
   readonly value: string;
   /** The column at which the value starts. */
   readonly valueAt: number;

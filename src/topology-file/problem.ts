@@ -31,7 +31,6 @@ export class TopologyFileError extends Error {
   }
 }
 
-/** Sorts problems by file, position and message. */
 export function sortProblems(problems: readonly Problem[]): Problem[] {
   return [...problems].sort(
     (a, b) => compare(a.file, b.file) || line(a) - line(b) || column(a) - column(b) || compare(a.message, b.message),

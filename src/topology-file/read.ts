@@ -2,14 +2,12 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, readSync, statSync } from 'node:fs';
 
 /**
- * The maximum size of a topology file. A file with every key takes about 3 kB, so a file above this limit is not a
- * topology file, or is malicious.
+ * The maximum size of a topology file. A file that sets every key takes about 3 kB, so a file above this limit is
+ * either something else or malicious.
  */
 const MAX_BYTES = 64 * 1024;
 
-/**
- * The maximum size of the Helm values file that `convert` reads. With all defaults and comments, one is about 110 kB.
- */
+/** The maximum size of the Helm values file that `convert` reads. A chart's full default values take about 110 kB. */
 export const MAX_FOREIGN_BYTES = 512 * 1024;
 
 /** The file name that stands for standard input. */
@@ -51,8 +49,8 @@ function readBytes(path: string): Buffer {
 }
 
 /**
- * A cache of the bytes read from standard input. A command may need the input twice: first to try it as manifests, and
- * then as a topology file.
+ * A cache of the bytes read from standard input. A command may parse the input twice: first as manifests, and then as a
+ * topology file.
  */
 const standardInput = { chunks: [] as Buffer[], size: 0, hasEnded: false };
 
