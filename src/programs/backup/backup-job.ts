@@ -44,8 +44,8 @@ export async function runBackup(source: DumpSource, root: Store, options: Backup
 }
 
 /**
- * Deletes old backups, and returns a warning if that fails. A failure does not fail the backup, because an object lock
- * or an access key without delete permission may be deliberate.
+ * Deletes old backups, and returns a warning if that fails. The backup still succeeds then, because deletion may be
+ * blocked on purpose, by an object lock or by the access key's permissions.
  */
 async function applyRetention(
   root: Store,

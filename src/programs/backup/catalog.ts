@@ -11,22 +11,22 @@ import { type Store, textOf } from './store.js';
 const MAX_JSON_BYTES = 64 * 1024;
 
 /**
- * Matches the name of a backup folder: `<namespace>_<incarnation ID>`. The name includes the namespace, because a copy
- * of the topology's volumes in another namespace has the same ID.
+ * Matches the name of a backup folder: `<namespace>_<incarnation ID>`. The incarnation ID changes when a topology is
+ * recreated. The namespace is needed too, because a clone of the volumes in another namespace has the same ID.
  */
 const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
 
 /**
- * Identifies the topology that owns a backup folder, by its namespace and incarnation ID. A recreated topology has a
- * new ID.
+ * Identifies the topology that owns a backup folder, by its namespace and incarnation ID (an ID that changes when the
+ * topology is recreated).
  */
 export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
 
 export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`;
 
 /**
- * Reads the backups of every incarnation of a topology. Each time a topology is recreated, it is a new incarnation with
- * its own folder.
+ * Reads all backups of a topology, grouped by incarnation. A new incarnation, with its own folder, starts each time the
+ * topology is recreated.
  * @param root the bucket folder for all topologies with this name
  */
 export async function readIncarnations(root: Store): Promise<IncarnationBackups[]> {

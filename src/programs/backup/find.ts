@@ -35,7 +35,6 @@ export interface ArchiveRange {
 export interface Restorable {
   /** The name of the backup, or the file name of an RDB file that this program did not create. */
   readonly name: string;
-  /** The folder that holds the dump. */
   readonly store: Store;
   readonly file: string;
   /** The backup's manifest. Undefined for an RDB file that this program did not create. */
@@ -48,9 +47,7 @@ export interface Restorable {
 export interface FindOptions {
   /** The namespace of the topology that is being restored. */
   readonly namespace: string;
-  /**
-   * The folder to which the restored topology writes its own backups. Undefined if this pod cannot read that folder.
-   */
+  /** The folder to which the restored topology writes its own backups. Undefined if this pod has no access to it. */
   readonly ownRoot?: Store;
 }
 
@@ -71,7 +68,7 @@ export async function findBackup(root: Store, selector: RestoreSelector, options
   return restorable;
 }
 
-/** Finds the dump and the archived writes that `selector` asks for, among the backups in one incarnation's folder. */
+/** Finds the dump and the archived writes that `selector` asks for, in a single backup folder. */
 export async function findInIncarnation(root: Store, incarnation: IncarnationBackups, selector: RestoreSelector) {
   const store = root.within(incarnation.folder);
   const archive = archiveIn(store);
@@ -122,8 +119,8 @@ function notCovered(time: string, parts: readonly Segment[], backups: readonly B
 }
 
 /**
- * Throws if the topology has a newer backup of its own than the selected one. Otherwise a `restore` key that was left
- * in the topology file would bring back old data after a second disaster.
+ * Throws if the topology being restored has itself taken a backup that is newer than the selected backup. Without this
+ * check, a `restore` key that was left in the topology file would bring back old data after a second disaster.
  */
 async function refuseStaleRestore(
   selector: RestoreSelector,

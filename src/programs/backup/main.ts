@@ -22,7 +22,7 @@ import { testLatest, testRestore } from './restore-test.js';
 import { readRetention, readSelector, readSource, readStore } from './settings.js';
 import { activeIncarnation } from './source.js';
 
-/** Kubernetes copies this file into the pod's status, where `status` reads it. */
+/** Kubernetes copies this file into the pod's status, where `cdkrs status` reads it. */
 const TERMINATION_LOG = '/dev/termination-log';
 /**
  * The maximum number of characters of a message in the termination log. Kubernetes truncates that log at 4096 bytes, or

@@ -1,8 +1,8 @@
 import type { BackupManifest, RestoreTestResult } from '../../contract/backups/catalog.js';
 
 /**
- * The highest sequence number of a backup. Numbers stop growing here, so that a forged manifest with a huge number
- * cannot make the next manifest invalid.
+ * The highest sequence number of a backup. Later backups reuse this number. Without the cap, a forged manifest with a
+ * huge number could push the next backup's number out of the valid range.
  */
 export const MAX_SEQUENCE = 2 ** 48;
 

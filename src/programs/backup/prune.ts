@@ -38,8 +38,8 @@ export async function prune(root: Store, taken: BackupManifest, policy: Retentio
 }
 
 /**
- * Returns the names of old uploads that never got a manifest. Their age is measured against the two newest backups, so
- * that one wrong clock cannot make an upload look old.
+ * Returns the names of old uploads that never got a manifest. An upload must be old compared with both of the two
+ * newest backups, so that one wrong clock cannot make an upload look old.
  */
 function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
   if (backups.length < 2) return [];
@@ -50,9 +50,9 @@ function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[
 }
 
 /**
- * Deletes the archive's daily folders that are no longer needed, and returns their names. It keeps the newest folder,
- * all days since the oldest backup in `recent`, and the days around each collapse (a sudden drop in the amount of
- * data).
+ * Deletes the archive's daily folders that are no longer needed, and returns their names. It keeps the newest day,
+ * every day since the oldest backup in `recent`, and the days around each sudden drop in the amount of data
+ * (`collapses`).
  */
 async function pruneArchive(archive: Store, { recent, collapses }: RetentionPlan): Promise<string[]> {
   const firstDayOf = ({ time }: Backup) => new Date(Date.parse(time) - SEGMENT_MARGIN_MS).toISOString().slice(0, 10);

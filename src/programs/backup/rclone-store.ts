@@ -16,8 +16,8 @@ const START_TIMEOUT_MS = 30_000;
 const START_POLL_MS = 100;
 
 /**
- * A folder on any remote that rclone supports. It is reached through the rclone sidecar (`rclone rcd`), which holds the
- * credentials, encrypts if it is configured to, and retries failed requests.
+ * A folder on any remote that rclone supports. All requests go through the rclone sidecar (`rclone rcd`), which holds
+ * the credentials, handles any encryption, and retries failed requests.
  */
 export class RcloneStore implements Store {
   /**
@@ -33,7 +33,6 @@ export class RcloneStore implements Store {
     return new RcloneStore(this.socket, `${this.folder}/${name}`);
   }
 
-  /** Waits until the sidecar has started. */
   async ready(): Promise<void> {
     await retry(() => this.call('rc/noop', {}), { delayMs: START_POLL_MS, timeoutMs: START_TIMEOUT_MS });
   }
@@ -116,8 +115,8 @@ async function* multipart(name: string, content: Content, boundary: string): Asy
 }
 
 /**
- * Extracts the message from an error response of rclone. Its API returns errors as JSON, and its file server as plain
- * text.
+ * Extracts the message from an error response of rclone. The response is JSON from rclone's API, or plain text from its
+ * file server.
  */
 function errorIn(text: string): string {
   try {

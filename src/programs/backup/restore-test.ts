@@ -13,7 +13,8 @@ export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number
  * Tests a restore of the newest backup of `owner` and of all writes archived after it. Stores the result next to the
  * backup.
  * @param root the bucket folder for all topologies with this name
- * @throws Error if the test failed. Nothing is recorded if the cause is not the backup, for example a bucket outage.
+ * @throws Error if the test failed. No result is stored if the failure has another cause than the backup, such as a
+ * bucket outage.
  */
 export async function testLatest(root: Store, owner: FolderOwner, load: TestLoader): Promise<BackupEvent> {
   const backup = await findInIncarnation(root, await readIncarnation(root, owner), {});

@@ -18,10 +18,7 @@ const PERIODS = {
 
 export interface RetentionPlan {
   readonly remove: readonly Backup[];
-  /**
-   * The most recent backups, which the policy's `last` keeps. Archived writes are kept back to the oldest of these
-   * backups.
-   */
+  /** The newest `policy.last` backups. All archived writes since the oldest of these backups are kept. */
   readonly recent: readonly Backup[];
   readonly collapses: readonly Collapse[];
 }

@@ -7,7 +7,6 @@ import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js
 import { RcloneStore } from './rclone-store.js';
 import { SentinelSource } from './source.js';
 
-/** Returns the bucket folder that an environment variable names. */
 export function readStore(read: EnvironmentReader, variable = 'FOLDER'): RcloneStore {
   return new RcloneStore(read.path('RCLONE_SOCKET'), read.text(variable));
 }

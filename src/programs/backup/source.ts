@@ -15,7 +15,6 @@ const REPLY_TIMEOUT_MS = 2000;
 const MAX_LAG_MS = 2000;
 const MAX_STATUS_BYTES = 64 * 1024;
 
-/** The topology that is backed up. */
 export interface BackupSource {
   /**
    * Returns the topology's incarnation ID, which changes when the topology is recreated.
@@ -32,7 +31,7 @@ export interface SentinelSourceOptions {
   readonly sentinels: readonly Address[];
   readonly agentPort: number;
   /**
-   * The address of server 0. It is used instead of the master while the topology is the standby of another site.
+   * The address of server 0. It takes the place of the master while the topology is the standby of another site.
    * @default - the topology is never a standby
    */
   readonly standbyHead?: Address;
@@ -40,13 +39,12 @@ export interface SentinelSourceOptions {
   login(): Pick<Endpoint, 'user' | 'password' | 'tls'>;
 }
 
-/** Finds the servers of a topology through its Sentinels. */
 export class SentinelSource implements BackupSource {
   constructor(private readonly options: SentinelSourceOptions) {}
 
   /**
-   * Returns the topology's incarnation ID. It asks the master's agent, because the replicas' agents adopt a new ID
-   * slightly later.
+   * Returns the topology's incarnation ID. The ID is read from the master's agent, because the replicas' agents adopt a
+   * new ID slightly later.
    */
   async incarnation(): Promise<string> {
     const { host } = await this.master();
@@ -93,8 +91,8 @@ export class SentinelSource implements BackupSource {
 }
 
 /**
- * Returns the topology's incarnation ID, which changes when the topology is recreated. It uses the first of `agents`
- * that reports an ID.
+ * Returns the topology's incarnation ID, which changes when the topology is recreated. All `agents` are asked, and the
+ * first valid reply is used.
  */
 export function activeIncarnation(agents: readonly Address[]): Promise<string> {
   return Promise.any(agents.map(incarnationAt)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));

@@ -1,4 +1,3 @@
-/** A file in a bucket. */
 export interface StoredFile {
   readonly name: string;
   /** The size in bytes, or -1 if the remote does not report sizes. */
@@ -7,7 +6,6 @@ export interface StoredFile {
 
 /** A folder in a bucket or on a volume. Every method throws an error with the remote's message if it fails. */
 export interface Store {
-  /** Returns a subfolder. */
   within(name: string): Store;
   /** Returns the files in the folder. A folder that does not exist is empty. */
   list(): Promise<StoredFile[]>;

@@ -15,7 +15,6 @@ export interface Dump {
   close(): void;
 }
 
-/** Provides dumps from a replica of the topology. */
 export interface DumpSource {
   /**
    * Returns the topology's incarnation ID, which changes when the topology is recreated.
@@ -29,7 +28,7 @@ export interface TakeBackupOptions {
   readonly topology: string;
   readonly namespace: string;
   /**
-   * Whether the backup is taken as a starting point for archived writes, and not by the backup Job.
+   * True if the archiver takes this backup as a base for point-in-time recovery. False if the backup Job takes it.
    * @default false
    */
   readonly forArchive?: boolean;

@@ -17,8 +17,8 @@ import { WindowKeeper } from './window.js';
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
 /**
- * How often the archiver checks whether it must take a dump. The first check also waits this long, because replicas can
- * be 2 s apart, and an earlier dump could be older than the first archived write.
+ * How often the archiver checks whether it must take a dump. It also waits this long before the first check. Replicas
+ * can be 2 s apart, so a dump that is taken sooner could be older than the first archived write.
  */
 const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;
@@ -41,8 +41,8 @@ export interface ArchiverOptions {
 }
 
 /**
- * Uploads a topology's writes to the bucket every few seconds, for point-in-time recovery. It keeps no state of its
- * own: after a restart, it resumes after the last uploaded write.
+ * Uploads a topology's writes to the bucket every few seconds, for point-in-time recovery. After a restart, the
+ * archiver reads its position from the bucket and resumes after the last uploaded write.
  */
 export class Archiver {
   private readonly store: Store;
@@ -79,7 +79,7 @@ export class Archiver {
     return this.dumpProblem ?? 'The archive is waiting for a backup to start its recovery window.';
   }
 
-  /** Records writes until `stop()` is called or the topology is recreated, which gives it a new incarnation ID. */
+  /** Records writes until `stop()` is called, or until the topology is recreated. */
   async run(): Promise<void> {
     void this.keepWindow();
     const backoff = new Backoff(FIRST_RETRY_MS, MAX_RETRY_MS);

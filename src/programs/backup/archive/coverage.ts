@@ -19,9 +19,9 @@ const isIn = (segment: Segment) => (base: BaseDump) =>
 export const timeText = (second: number): string => new Date(second * 1000).toISOString().replace('.000', '');
 
 /**
- * Groups the archive's segments into chains, which are runs without gaps. The newest chain comes first, and each chain
- * starts with its oldest segment. Chains are built backwards, because a segment has one predecessor but may have two
- * successors after a split brain.
+ * Groups the archive's segments (files) into chains, which are runs without gaps. The newest chain comes first, and
+ * each chain starts with its oldest segment. Chains are built backwards, because a split brain can give a segment two
+ * successors, but never two predecessors.
  */
 function chainsOf(segments: readonly Segment[]): Segment[][] {
   const newestFirst = segments.toSorted((one, other) => other.begin - one.begin || other.to - one.to);
@@ -59,8 +59,8 @@ export function windowStart(
 }
 
 /**
- * Returns the earliest restorable time in a gapless run of segments, in seconds since 1970. That is the end of the
- * first segment during which a dump was taken, because the dump's exact time within the segment is not known.
+ * Returns the earliest restorable time in a gapless run of segments, in seconds since 1970. The result is the end of
+ * the first segment during which a dump was taken, because the dump's exact time is not known.
  */
 function firstSecond(chain: readonly Segment[], bases: readonly BaseDump[]): number | undefined {
   return chain.find((segment) => bases.some(isIn(segment)))?.end;
@@ -78,8 +78,8 @@ export function windowsOf(segments: readonly Segment[], bases: readonly BaseDump
 }
 
 /**
- * Lists the archived `FLUSHALL` and `FLUSHDB` commands that a restore can undo, oldest first. That needs an earlier
- * dump, and no gap in the archive between the dump and the flush.
+ * Lists the archived `FLUSHALL` and `FLUSHDB` commands that a restore can undo, oldest first. A flush can be undone if
+ * there is an earlier dump, and the archive has no gap between that dump and the flush.
  */
 export function flushesOf(segments: readonly Segment[], bases: readonly BaseDump[]): Flush[] {
   const flushes: Flush[] = [];
@@ -94,7 +94,7 @@ export function flushesOf(segments: readonly Segment[], bases: readonly BaseDump
 }
 
 /**
- * Chooses the dump and the segments for a restore up to the end of `second`, which counts from 1970.
+ * Chooses the dump and the segments for a restore up to and including `second`, a Unix time.
  * @returns undefined if no recovery window covers that second
  */
 export function planFor<B extends BaseDump>(second: number, segments: readonly Segment[], bases: readonly B[]) {
@@ -108,7 +108,7 @@ export function planFor<B extends BaseDump>(second: number, segments: readonly S
 
 /**
  * Chooses the dump and the segments for a restore that stops just before the first `FLUSHALL` or `FLUSHDB` in `second`,
- * which counts from 1970.
+ * a Unix time.
  * @returns undefined if that is not possible
  */
 export function planBeforeFlush<B extends BaseDump>(second: number, segments: readonly Segment[], bases: readonly B[]) {
@@ -121,9 +121,9 @@ export function planBeforeFlush<B extends BaseDump>(second: number, segments: re
 }
 
 /**
- * Chooses the dump and the segments for a restore of the latest data. This is normally the newest dump. But a dump from
- * just before a failover may match no segment, because the archive continued under another replication ID. An older
- * dump plus the archive then has more recent data.
+ * Chooses the dump and the segments for a restore of the latest data. The restore normally starts from the newest dump.
+ * If that dump was taken just before a failover, the archive may have no writes that continue from it. An older dump is
+ * then chosen, if that dump plus the archived writes gives more recent data.
  */
 export function planLatest(
   newest: BackupManifest,
@@ -143,8 +143,8 @@ export function planLatest(
 }
 
 /**
- * Plans a restore to the end of `chain`, a gapless run of segments. It starts from the latest dump in that run, so that
- * as little as possible is replayed.
+ * Plans a restore to the end of `chain`, a gapless run of segments. The plan starts from the latest dump that was taken
+ * during that run, so that as little as possible is replayed.
  */
 function planUpTo<B extends BaseDump>(chain: readonly Segment[], bases: readonly B[]): RestorePlan<B> | undefined {
   for (let index = chain.length - 1; index >= 0; index--) {
@@ -155,8 +155,8 @@ function planUpTo<B extends BaseDump>(chain: readonly Segment[], bases: readonly
 }
 
 /**
- * Returns a message for each hole in the archive: a segment that was uploaded but no longer exists.
- * @param since a time in seconds since 1970. Only holes that end after it are reported.
+ * Returns a message for each segment (file) of the archive that was uploaded but no longer exists.
+ * @param since a time in seconds since 1970. Segments that ended at or before this time are not reported.
  */
 export function missingIn(segments: readonly Segment[], since?: number): string[] {
   const ends = new Set(segments.map(({ to }) => to));

@@ -8,7 +8,7 @@ import type { Segment } from './segments.js';
  * which cost money.
  */
 const SEGMENT_MS = 5000;
-/** How long a segment stays open if it holds no writes, but only the servers' own messages, such as `PING`. */
+/** How long a segment (a file of the archive) stays open if it holds no writes, only messages such as `PING`. */
 const IDLE_SEGMENT_MS = 60_000;
 const MAX_SEGMENT_BYTES = 8 * 1024 * 1024;
 const SEGMENT_POLL_MS = 250;
@@ -21,7 +21,10 @@ export class Recorder {
   /** The position in the replication stream at which the last finished segment ends. */
   position: ReplicationPosition;
   private segment: OpenSegment;
-  /** The command or transaction that has not arrived completely. Segments never split one. */
+  /**
+   * The command or transaction that has not arrived completely. It is held back so that it is never split across two
+   * segments.
+   */
   private pending: Buffer[] = [];
   private pendingFlush?: Segment['flush'];
   private isInTransaction = false;
@@ -36,7 +39,7 @@ export class Recorder {
     this.segment = this.newSegment();
   }
 
-  /** Records until the replication link closes or fails. Every complete command has then been passed to `onSegment`. */
+  /** Records until the replication link closes or fails, and then passes the last segment to `onSegment`. */
   async run(): Promise<void> {
     const timer = setInterval(() => this.poll(), SEGMENT_POLL_MS);
     const framer = new CommandFramer();

@@ -22,7 +22,6 @@ export interface Segment {
 const NAME =
   /^(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z_(\d{1,9})s_(\d{1,15})-(\d{1,15})_([0-9a-f]{40})(_first)?(?:_(FLUSHALL|FLUSHDB))?\.aof\.gz$/;
 
-/** An rclone filter that matches the names of segments. */
 export const SEGMENT_PATTERN = '*Z_*s_*-*_*.aof.gz';
 
 export function nameOf({ begin, end, from, to, replicationId, isFirst, flush }: Segment): string {

@@ -47,7 +47,6 @@ export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>
   await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);
 }
 
-/** Asks the archiver in the same container for its status. */
 export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {
   const request = httpRequest({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS });
   return JSON.parse(await textOf(await sendRequest(request)));

@@ -4,7 +4,6 @@ import { queryInfo } from '../../replication/query.js';
 import type { ReplicationPosition } from '../../replication/source-link.js';
 import type { BackupSource } from '../source.js';
 
-/** The replica to record from, and the position to start at. */
 export interface StartPoint {
   readonly endpoint: Endpoint;
   readonly position: ReplicationPosition;
@@ -14,8 +13,8 @@ export interface StartPoint {
 
 /**
  * Chooses the replica and the position from which to record writes. It prefers a replica whose backlog still covers
- * `previous`, and otherwise starts at any replica's current offset. It reads the backlog's range from `INFO`, so it
- * never triggers a full sync, which would make the replica fork.
+ * `previous`, and otherwise starts at any replica's current offset. The backlog's range is checked with `INFO` first,
+ * because requesting a position outside it would make the replica fork for a full sync.
  * @throws Error if no replica can be used at the moment
  */
 export async function findStartPoint(

@@ -12,9 +12,7 @@ const EMPTY_POLL_MS = 50;
 
 /** Uploads segments one at a time and in order, so that the archive never has a hole. */
 export class UploadQueue {
-  /** The last segment that was uploaded. */
   uploaded?: Segment;
-  /** Why the current upload is failing. */
   problem?: string;
   private readonly queue: { readonly segment: Segment; readonly content: Buffer }[] = [];
   private bytes = 0;

@@ -13,8 +13,8 @@ import type { Segment } from './segments.js';
 const MIN_DUMP_INTERVAL_MS = 10 * 60_000;
 
 /**
- * Tracks the earliest time to which a point-in-time recovery is possible since the last gap in the archive. Archived
- * writes can only be replayed on top of a dump, so this class takes a dump if there is none.
+ * Tracks the earliest time to which a point-in-time recovery is possible. Only the writes since the archive's last gap
+ * count. They must be replayed on top of a dump, so this class takes a dump if there has been none since the gap.
  */
 export class WindowKeeper {
   /**

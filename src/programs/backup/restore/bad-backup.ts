@@ -2,7 +2,7 @@ import { Untranslatable } from '../../replication/engine.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
 import { InvalidCopy } from '../../replication/verify-copy.js';
 
-/** The backup cannot be restored into this target, and retrying does not help. */
+/** Thrown if the backup cannot be restored into this target. Retrying does not help. */
 export class BadBackup extends Error {}
 
 /**

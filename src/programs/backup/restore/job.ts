@@ -17,9 +17,9 @@ export interface RestoreSettings {
 }
 
 export interface RestoreJobOptions extends RestoreSettings {
-  /** The user's request as one line. It must be the same whenever the same Job runs again. */
+  /** The user's request as one line. It identifies the restore, so it must not change when the Job runs again. */
   readonly request: string;
-  /** Finds the requested backup in the bucket. It is not called if the topology already accepts writes. */
+  /** Finds the requested backup in the bucket. Not called if the topology already accepts writes. */
   find(): Promise<Loadable>;
   onWait(reason: string): void;
   /**
@@ -40,13 +40,12 @@ const CONNECT_TIMEOUT_MS = 30_000;
 const STATUS_POLL_MS = 250;
 const SOURCE_PREFIX = 'restore: ';
 
-/** The state of the topology rules out this restore. */
+/** Thrown if the topology's current state does not allow this restore. */
 class RestoreRefused extends Error {}
 
 /**
  * Loads a backup into a topology that is waiting for its data, and then promotes the topology so that it accepts
- * writes. It waits without a timeout for the topology to start. It never changes a topology that already accepts
- * writes.
+ * writes. Waits indefinitely for the topology to start. A topology that already accepts writes is never changed.
  * @throws Error - if the topology does not hold the requested backup at the end
  */
 export async function runRestoreJob(options: RestoreJobOptions): Promise<RestoreResult> {
@@ -142,8 +141,8 @@ class RestoreJob {
   }
 
   /**
-   * Stores the failure at the agents, so that `cdkrs status` shows it. Does nothing if that would overwrite the status
-   * of a verified copy, or of another load that has taken over.
+   * Reports the failure to the agents, so that `cdkrs status` shows it. Does nothing if the agents already record a
+   * completed load, or if another restore or migration has taken over.
    */
   private async recordFailure(topology: ReceivingTopology, { message }: Error): Promise<void> {
     try {

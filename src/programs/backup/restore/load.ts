@@ -28,7 +28,7 @@ export interface LoadableLog {
   readonly until: number;
 }
 
-/** The parts of a `Restorable` that loading needs. Loading only reads from the bucket. */
+/** A read-only view of a backup in the bucket, with the fields that are needed to load it into a server. */
 export interface Loadable {
   readonly name: string;
   readonly store: Folder;
@@ -40,7 +40,7 @@ export interface Loadable {
 export interface LoadOptions extends VerifyCopyOptions {
   /** The server that loads the backup, followed by its replicas. */
   readonly servers: readonly Endpoint[];
-  /** Makes the first server a replica of this program. It is only called after the preflight checks have passed. */
+  /** Makes the first server a replica of this program. Not called until the preflight checks have passed. */
   connect(): Promise<ReplicaLink>;
   /** Whether the archived writes may include `FUNCTION LOAD` and `FUNCTION RESTORE`. */
   readonly allowFunctions: boolean;
@@ -102,9 +102,9 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
 }
 
 /**
- * Prepares a backup's dump for the target server. A dump with a manifest was written by an engine, so it normally
- * passes through unparsed, and the target checks its CRC. It is parsed first if it has no manifest or if the target
- * lacks one of its modules, because the target would exit on data that it cannot load.
+ * Prepares a backup's dump for the target server. A dump with a manifest normally passes through unparsed, and the
+ * target checks its CRC. The dump is parsed and checked here if it has no manifest, or if it lists a module that the
+ * target lacks. The reason is that a server exits on data that it cannot load.
  */
 function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
@@ -122,9 +122,9 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
 }
 
 /**
- * Throws if the server has loaded a different number of keys than the backup has. The counts must match exactly,
- * because a replica also loads expired keys. An untranslated dump without a manifest is not checked, because engines
- * skip the empty keys of some old dumps.
+ * Throws unless the server has loaded exactly as many keys as the backup has. Expired keys make no difference, because
+ * a replica loads them too. The check is skipped for a dump that has no manifest and was not converted to another RDB
+ * version: old dumps can contain empty keys, which engines do not load.
  */
 function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: number): void {
   const counted = manifest || dump.isTranslated ? dump.keys() : undefined;

@@ -25,8 +25,8 @@ const SKIPPED_COMMANDS = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']
 const CONTROL_COMMANDS = new Set(['SELECT', 'MULTI', 'EXEC']);
 
 /**
- * Reads the archived writes from the dump's offset up to the requested time. It only passes on commands that write
- * data, because the bucket is not trusted and a replication link has all permissions.
+ * Reads the archived writes from the dump's offset up to the requested time. Commands that do not write data are never
+ * passed on: the bucket is not trusted, and a server executes any command that arrives on its replication link.
  */
 export class Replay {
   /** False while the bytes that were returned so far end inside a command. */
@@ -112,7 +112,6 @@ export class Replay {
     if (second > this.log.until) this.isPastEnd = true;
   }
 
-  /** Returns whether to send a command. */
   private admit(frame: Frame, segment: Segment): boolean {
     const { name } = frame;
     const { known, writes } = this.options.commands;

@@ -9,16 +9,17 @@ import { type Loadable, type LoadResult, loadBackup } from './load.js';
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
 /**
- * The `repl-timeout` of the disposable server. It is too long for a slow bucket to break the replication link, so a
- * closed link means that the server has exited.
+ * The `repl-timeout` of the disposable server. The value is so high that a slow download never causes a timeout. A
+ * closed replication link therefore means that the server has exited.
  */
 const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
 
 /**
  * Restores a backup into a disposable server on this host, in the same way as into a topology. This replaces the
- * server's data. Functions are accepted by default, because the server has no credentials and no clients.
+ * server's data. Archived commands that load Redis functions are allowed by default, because this server has no
+ * credentials and no clients.
  * @throws BadBackup - if the backup cannot be restored
- * @throws Error - if the test itself failed, which says nothing about the backup
+ * @throws Error - if the test failed for a reason other than the backup
  */
 export async function loadIntoScratchServer(
   backup: Loadable,

@@ -2,16 +2,16 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { query } from '../../replication/query.js';
 
 /**
- * The longest time that server 0 waits for all its replicas before it forks. Replicas reconnect once a second, so
- * server 0 only waits this long if a replica is down.
+ * The longest time that server 0 waits for all its replicas to request a full sync before it forks. Replicas reconnect
+ * once a second, so the full time passes only if a replica is down.
  */
 const MAX_DELAY_SECONDS = 5;
 
 /**
- * Runs `load` while server 0 delays full syncs, so that one fork serves all its replicas. A topology normally has no
- * `repl-diskless-sync-delay`, so the second replica would wait until the first has received the whole dump.
+ * Runs `load` while server 0 delays full syncs, so that one fork serves all its replicas. Without the delay
+ * (`repl-diskless-sync-delay`), the second replica would wait until the first has received the whole dump.
  * @param servers server 0, followed by its replicas
- * @throws Error - if the delay cannot be removed afterwards, because a master must start a full sync at once
+ * @throws Error - if the delay cannot be removed afterwards. It must not stay set once server 0 is the master.
  */
 export async function withSharedFork<T>(servers: readonly Endpoint[], load: () => Promise<T>): Promise<T> {
   const [head, ...replicas] = servers;
