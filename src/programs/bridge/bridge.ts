@@ -36,12 +36,12 @@ const SITE_POLL_MS = 500;
  */
 const REQUEST_POLL_MS = 10;
 /**
- * The timeout for the status of the other site. Its bridge takes a second to reply if one of that site's pods is down.
+ * The timeout for a status request to the other site's bridge. A reply takes a second if a pod of that site is down.
  */
 const PEER_TIMEOUT_MS = 3000;
 /**
- * How long a user's command may go without progress before it fails. This keeps it from taking effect long after the
- * user has given up.
+ * How long a user's command may go without progress before it fails. The timeout keeps a command from taking effect
+ * long after the user has given up.
  */
 const REQUEST_TIMEOUT_MS = 15_000;
 const SAVE_SYNCED_AT_INTERVAL_MS = 10_000;
@@ -89,7 +89,6 @@ export class Bridge {
     return { version: SITE_STATUS_VERSION, ...this.summary, site, peer, lagSeconds };
   }
 
-  /** Runs until `stop()` is called. */
   async run(): Promise<void> {
     await Promise.all([
       this.repeat('step', () => this.step()),

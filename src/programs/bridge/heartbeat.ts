@@ -1,13 +1,14 @@
-// The bridge of the active site writes a heartbeat (a timestamp) into the data every second. Replication IDs do not
-// survive a restart, so only the heartbeats distinguish a site that has restarted from one that was restored from old
-// files.
+// The bridge of the active site writes a heartbeat (a timestamp) into the data every second. Heartbeats show whether a
+// site has merely restarted, or was restored from old files. Replication IDs cannot show that, because they change in
+// both cases.
 import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, lastSecond, type SiteHeartbeat } from '../../contract/site.js';
 import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
 /**
- * For how many replication IDs the last heartbeat is kept. Each failover or restart of the master creates a new ID. A
- * standby that has missed more IDs than this waits for a user to decide.
+ * The number of replication IDs whose last heartbeat (a timestamp in the data) is kept. Each failover or restart of the
+ * master creates a new ID. If a disconnected standby misses more IDs than this, a user must decide whether it may
+ * replicate again.
  */
 const MAX_STREAMS = 16;
 const STREAM_ID_LENGTH = 8;
@@ -18,8 +19,9 @@ export async function readHeartbeats(server: PolledConnection): Promise<SiteHear
 }
 
 /**
- * Adds the current time to the heartbeats in the master's data. All commands use one connection. Otherwise, if the
- * master restarted in between with older data, it could be given the heartbeats of the data that it has lost.
+ * Writes the current time into the master's data as a heartbeat, and keeps the earlier heartbeats. They are read and
+ * written over one connection, so that a master that restarts in between with older data is not given the newer
+ * heartbeats.
  */
 export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   const stream = infoIn(await master.ask('INFO', 'replication'))

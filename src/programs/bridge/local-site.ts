@@ -25,13 +25,12 @@ export interface ObservedSite extends SiteReplies {
   readonly status: SiteStatus;
 }
 
-/** The agents and servers of the bridge's own site. */
 export class LocalSite {
   readonly topology: ReceivingTopology;
   private readonly connections: readonly PolledConnection[];
   /**
-   * Separate connections for writing heartbeats. A master that has paused its writes blocks such a connection, and that
-   * must not delay the polling.
+   * Separate connections for writing heartbeats. A heartbeat blocks its connection while the master has paused writes,
+   * and status polls must not wait behind it.
    */
   private readonly heartbeatConnections: readonly PolledConnection[];
   private master = -1;
@@ -86,8 +85,8 @@ export class LocalSite {
   }
 
   /**
-   * Stores the site's new role and term at one agent, from which the other agents copy them. The agent refuses if the
-   * site has changed since it was observed.
+   * Sends the site's new role and term (promotion counter) to one agent. The other agents copy both from there. The
+   * agent refuses if the site has changed since it was observed.
    */
   async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
     const { version, role } = status.record;
@@ -131,8 +130,8 @@ function masterIn(infos: SiteReplies['infos']): number {
 }
 
 /**
- * Orders two servers by how much data they have. It compares their replication offsets, and then their numbers of keys,
- * because a restart loses the offsets.
+ * Orders two servers by how much data they have. The replication offset decides first. The number of keys breaks a tie,
+ * because servers have no offset after a restart.
  */
 function compareData(one: Info | undefined, other: Info | undefined): number {
   const offset = (info?: Info) => positionOf(info)?.offset ?? -1;

@@ -9,8 +9,8 @@ import { retry } from '../runtime/retry.js';
 import type { LocalSite } from './local-site.js';
 
 /**
- * How long to wait after a failover for a replica that can serve a partial resync to reconnect to its master. After
- * that, the other site gets a full sync.
+ * How long to wait for this site's replicas to reconnect to their master after a failover, so that one of them can give
+ * the other site a partial resync. After this time, the other site gets a full sync.
  */
 const RESUME_TIMEOUT_MS = 5000;
 const RETRY_MS = 100;
@@ -18,7 +18,7 @@ const RETRY_MS = 100;
 /**
  * The server to which the other site's bridge connects. It reports this site's status, and forwards the replication
  * stream of one of this site's replicas. The master never sees the other site as a replica, so neither `WAIT` nor the
- * Sentinels count it.
+ * Sentinels count that site.
  */
 export class PeerServer {
   private feed?: { readonly server: FeedServer; readonly task: Task; readonly certificate: string };
@@ -47,8 +47,8 @@ export class PeerServer {
   }
 
   /**
-   * Accepts replication links from the other site. There is only one standby, so each new link closes the previous
-   * link, which a network fault may have left open.
+   * Accepts replication links from the other site. Each new link closes the previous link, which a network fault may
+   * have left open. That is safe because there is only one standby.
    */
   private async accept(server: FeedServer, { signal }: Task): Promise<void> {
     for (;;) {
@@ -81,10 +81,10 @@ export class PeerServer {
 }
 
 /**
- * Returns the ordinal of the replica that should serve the other site. It must be in sync, and is never a master. A
- * replica that can serve a partial resync from `requested` is preferred.
- * @param mayWait if true, and a replica may soon be able to serve the partial resync, the result is undefined instead
- *   of a replica that needs a full sync
+ * Returns the ordinal of the replica that should serve the other site. Only replicas that are connected to their master
+ * qualify. A replica that can serve a partial resync from `requested` is preferred.
+ * @param mayWait whether to return undefined, instead of settling for a full sync, if a replica may soon be able to
+ * serve the partial resync
  */
 export function chooseReplica(
   infos: readonly (Info | undefined)[],

@@ -16,7 +16,7 @@ export interface LagSample {
 export interface LagMemory {
   /** This site has every write that was accepted before this time, in ms since 1970. */
   readonly syncedAt?: number;
-  /** The observed positions of the other site that this site has not replicated up to yet, oldest first. */
+  /** The samples of the other site's replication position that this site has not reached yet, oldest first. */
   readonly pending: readonly LagSample[];
 }
 
@@ -28,7 +28,7 @@ export function withSample({ syncedAt, pending }: LagMemory, sample: LagSample):
   return { syncedAt, pending: [...kept, sample] };
 }
 
-/** Advances `syncedAt` to the time of the newest sample that this site's `position` includes. */
+/** Advances `syncedAt` to the time of the newest sample that this site has reached, now that it is at `position`. */
 export function withPosition(memory: LagMemory, position: SitePosition | undefined): LagMemory {
   const reached = memory.pending.findLastIndex((sample) => includesPosition(position, sample.position));
   if (reached < 0) return memory;

@@ -2,8 +2,8 @@ import { type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../co
 import { fenced, following, outranks, riskOfFollowing, type SiteChange } from './routine.js';
 
 /**
- * The next step of a user's command, such as `promote`. `save` stores a new role or term for the site, and
- * `decideRequest` is then called again.
+ * The next step of a user's command, such as `promote`. For `save`, the caller stores the site's new role and term
+ * (promotion counter), and then calls `decideRequest` again.
  */
 export type RequestStep =
   | { readonly do: 'finish' | 'wait' | 'refuse'; readonly text: string }
@@ -18,8 +18,8 @@ const BOTH_ACTIVE =
  * `demote` on the other, in any order.
  *
  * A term is a counter that orders promotions. `demote` makes a site read-only and raises its term. `promote` waits
- * until the other site is read-only and has the higher term, and then copies that term. The terms are then equal, so
- * `promote` cannot also succeed on the other site until this site has been demoted.
+ * until the other site is read-only and has the higher term, and then copies that term. With equal terms, a `promote`
+ * on the other site has to wait until this site is demoted.
  *
  * | request         | condition                                                      | result                         |
  * |-----------------|----------------------------------------------------------------|--------------------------------|

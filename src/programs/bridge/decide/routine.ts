@@ -6,7 +6,9 @@ import {
   type SiteStatus,
 } from '../../../contract/site.js';
 
-/** The new role and term to store for a site. The version number is added when the change is saved. */
+/**
+ * The new role and term (promotion counter) to store for a site. The version number is added when the change is saved.
+ */
 export type SiteChange = Omit<SiteRecord, 'version'>;
 
 /** The next action of a bridge when no user's command is running, and the state to report. */
@@ -18,9 +20,10 @@ export interface RoutineStep {
 }
 
 /**
- * How many seconds of writes the active site may have lost before the standby refuses to replicate from it. A failover
- * or a crash can lose the last 2 s (`appendfsync everysec`), and the heartbeats that measure the loss are up to 1.5 s
- * apart. Up to this limit, the standby discards the lost writes too.
+ * How many seconds of writes the active site may lack, compared with the standby. Up to this limit, the standby
+ * discards those writes too. Above it, the standby stops replicating and keeps its data. The value allows for the 2 s
+ * that a failover or crash can lose (`appendfsync everysec`), plus up to 1.5 s between the heartbeats that measure the
+ * loss.
  */
 const MAX_LOST_SECONDS = 5;
 
@@ -28,8 +31,8 @@ const HOW_TO_DECIDE =
   "To replace this site's data, run 'cdkrs follow'. To make this site the active one, run 'cdkrs promote --force'.";
 
 /**
- * Decides the bridge's next automatic action from the status of both sites. It never promotes a site. If the other site
- * has lost data, it waits for a user to decide.
+ * Decides the bridge's next automatic action from the status of both sites. The bridge never promotes a site by itself.
+ * If the other site has lost data, the bridge waits for a user to decide.
  *
  * | this site | the other site                                            | result                          |
  * |-----------|-----------------------------------------------------------|---------------------------------|
@@ -97,8 +100,9 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
 }
 
 /**
- * Returns a message if the other site may have lost data that this site has. It compares the heartbeats, which are
- * timestamps in the data of both sites. A loss of up to `MAX_LOST_SECONDS` is tolerated.
+ * Returns a message if the other site may have lost data that this site has. The loss is measured by comparing
+ * heartbeats, the timestamps that the active site writes into its data every second. A loss of up to `MAX_LOST_SECONDS`
+ * is tolerated.
  */
 function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefined {
   const ofPeer = new Map(peer.heartbeats);
@@ -110,8 +114,9 @@ function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefine
 }
 
 /**
- * Whether `site` takes precedence over `other` if both accept writes. The higher term wins. With equal terms the higher
- * ID wins, so both bridges choose the same site. Always false for sites that have never replicated from each other.
+ * Whether `site` takes precedence over `other` if both accept writes. The higher term (promotion counter) wins. With
+ * equal terms, the higher site ID wins, so both bridges choose the same site. Always false for sites that have never
+ * replicated from each other.
  */
 export function outranks(site: SiteStatus, other: SiteStatus): boolean {
   if (site.record.pair !== other.record.pair) return false;
