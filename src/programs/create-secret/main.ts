@@ -15,7 +15,7 @@ import { sendRequest } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { readEnvironment } from '../runtime/settings.js';
 
-/** The timeout for a Kubernetes API request. After this long, a retry is more likely to succeed than waiting. */
+/** The timeout for a Kubernetes API request. A request that takes longer has probably been lost. */
 const API_TIMEOUT_MS = 20_000;
 
 const log = createLogger<LogEvent & { readonly event: 'created' | 'exists' | 'failed' }>('create-secret');
@@ -72,7 +72,7 @@ function password(length: number): string {
   return randomBytes(length).toString('base64url').slice(0, length);
 }
 
-/** Returns only the `reason` of an API error, because its message may quote the request and so the password. */
+/** Returns only the `reason` of an API error, because the full message may quote the password from the request. */
 function reason(body: string): string {
   try {
     return String(JSON.parse(body).reason ?? 'no reason given');
