@@ -7,8 +7,8 @@ import { TLS_FILES } from '../agent/tls/certificate.js';
 export type CertificateFiles = Readonly<Record<keyof typeof TLS_FILES, string>>;
 
 /**
- * Returns a function that reads the pod's current certificate, which the agent has validated. The function returns the
- * same object until the certificate is renewed, and throws if the agent has not yet provided one.
+ * Returns a function that reads the pod's current certificate, as validated by the agent. The function returns the same
+ * object until the certificate is renewed. It throws if the agent has not provided a certificate yet.
  */
 export function certificateReader(runDir: string): () => CertificateFiles {
   let cached: { readonly folder: string; readonly files: CertificateFiles } | undefined;

@@ -6,8 +6,8 @@ import type { AddressMapper } from './addresses.js';
 const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
 
 /**
- * Replaces the port in an address that Sentinel reports with the gateway's port, for in-cluster clients of a `durable`
- * topology. It applies to every host, so that no server can be missed.
+ * Replaces the port in an address from Sentinel with the gateway's port. Used for in-cluster clients of a `durable`
+ * topology. The port is replaced for every host, so that no server can be missed.
  */
 export const toRelay: AddressMapper = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
 

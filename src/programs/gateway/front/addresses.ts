@@ -1,6 +1,5 @@
 import { type Address, formatAddress } from '../../../redis/address.js';
 
-/** The role of an instance that Sentinel reports. */
 export type InstanceRole = 'master' | 'replica' | 'sentinel';
 
 /** Returns the address that a client should use for an instance. */
@@ -15,8 +14,8 @@ const PORT = /^\d{1,5}$/;
 const INFO_ADDRESS = /^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;
 
 /**
- * Replaces the addresses in one Sentinel reply or event. The reply's shape identifies the command, so requests are
- * never parsed.
+ * Replaces the addresses in one Sentinel reply or event. The command is recognized by the structure of its reply, so
+ * the proxy never has to parse requests.
  *
  * @param strings The reply's bulk strings in order, with nested arrays and maps flattened.
  * @returns The same number of strings.
@@ -55,8 +54,8 @@ function rewriteInstances(fields: string[], map: AddressMapper): void {
 }
 
 /**
- * Replaces the addresses in a Sentinel event. Most events start with `<type> <name> <host> <port>`. If that instance is
- * not the master, the master's `@ <name> <host> <port>` follows.
+ * Replaces the addresses in a Sentinel event. Most events start with `<type> <name> <host> <port>`. Events about a
+ * replica or a Sentinel continue with `@ <name> <host> <port>`, which describes the master.
  * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#pubsub-messages
  */
 function rewriteEvent(channel: string | undefined, event: string, map: AddressMapper): string {

@@ -27,7 +27,10 @@ export interface FrontOptions {
    * @default - plain text only
    */
   readonly tls?: TlsTerminatorOptions & { readonly acceptsPlainText: boolean };
-  /** A connection that sends nothing, or does not finish its handshake, is closed after this time. @default 10000 */
+  /**
+   * A connection that sends nothing, or does not finish its handshake, is closed after this many ms.
+   * @default 10000
+   */
   readonly greetingTimeoutMs?: number;
 }
 
@@ -36,8 +39,8 @@ export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
 
 const GREETING_TIMEOUT_MS = 10_000;
 /**
- * The TCP keepalive time for client connections. It equals Sentinel's `tcp-keepalive`, which only covers the connection
- * from this proxy to Sentinel.
+ * The TCP keepalive time for client connections. The value equals Sentinel's `tcp-keepalive`. The proxy needs its own
+ * keepalive, because Sentinel's probes do not reach the clients.
  */
 const KEEP_ALIVE_MS = 300_000;
 /**
@@ -86,7 +89,6 @@ export class Front {
     return this.sessions.size;
   }
 
-  /** Starts listening. Rejects if the port cannot be opened. */
   async listen(): Promise<void> {
     const { port, host } = this.options;
     await once(this.server.listen({ port, host }), 'listening');
@@ -104,8 +106,8 @@ export class Front {
   }
 
   /**
-   * Handles a new client. It connects to Sentinel only after the client's first byte, so that port scans and load
-   * balancers' health checks do not reach Sentinel.
+   * Handles a new client. The connection to Sentinel is not opened until the client has sent a byte, so that port scans
+   * and the health checks of load balancers do not reach Sentinel.
    */
   private accept(client: Socket): void {
     const timer = setTimeout(() => client.destroy(), this.greetingTimeoutMs);

@@ -19,8 +19,8 @@ interface BulkString {
 }
 
 /**
- * Replaces bulk strings in a stream of RESP2 or RESP3 replies, and keeps every other byte. `Parser` cannot be used for
- * this, because it does not preserve types. All text is latin1, which maps each byte to one character.
+ * Replaces bulk strings in a stream of RESP2 or RESP3 replies, and keeps every other byte. The ordinary `Parser` is
+ * unsuitable, because it loses the RESP types. All text is latin1, which maps each byte to one character.
  */
 export class ReplyRewriter {
   /** The buffered input, starting at the first byte of the current reply. */
@@ -32,7 +32,7 @@ export class ReplyRewriter {
   /** @param rewrite Receives the bulk strings of one complete reply, and returns the same number of strings. */
   constructor(private readonly rewrite: (strings: readonly string[]) => readonly string[]) {}
 
-  /** The size of the incomplete reply. The caller must limit it. */
+  /** The size of the incomplete reply in the buffer. This class sets no limit, so the caller must enforce one. */
   get bufferedBytes(): number {
     return this.input.length;
   }

@@ -10,11 +10,11 @@ import { serverInfo } from '../../../redis/info.js';
 import { describe, isList, type Outcome, type Reply } from '../../../redis/outcome.js';
 import { confirmingPeers } from './confirming-peers.js';
 
-/** The timeout of one `WAIT`, after which the acknowledgements are counted again. */
+/** The timeout of one `WAIT` command. After each timeout, the replicas' acknowledgements are counted again. */
 const WAIT_TIMEOUT_MS = 50;
 /**
- * How often a command is sent to keep the relay's own connection to the server open. Otherwise the server's `timeout`
- * setting would close it when idle, and the relay would then disconnect all blocked clients.
+ * How often a command is sent to keep the relay's own connection to the server open. Without these commands, the
+ * server's `timeout` setting would close the idle connection, and the relay would then disconnect all blocked clients.
  */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
@@ -22,8 +22,8 @@ const KEEP_ALIVE_INTERVAL_MS = 1000;
 export interface Confirmation {
   readonly role: ServerInfo['role'];
   /**
-   * The server's role and replication ID as one string. A reply that was received under another value may describe data
-   * that has since been discarded.
+   * The server's role and replication ID as one string. If this value changes, the replies that were received earlier
+   * may describe data that the server has discarded.
    */
   readonly term: string;
 }
@@ -38,8 +38,8 @@ export class NotConfirmed extends Error {
 }
 
 /**
- * Checks that the server's replies are safe to send to clients, over the relay's own connection to the server in its
- * pod. It never reconnects, so all its results come from one server process.
+ * Checks that the replies of the pod's server are safe to send to clients. It has its own connection to the server and
+ * never reconnects, so all its results come from the same server process.
  */
 export class Confirmer {
   private readonly connection: Connection;
@@ -70,7 +70,7 @@ export class Confirmer {
   /**
    * On a master, waits until enough of the topology's replicas have acknowledged all writes so far. On a replica,
    * checks that it is connected to its master.
-   * @throws NotConfirmed if that is impossible. There is no timeout: `close()` aborts the wait.
+   * @throws NotConfirmed if the check fails. There is no timeout: `close()` aborts the wait.
    */
   async confirm(): Promise<Confirmation> {
     if (this.role !== 'master') {
@@ -86,9 +86,9 @@ export class Confirmer {
     const { connection } = this;
     const { peers, required } = this.access;
     const start = connection.send(['ROLE']);
-    // WAIT only waits for what its own connection has replicated, so send SPUBLISH, which is replicated and changes no
-    // data. PUBLISH would reach clients that run `PSUBSCRIBE *`. Each such message would need another confirmation, and
-    // so on forever.
+    // WAIT only covers writes from its own connection, so send SPUBLISH, which is replicated but changes no data.
+    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and that reply
+    // would need another confirmation.
     const published = connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
     for (let awaited = required; ; ) {
       const waited = connection.send(['WAIT', String(awaited), String(WAIT_TIMEOUT_MS)]);
@@ -113,7 +113,6 @@ export class Confirmer {
   }
 }
 
-/** Returns the server's endpoint with the relay's own credentials. */
 export function relayEndpoint(server: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
   const tls = tlsDir === undefined ? undefined : loopbackTls(tlsDir);
   return { ...server, user, password, tls, connectTimeoutMs: timeoutMs };

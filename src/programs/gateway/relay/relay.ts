@@ -9,22 +9,31 @@ import type { RelayReport } from './report.js';
 import { Session, type SessionOwner } from './session.js';
 import { sourceAddress } from './source-address.js';
 
-/** Above this total, each session reads only one chunk at a time. Above twice this total, the largest is closed. */
+/**
+ * The limit for the buffered replies of all clients together. Above it, each client's replies are read one chunk at a
+ * time. Above twice the limit, the client with the largest buffer is disconnected.
+ */
 const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
-/** How long requests stay suspended after a drain, unless the server is demoted. The agent pauses the master meanwhile. */
+/**
+ * How long the relay holds back requests after `drain()`, so that the agent has time to pause the master for a
+ * switchover. Requests resume sooner if the server becomes a replica.
+ */
 const SUSPEND_MS = 1000;
 
-/** `master` serves only a confirmed master. `read` also serves a replica that is connected to its master. */
+/**
+ * The relay's two ports. `master` accepts clients only if the pod's server is a master whose replicas confirm its
+ * writes. `read` also accepts clients if the server is a replica that is connected to its master.
+ */
 export type RelayPort = 'master' | 'read';
 
 export interface RelayOptions {
   readonly server: Address;
-  /** Returns the current credentials. It is called for each new connection of the confirmer, and may throw. */
+  /** Returns the current credentials for the relay's own connections. Called for each connection, and may throw. */
   readonly access: () => RelayAccess;
   readonly report: RelayReport;
 }
 
-/** Everything that waits for the same confirmation. */
+/** The sessions and new clients that wait for the same confirmation from the replicas. */
 interface Batch {
   /** When the first entry was added, in milliseconds of `performance.now()`. */
   readonly since: number;
@@ -33,11 +42,13 @@ interface Batch {
 }
 
 /**
- * Holds every reply until a confirmation that began after it was received has succeeded. One confirmation runs at a
- * time and serves all clients. If it fails, or the server's term has changed, all connections are closed.
+ * The proxy between clients and the pod's server in the `durable` profile. It holds each reply until a confirmation has
+ * succeeded: a check, started after the reply arrived, that enough replicas have all writes. One confirmation runs at a
+ * time and serves all clients. If it fails, or the server's role or replication ID has changed, all connections are
+ * closed.
  *
- * A new client waits for a confirmation too. Every session therefore belongs to the current confirmer and term, and a
- * restarted or resynchronized server never confirms the replies of its predecessor.
+ * A new client also waits for a confirmation, which ties its session to the current server process and replication ID.
+ * A reply from before a restart or a full sync is therefore never confirmed afterwards.
  */
 export class Relay implements SessionOwner {
   bufferedBytes = 0;
@@ -65,8 +76,9 @@ export class Relay implements SessionOwner {
   }
 
   /**
-   * Suspends requests briefly, and resolves once the replies to the earlier ones have been released. A paused master
-   * cannot confirm anything, so without this the last writes before a switchover would be reported as failed.
+   * Briefly stops forwarding requests, and resolves once all outstanding replies have been released to the clients.
+   * Call this before a switchover pauses the master. A paused master cannot confirm writes, so clients would otherwise
+   * see their last writes fail.
    */
   async drain(): Promise<void> {
     this.suspend(true);

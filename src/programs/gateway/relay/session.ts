@@ -5,8 +5,9 @@ const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
- * How long output for a replica or a `MONITOR` client is collected before the relay starts to confirm it. There is no
- * delay once `ECHO_BYTES` are buffered, as in a full sync.
+ * How long output for a replica or a `MONITOR` client is collected before it is confirmed. Each confirmation causes new
+ * output for these clients, and the delay slows that loop down. The delay is skipped once `ECHO_BYTES` are buffered,
+ * for example during a full sync.
  */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
@@ -19,7 +20,7 @@ export interface SessionOwner {
   holds(session: Session): void;
   /** Called whenever `Session.bufferedBytes` changes, with the difference in bytes. */
   buffered(bytes: number): void;
-  /** Whether all sessions together buffer so much that each should stop reading. */
+  /** Whether the buffers of all sessions together have reached the limit, so that sessions should stop reading. */
   isFull(): boolean;
   ended(session: Session): void;
 }
@@ -36,8 +37,8 @@ export class Session {
    */
   bufferedBytes = 0;
   /**
-   * Whether the client is a replica or runs `MONITOR`. The server then echoes to it the commands that the relay sends
-   * to confirm replies.
+   * Whether the client is a replica or runs `MONITOR`. Both kinds of client receive a copy of the commands that the
+   * relay sends to confirm replies.
    */
   isEchoing = false;
   private readonly server: Socket;
@@ -74,20 +75,19 @@ export class Session {
     return `${this.server.localAddress}:${this.server.localPort}`;
   }
 
-  /** Whether any replies are held back until they are confirmed. */
   get isHolding(): boolean {
     return this.held.length > 0;
   }
 
   /**
-   * Marks the replies that are held now as the ones that the next `release()` sends. Call this just before a
+   * Marks all replies that are currently held, so that the next `release()` sends them. Call this just before a
    * confirmation begins.
    */
   cover(): void {
     this.covered = this.held.length;
   }
 
-  /** Sends the replies that `cover()` has marked to the client. */
+  /** Sends the client the replies that `cover()` has marked. */
   release(): void {
     if (this.isClosed) return;
     const chunks = this.held.splice(0, this.covered);
@@ -123,7 +123,6 @@ export class Session {
     return true;
   }
 
-  /** Closes the connection at once, and frees its buffers. */
   destroy(): void {
     this.isClosed = true;
     this.held = [];

@@ -2,8 +2,8 @@ import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
 
 /**
  * How many connections the relay opens from one source address before it uses the next. A bound socket cannot reuse a
- * port in TIME_WAIT, so a single address would run out of ports at 470 connections per second. The address should not
- * change more often, because Sentinels remember every address of a replica.
+ * port in TIME_WAIT, so a single address would run out of ports at 470 connections per second. A lower value would use
+ * more addresses sooner. If the client is a replica, Sentinels remember each of its addresses as another replica.
  */
 const CONNECTIONS_PER_ADDRESS = 5000;
 const ADDRESSES = 128;

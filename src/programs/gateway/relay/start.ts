@@ -29,10 +29,7 @@ export interface RelaySettings {
 }
 
 export interface RunningRelay {
-  /**
-   * The secret with which other pods can ask the relay to drain, that is, to deliver its held replies before a
-   * switchover.
-   */
+  /** The secret that authorizes other pods to call `drain()`, which delivers the held replies before a switchover. */
   readonly drainToken: string;
   drain(): Promise<void>;
   metrics(): MetricFamily[];
