@@ -5,8 +5,8 @@ import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
 
 /**
- * One attempt to keep the copy in sync with the side that accepts writes. It lasts until something fails, or until a
- * cutover swaps the roles of the two sides.
+ * One attempt to keep a migration's copy in sync with the side (source or target) that accepts writes. The attempt
+ * lasts until something fails, or until a cutover swaps the roles of the two sides.
  */
 export class Attempt {
   readonly task = new Task();
@@ -15,7 +15,7 @@ export class Attempt {
    * is known to be writable.
    */
   roles?: Roles;
-  /** The running sync. It is only set while the copy is complete and in sync. */
+  /** The running sync. Undefined unless the copy is complete and in sync. */
   session?: SyncSession;
   isCopying = false;
   /** The number of keys in the copy, and the copy's lag in bytes, at the last `measure()`. */
@@ -32,7 +32,6 @@ export class Attempt {
     this.copying.resolve();
   }
 
-  /** Updates `measured`, the key count and the lag that the status shows. */
   async measure(): Promise<void> {
     const { roles, session } = this;
     if (!roles || !(session || this.isCopying)) return;

@@ -11,7 +11,10 @@ const DISCONNECT_INTERVAL_MS = 150;
 
 /** Commands that can write although they are not in the category `@write`. */
 const INDIRECT_WRITES = ['exec', 'eval', 'evalsha', 'fcall'];
-/** The commands with which clients find the master. Before Redis 7, `CLIENT LIST` does not show the subcommand. */
+/**
+ * The commands with which clients find the master. The subcommand is optional, because `CLIENT LIST` does not show it
+ * before Redis 7.
+ */
 const MASTER_QUERY = /^sentinel(\|(get-master-addr-by-name|masters|sentinels|slaves))?$/;
 
 /** The fields of a line of `CLIENT LIST`. */

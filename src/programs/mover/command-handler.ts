@@ -4,7 +4,7 @@ import type { CommandHandler } from '../runtime/command-socket.js';
 import type { Logger } from '../runtime/log.js';
 import type { Mover } from './mover.js';
 
-/** How long the `writer` command waits for the mover to find out from the agents which side accepts writes. */
+/** How long the `writer` command waits if the mover has not yet determined which side accepts writes. */
 const WRITER_TIMEOUT_MS = 1000;
 
 /**

@@ -20,13 +20,13 @@ export interface CutoverContext {
   readonly ledger: Ledger;
   readonly request?: CutoverRequest;
   /**
-   * The running sync. Undefined when an interrupted cutover is recovered, and in a forced cutover that has no working
-   * source.
+   * The running sync. Undefined while an interrupted cutover is being recovered, or if a cutover is forced without a
+   * working source.
    */
   readonly session?: SyncSession;
   /**
-   * The replication offset that the topology's copy has reached. It is used for the promotion if `session` is
-   * undefined.
+   * The replication offset that the topology's copy has reached. If `session` is undefined, the topology is promoted at
+   * this offset.
    */
   readonly offset?: number;
   /** The task that owns the cutover's connections, and closes them when the cutover has finished. */
@@ -35,13 +35,12 @@ export interface CutoverContext {
 }
 
 /**
- * The timeout for the copy's replicas and append-only files to catch up. It can be long, because writes are not paused
- * yet.
+ * The timeout for the copy's replicas and append-only files to catch up. A long wait does no harm, because writes are
+ * not paused yet.
  */
 const PREPARE_TIMEOUT_MS = 60_000;
 const OPEN_TIMEOUT_MS = 15_000;
 
-/** Performs the steps that `decide/cutover.ts` chooses. */
 export class CutoverSteps {
   /** Whether the cutover has stopped the forwarding of writes to the copy. */
   isFrozen = false;

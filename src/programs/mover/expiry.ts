@@ -5,7 +5,10 @@ import { nullIfUnavailable } from './refusal.js';
 /** The command that returns a key's TTL on a server. */
 export interface ExpiryCommand {
   readonly name: 'PEXPIRETIME' | 'PTTL';
-  /** Converts its reply to milliseconds since 1970. Negative replies, which mean no TTL or no key, are unchanged. */
+  /**
+   * Converts the command's reply to milliseconds since 1970. Negative replies, which mean no TTL or no key, are
+   * unchanged.
+   */
   toTime(reply: number): number;
 }
 

@@ -18,20 +18,23 @@ import type { ServerConnection } from './side.js';
 export const USER_PREFIX = 'cdk8s-redis-sentinel:';
 
 /**
- * The password of the mover's own ACL user. The mover sets it whenever it makes a server read-only, so it need not
- * outlive the process.
+ * The password of the mover's own ACL user. The password need not survive a restart, because the mover sets it again
+ * each time it makes a server read-only.
  */
 const PASSWORD = randomBytes(32).toString('hex');
 
 /**
- * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved on
- * the same server as disabled users, so that another mover process can restore them.
+ * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved in
+ * disabled placeholder users on that server, so that a restarted mover can restore them.
  */
 export class Fence {
   /** The name of the mover's own ACL user, which can still write when the other users are read-only. */
   private readonly owner: string;
 
-  /** @param id the topology's incarnation ID, which gives each migration its own ACL users */
+  /**
+   * @param id the topology's unique (incarnation) ID. It is part of the ACL users' names, so that migrations share no
+   * users.
+   */
   constructor(id: string) {
     this.owner = `${USER_PREFIX}${id}`;
   }
@@ -80,8 +83,8 @@ export class Fence {
   }
 
   /**
-   * Throws if another migration has made the server read-only, or is about to. The writes then go to that migration's
-   * other side, so a second cutover from this server would leave two sides writable.
+   * Throws if another migration has made the server read-only, or is about to. The other migration moves the writes to
+   * its own target, so a second cutover from this server would leave two writable targets.
    */
   async assertNoOther(server: ServerConnection): Promise<void> {
     const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);

@@ -16,12 +16,11 @@ import {
 /** How long a read waits for the remaining agents after a majority has replied. */
 const STRAGGLER_TIMEOUT_MS = 300;
 
-/** The methods of `ReceivingTopology` that send requests to the agents. */
 export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
 
 /**
- * Reads and writes the record of which side accepts writes. An update takes effect once a majority of the agents has
- * stored it.
+ * Manages the record of which side of a migration accepts writes. Each agent stores a copy of the record, and an update
+ * takes effect once a majority of the agents has stored it.
  */
 export class Ledger {
   private readonly ordinals: readonly number[];
@@ -35,10 +34,7 @@ export class Ledger {
     this.ordinals = Array.from({ length: count }, (_, ordinal) => ordinal);
   }
 
-  /**
-   * Asks the agents which side accepts writes. If some agents have an outdated record of that, it sends them the
-   * newest.
-   */
+  /** Asks the agents which side accepts writes. Agents with an outdated record are sent the newest version. */
   async read(): Promise<Ownership> {
     const statuses: (IncarnationStatus | undefined)[] = this.ordinals.map(() => undefined);
     const replies = this.ordinals.map(async (ordinal) => {
@@ -54,7 +50,6 @@ export class Ledger {
     return ownership;
   }
 
-  /** Records that a cutover has started. */
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
@@ -96,7 +91,7 @@ export class Ledger {
     return { ...ownership, record };
   }
 
-  /** Sends an order about the loading of data to the agent of server 0. */
+  /** Sends a request that controls the loading of data, such as `attach`, to the agent of server 0. */
   async orderHead(order: UnsignedOrder): Promise<void> {
     const { agents } = this;
     await this.inTurn(HEAD_ORDINAL, async () => agents.order(HEAD_ORDINAL, await agents.status(HEAD_ORDINAL), order));
@@ -112,8 +107,9 @@ export class Ledger {
   }
 
   /**
-   * Sends an order to one agent, after checking that the agent's state has not changed. The agent's nonce makes the
-   * check and the order one atomic step, so a mover that was replaced cannot undo a newer decision.
+   * Sends a request (`order`) to one agent, after checking that the agent's state has not changed. The request carries
+   * the nonce from that check, and the agent refuses a stale nonce. A mover that was replaced therefore cannot undo a
+   * newer decision.
    */
   private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {
@@ -127,8 +123,8 @@ export class Ledger {
   }
 
   /**
-   * Runs `work` after all earlier orders to the same agent have finished. An agent refuses an order while it executes
-   * another, and `store()` returns before the slowest agent has replied.
+   * Runs `work` after all earlier requests to the same agent have finished, because an agent refuses concurrent
+   * requests. An earlier request can still be running, since `store()` only waits for a majority of the agents.
    */
   private inTurn<T>(ordinal: number, work: () => Promise<T>): Promise<T> {
     const result = (this.lastOrders.get(ordinal) ?? Promise.resolve()).then(work, work);

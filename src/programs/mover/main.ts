@@ -14,8 +14,8 @@ import { type MoverSettings, readSettings } from './settings.js';
 import { metricsOf } from './status.js';
 
 /**
- * The delay before the mover exits after SIGTERM. Its exit kills all processes in the container, and the last output of
- * a `kubectl exec` command needs time to reach the user.
+ * The delay before the mover exits after SIGTERM. It lets the last output of a `kubectl exec` command reach the user,
+ * because the mover's exit kills all processes in the container.
  */
 const EXIT_DELAY_MS = 300;
 

@@ -3,8 +3,9 @@ import type { Migration, Party } from './decide/ownership.js';
 import type { Checkpoint } from './decide/sync-plan.js';
 
 /**
- * The key that holds the checkpoint from which copying resumes, on the master that the mover copies to. It is written
- * in the same transaction as the data, so a failover or a restart of that master rolls both back together.
+ * The Redis key in which the mover stores its checkpoint, the position from which copying resumes. The key is on the
+ * master that holds the copy, and is written in the same transaction as the data. If a failover or restart loses data,
+ * the checkpoint is therefore rolled back with it.
  */
 export const MARKER_KEY = 'cdk8s-redis-sentinel:checkpoint';
 
@@ -17,8 +18,8 @@ export interface MarkerScope extends Migration {
 }
 
 /**
- * Signs and verifies the checkpoint in `MARKER_KEY`. The checkpoint only determines where copying resumes. The
- * direction of the copy comes from the agents' record.
+ * Signs and verifies the checkpoint that is stored in the Redis key `MARKER_KEY`. The checkpoint determines where
+ * copying resumes, but never the direction of the copy, which the agents record.
  */
 export class Marker {
   /** @param secret returns the signing key, which changes with the topology's password */

@@ -21,7 +21,7 @@ import { Task } from './task.js';
 
 const MONITOR_INTERVAL_MS = 2000;
 
-/** Signals that the mover has stopped syncing on purpose, and should start again at once. */
+/** The error with which the mover stops a sync on purpose. The next attempt then starts without a delay. */
 class Restart extends Error {}
 
 /** Keeps one side of a migration in sync with the other, and moves the writes between them on request. */
@@ -35,10 +35,11 @@ export class Mover {
   /** Which side accepts writes and which holds the copy, as the agents last reported it. */
   private roles?: Roles;
   /**
-   * The running background operation that may change either side, such as the start of a sync. A cutover waits for it.
+   * The current background operation that may change either side, such as starting a sync. A cutover waits until this
+   * operation has finished.
    */
   private work: Promise<unknown> = Promise.resolve();
-  /** The running cutover, if any. The mover does not restart the sync until it has finished. */
+  /** The running cutover, if any. The mover does not restart the sync during a cutover. */
   private cutover?: Promise<unknown>;
   private disconnecting = new AbortController();
   private delay = new AbortController();
@@ -59,7 +60,6 @@ export class Mover {
     return { ...statusOf(this.attempt, this.failure), writer: this.roles?.writerName };
   }
 
-  /** Runs until `stop()` is called. */
   async run(): Promise<void> {
     // A full sync makes the server that is copied from fork, so it is retried more slowly than a failed connection.
     const backoffs = { connecting: new Backoff(50, 1000), copying: new Backoff(1000, 60_000) };
@@ -87,12 +87,10 @@ export class Mover {
     this.head.close();
   }
 
-  /** Resolves when no cutover is running. */
   async idle(): Promise<void> {
     while (this.cutover) await this.cutover.catch(() => {});
   }
 
-  /** Runs the preflight checks, and throws if one fails. */
   async check(request: CutoverRequest, extent: CompareExtent, log: Logger<MoverEvent>): Promise<void> {
     this.mayProbe = true;
     this.delay.abort();
@@ -102,7 +100,7 @@ export class Mover {
     await inspect(roles, session, extent, log);
   }
 
-  /** Moves the writes to the other side. Throws unless that side accepts writes afterwards. */
+  /** Moves the writes to the other side. Throws if the cutover does not complete. */
   async cutOver(request: CutoverRequest, log: Logger<MoverEvent>): Promise<void> {
     if (this.cutover) throw new Error('Another cutover is running.');
     this.cutover = this.moveWrites(request, log).finally(() => {
@@ -112,8 +110,7 @@ export class Mover {
   }
 
   /**
-   * Replaces the data of `side` with a new copy. That side must not be the one that accepts writes. Resolves when
-   * copying has started.
+   * Replaces the data of `side` with a new copy. Throws if `side` accepts writes. Resolves when copying has started.
    */
   async discard(side: MigrationSide): Promise<void> {
     const { roles } = this;
@@ -210,8 +207,8 @@ export class Mover {
   }
 
   /**
-   * Reads from the agents again which side accepts writes, and throws if that has changed. This gets the current
-   * version of their record, which an aborted cutover may have raised since the sync started.
+   * Asks the agents again which side accepts writes, and throws if the answer has changed. The result has the current
+   * version number of the agents' record, which an aborted cutover may have raised since the sync started.
    */
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.ledger.read();

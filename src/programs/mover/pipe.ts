@@ -5,7 +5,7 @@ import { type Argument, encodeCommands } from '../replication/resp.js';
 
 type ReplyHandler = (reply: Reply) => void;
 
-/** The timeout for a reply. It is long because the server may be serializing a large value. */
+/** The timeout for a reply. The value is high because the server may be serializing a large value. */
 const REPLY_TIMEOUT_MS = 20_000;
 
 /**
@@ -20,15 +20,15 @@ export interface PipeOptions {
 }
 
 /**
- * A pipelined connection for binary data: the strings in its replies have one character for each byte. It closes at the
- * first failure.
+ * A pipelined connection for binary data: the strings in its replies have one character for each byte. The connection
+ * closes at the first failure.
  */
 export class Pipe {
   private readonly socket;
   private readonly handlers: ReplyHandler[] = [];
   /**
-   * The number of handlers that have been called. Called handlers are removed in bulk, because `shift()` copies a long
-   * array.
+   * The number of entries at the start of `handlers` that have been called. They are removed in bulk, because a
+   * `shift()` for each reply is slow on a long array.
    */
   private handled = 0;
   private readonly unsent: (readonly Argument[])[] = [];

@@ -44,8 +44,8 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
 }
 
 /**
- * Runs the checks that are too slow to be part of a cutover, such as comparing keys. Also logs the addresses of the
- * connected applications, for the CLI to check in the cluster.
+ * Runs the checks that are too slow to be part of a cutover, such as comparing keys. Also logs the IP addresses of the
+ * connected applications, so that the CLI can look them up in the cluster.
  */
 export async function inspect(
   roles: Roles,

@@ -6,7 +6,6 @@ import { Fence } from './fence.js';
 import { MARKER_KEY, Marker } from './marker.js';
 import type { SideConnection } from './side.js';
 
-/** The two sides of a migration, and how to reach them. */
 export interface MoverOptions {
   readonly migration: Migration;
   readonly sides: Readonly<Record<Party, SideConnection>>;
@@ -37,7 +36,9 @@ export class Roles {
     this.fence = new Fence(ownership.id);
   }
 
-  /** Signs and verifies the checkpoint on the side that currently holds the copy. */
+  /**
+   * The object that signs and verifies the checkpoint (the position from which copying resumes) of the current copy.
+   */
   get marker(): Marker {
     const { migration, topology } = this.options;
     const { id, record } = this.ownership;
@@ -60,7 +61,10 @@ export class Roles {
     });
   }
 
-  /** Throws if both addresses reach the same servers, as they do after a Service of the source has been switched. */
+  /**
+   * Throws if the source and the target are the same server. That happens after the source's Service has been pointed
+   * at the target.
+   */
   async assertDistinct(): Promise<void> {
     const idOf = (side: SideConnection) => side.onMaster(async (master) => (await master.info('server')).get('run_id'));
     const [writer, follower] = await Promise.all([idOf(this.writer), idOf(this.follower)]);

@@ -1,6 +1,5 @@
 import { type CutoverState, type CutoverStep, type FinishedCutover, next, type StepResult } from './decide/cutover.js';
 
-/** Performs the steps of a cutover until the state machine has finished. */
 export async function runCutover(
   start: CutoverState,
   perform: (step: CutoverStep) => Promise<StepResult>,

@@ -41,8 +41,8 @@ function moverOptions(read: EnvironmentReader): MoverOptions {
 }
 
 /**
- * Reads the settings of a pod that sends data to a topology: how it reaches the agents and servers, and how server 0
- * reaches the pod.
+ * Reads the settings of a pod that sends data to a topology: how the pod reaches the agents and servers, and how server
+ * 0 reaches the pod.
  */
 export function feederOptions(read: EnvironmentReader): Pick<MoverOptions, 'host' | 'topology' | 'feed'> {
   const servers = read.addresses('TOPOLOGY_SERVERS', REDIS_PORT);

@@ -10,7 +10,6 @@ import { sentinelPeers } from '../../redis/sentinel.js';
 
 export type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
-/** How to reach the servers of one side of a migration. */
 export interface SideOptions {
   /** The name in messages, such as `source`. */
   readonly name: string;
@@ -78,9 +77,9 @@ export class SideConnection {
   }
 
   /**
-   * Chooses the server to replicate from. It uses the replicas in turn, and the master if no replica is in sync. If the
-   * side has Sentinels, it throws instead of choosing the master, because the Sentinels would treat the mover as a
-   * failover candidate.
+   * Chooses the server to replicate from. Successive calls rotate through the replicas that are in sync. If there is
+   * none, the master is chosen, unless the side has Sentinels. In that case the method throws, because Sentinels would
+   * treat a replica of the master, here the mover, as a failover candidate.
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {
@@ -104,7 +103,10 @@ export class SideConnection {
     return [master, ...replicas.map((replica) => ServerConnection.at(this.endpoint(replica)))];
   }
 
-  /** Connects to all Sentinels, even if they share one address. The caller must close the connections. */
+  /**
+   * Connects to every Sentinel, even if the settings name only one address, such as a Service. The caller must close
+   * the connections.
+   */
   async sentinels(): Promise<ServerConnection[]> {
     const { sentinels, masterName } = this.options;
     for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
@@ -140,8 +142,8 @@ export class SideConnection {
 }
 
 /**
- * Returns the master's replicas that accept connections. If the master is reached through the relay of a `durable`
- * topology, the replicas are returned with their relay's port, because their own port is not reachable.
+ * Returns the master's replicas that accept connections. In a `durable` topology, the servers' own ports are not
+ * reachable, so each replica is returned with the port of its gateway (the relay).
  */
 async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
   const [info, isRelayed] = await Promise.all([master.info('replication'), master.isRelayed()]);
@@ -178,8 +180,8 @@ export class ServerConnection {
   }
 
   /**
-   * Whether this connection passes through the relay of a durable topology. False if the server refuses `CLIENT INFO`,
-   * as old and managed servers do.
+   * Whether this connection passes through the gateway's relay in a `durable` topology. False if the server refuses
+   * `CLIENT INFO`, as old and managed servers do.
    */
   async isRelayed(): Promise<boolean> {
     const client = await this.ask('CLIENT', 'INFO').catch(() => '');

@@ -2,7 +2,7 @@ import { MOVER_PHASES, MOVER_STATUS_VERSION, type MoverStatus } from '../../cont
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import type { Attempt } from './attempt.js';
 
-/** The topology has data that did not come from the source. */
+/** Thrown if the topology has data that did not come from the source. */
 export class Independent extends Error {
   constructor() {
     super("The topology has its own data, so the mover copies nothing. Remove 'migrateFrom'.");

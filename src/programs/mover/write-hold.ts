@@ -13,21 +13,18 @@ export interface WriteHold {
   pause(): Promise<void>;
   fence(): Promise<void>;
   /**
-   * Throws if the master has accepted writes since `pause()`. Only needed if a user has stopped the applications by
-   * hand, because `fence()` otherwise blocks all further writes.
+   * Throws if the master has accepted writes since `pause()`. Only needed with `--writers-stopped`, because the mover
+   * then does not block writes itself.
    */
   assertHeld(): Promise<void>;
-  /** Makes waiting clients reconnect. Otherwise they would receive errors when the pause ends. */
+  /** Disconnects the clients, so that they reconnect. Otherwise their paused writes would fail when the pause ends. */
   disconnect(): Promise<void>;
   unpause(): Promise<void>;
 }
 
 /** The duration of `CLIENT PAUSE`. The master resumes writes by itself after this time, even if the mover has died. */
 const WRITE_PAUSE_MS = 3000;
-/**
- * How long the master must go without writes before the mover accepts that a user has stopped all applications that
- * write.
- */
+/** With `--writers-stopped`, how long the master must receive no writes before the cutover continues. */
 const NO_WRITES_MS = 1000;
 
 /**
@@ -91,8 +88,8 @@ export function watchingHold(master: ServerConnection): WriteHold {
 }
 
 /**
- * Returns a value that changes with every write to the master. Unlike the replication offset, it does not change when a
- * key expires or the master pings a replica.
+ * Returns a value that changes with every write to the master. Unlike the replication offset, the value does not change
+ * when a key expires or the master pings a replica.
  */
 async function changeCounter(master: ServerConnection): Promise<string> {
   const info = await master.info('persistence');

@@ -9,8 +9,8 @@ export type CompareExtent = number | 'all';
 
 const CONCURRENT_KEYS = 50;
 /**
- * How many times a key is read before it counts as different. One repetition is not enough, because a key that
- * alternates between two values, such as a lock, can look unchanged.
+ * How many times a key is read before it counts as different. Two reads are not enough: a key that alternates between
+ * two values, such as a lock, can change and change back between them.
  */
 const MAX_READINGS = 8;
 const MAX_DIFFERENT = 100;
@@ -91,7 +91,6 @@ async function* keysToCompare(
   }
 }
 
-/** Yields random keys, without repeating any. */
 async function* randomKeys(server: ByteClient, database: number, count: number): AsyncGenerator<Bytes[]> {
   const seen = new Set<Bytes>();
   await server.select(database);

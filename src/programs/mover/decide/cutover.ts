@@ -15,23 +15,22 @@
  * | `open`    | restores the write permissions on the new writer                          | undecided   |
  * | `undo`    | restores the write permissions on the old writer                          | undecided   |
  *
- * If a cutover ends undecided, the mover repeats it from `resolve`. A mover that starts after its predecessor was
- * killed during a cutover does the same.
+ * If a cutover ends undecided, the mover repeats it from `resolve`. If the mover is killed during a cutover, it also
+ * continues from `resolve` after its restart.
  */
 export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
 
 const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
 
 /**
- * The steps whose failure does not stop a forced cutover. They need the side that has accepted writes so far, which may
- * be down.
+ * The steps whose failure does not stop a forced cutover. These steps run against the side that has accepted writes so
+ * far, and that side may be down.
  */
 const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
 
 export interface RunningCutover {
   readonly step: CutoverStep;
   readonly isForced: boolean;
-  /** The failure to report. */
   readonly failure?: string;
 }
 
@@ -56,7 +55,6 @@ export function startCutover(isForced: boolean): RunningCutover {
 /** The state from which an interrupted cutover is completed or undone. */
 export const RECOVERY: RunningCutover = { step: 'resolve', isForced: false };
 
-/** Returns the cutover's next state, given the result of the current step. */
 export function next(state: RunningCutover, event: StepResult): CutoverState {
   switch (event.result) {
     case 'resolved':
@@ -74,8 +72,7 @@ function advance(state: RunningCutover): CutoverState {
   if (step === 'open') return { step: 'finished', outcome: 'moved', failure };
   if (step === 'undo') return { step: 'finished', outcome: 'aborted', failure };
   if (step === 'resolve') return state;
-  // Skip `mark` after a failure. The checkpoint that it stores asserts that both sides hold the same data, which is
-  // then unknown.
+  // Skip `mark` after a failure. That step records that both sides hold the same data, which is no longer certain.
   if (step === 'confirm' && failure !== undefined) return { ...state, step: 'commit' };
   return { ...state, step: FORWARD[FORWARD.indexOf(step) + 1] as CutoverStep };
 }

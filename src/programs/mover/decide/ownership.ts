@@ -13,7 +13,10 @@ export interface Migration {
   readonly external: string;
 }
 
-/** Records which side accepts writes. The agents store it on their volumes, out of the reach of applications. */
+/**
+ * The record of which side of a migration accepts writes. The agents store it on their volumes, where applications
+ * cannot change it.
+ */
 export interface WriterRecord extends MigrationRecord, Migration {
   readonly writer: Party;
   /** A number that identifies the last completed cutover. It is 0 before the first cutover. */
@@ -31,8 +34,8 @@ export interface ResolvedOwnership {
   readonly record: WriterRecord;
   readonly isReceiving: boolean;
   /**
-   * The ordinals of the agents that must reply before a pending cutover can be aborted. Each of them could be the only
-   * agent that has stored the cutover's commit.
+   * The ordinals of the agents that must reply before a pending cutover can be aborted. If one of them does not reply,
+   * the cutover may have been committed at that agent without the others having learned of it.
    */
   readonly witnesses: readonly number[];
 }

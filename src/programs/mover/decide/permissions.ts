@@ -1,6 +1,6 @@
 /** An ACL user's root permissions, or one of its selectors. */
 export interface PermissionSet {
-  /** The rules for keys and channels. They identify a selector. */
+  /** The rules for keys and channels. Two selectors with equal `scope` count as the same selector. */
   readonly scope: readonly string[];
   /** The rules that start with `+` or `-`, in their order. */
   readonly commands: readonly string[];
@@ -53,8 +53,8 @@ export function grantingRules(user: AclUser, saved: AclUser, writes: WriteComman
 }
 
 /**
- * Returns the `ACL SETUSER` rules for a placeholder user that saves the write permissions of `users`, so that they can
- * be restored later. The placeholder is disabled and has no password.
+ * Returns `ACL SETUSER` rules that copy the write permissions of `users` to a placeholder user, from which they can be
+ * restored later. The placeholder is disabled and has no password.
  */
 export function savingRules(users: readonly AclUser[], writes: WriteCommands): string[] {
   const granted = (set: PermissionSet) => rulesFor(allowedWrites(set, writes), writes);

@@ -22,18 +22,18 @@ export interface Checkpoint {
   /** Keys that were written between this position and `applied` may be wrong, and have to be copied again. */
   readonly clean: StreamPosition;
   /**
-   * The eviction count of the server that holds the copy, from before the mover first wrote to it. Keys that were
-   * evicted later are missing from the copy.
+   * The eviction count of the server that holds the copy, from before the mover first wrote to it. If the count has
+   * risen since, keys are missing from the copy.
    */
   readonly evictions?: EvictionCount;
 }
 
-/** The state of a master that is to hold a copy, which the mover keeps in sync by sending it commands. */
+/** The observed state of the master to which the mover writes a copy of the data with ordinary commands. */
 export interface FollowerObservation {
   readonly record: WriterRecord;
   /**
-   * The checkpoint that is stored in a key on that master. Undefined unless its signature is valid and it was written
-   * for the current direction of the copy.
+   * The position from which copying can resume, as stored in a key on the master that holds the copy. Undefined unless
+   * its signature is valid and it was written for the current direction of the copy.
    */
   readonly checkpoint?: Checkpoint;
   readonly hasData: boolean;
@@ -47,8 +47,9 @@ export type SyncPlan =
   | { readonly action: 'refuse' };
 
 /**
- * Decides how to bring the copy on a master in sync: resume it, copy everything, or refuse. The master is only fenced
- * (made read-only for applications) after a cutover. Its data is only deleted if a user has asked for that.
+ * Decides how to bring the copy on a master in sync: resume it, copy everything, or refuse. The master is not fenced
+ * (made read-only for applications) before the first cutover. Its data is never deleted unless a user has asked for
+ * that.
  */
 export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerObservation): SyncPlan {
   const isAfterCutover = record.epoch > 0;
@@ -73,8 +74,8 @@ export function includesHistory(info: Info, { replicationId, offset }: Position)
 }
 
 /**
- * Whether a server would grant a partial resync. Simply sending `PSYNC` would be costly, because the server would
- * otherwise start a full sync.
+ * Whether a server would grant a partial resync. This is computed from `INFO`, because a `PSYNC` that cannot be granted
+ * starts an expensive full sync.
  */
 export function canResume(info: Info, position: Position): boolean {
   return (

@@ -15,8 +15,8 @@ const PROBE_KEY = 'cdk8s-redis-sentinel:probe';
 const ADVICE = 'Set its parameter notify-keyspace-events to EA';
 
 /**
- * The test writes that show whether keyspace notifications are enabled, one for each data type. Each write causes an
- * event that has the name of its command.
+ * The test writes that show whether keyspace notifications are enabled, one for each data type. Each write should cause
+ * a notification that is named after its command.
  */
 const PROBES = [
   ['set', 'x'],
@@ -29,7 +29,7 @@ const PROBES = [
 
 /**
  * Collects the names of the keys that are written on a server, with `CLIENT TRACKING` or with keyspace notifications.
- * Neither reports `SWAPDB` or the progress of consumer groups, and notifications do not report `FLUSHALL`.
+ * Both methods miss `SWAPDB` and the progress of consumer groups. Keyspace notifications also miss `FLUSHALL`.
  */
 export class ChangedKeys {
   private readonly client: ByteClient;
@@ -64,7 +64,10 @@ export class ChangedKeys {
     await this.assertNotified(server);
   }
 
-  /** Throws if keyspace notifications are needed, but do not cover every write. The setting can change at any time. */
+  /**
+   * Throws if changes are tracked with keyspace notifications, and the server does not send them for every write. Call
+   * this again before a cutover, because the server's setting can change.
+   */
   async assertNotified(server: ByteClient): Promise<void> {
     if (!this.usesNotifications) return;
     // A managed service that refuses CLIENT TRACKING also refuses CONFIG, so only a write shows which notifications are
@@ -108,8 +111,8 @@ export class ChangedKeys {
   }
 
   /**
-   * Waits until the changes so far have been reported. This takes two round trips, because the server sends
-   * invalidations at the end of its event loop iteration, which can be after the first reply.
+   * Waits until the changes so far have been reported. Two round trips are needed, because the server can send its
+   * `CLIENT TRACKING` messages after the first reply, at the end of that event loop iteration.
    */
   private async flush(): Promise<void> {
     await this.client.ask('PING');

@@ -20,7 +20,7 @@ const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 const MAX_BATCH_COMMANDS = 2000;
 const MAX_BATCH_BYTES = 1024 * 1024;
 
-/** Reads a replication stream ahead, and hands it out in batches that never split a transaction. */
+/** Buffers the commands of a replication stream, and returns them in batches that never split a transaction. */
 export class CommandQueue {
   private readonly commands: StreamCommand[] = [];
 
@@ -74,8 +74,8 @@ export class CommandQueue {
 }
 
 /**
- * Joins the frames of a large command into one frame. `CommandFramer` splits such commands, but the mover needs all of
- * their keys.
+ * Joins the frames of a large command into one frame. `CommandFramer` splits large commands, but the mover needs the
+ * whole command to find its keys.
  */
 function joined(parts: readonly Frame[]): Frame {
   const [first] = parts as [Frame];

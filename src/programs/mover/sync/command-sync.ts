@@ -27,17 +27,18 @@ const NOT_DATA = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI'
 const REPAIR_INTERVAL_MS = 100;
 const REFUSED_INTERVAL_MS = 2000;
 /**
- * How often the checkpoint is saved even without writes. The replication stream still advances then, so an old
- * checkpoint would drop out of the replication backlog.
+ * How often the checkpoint is saved even without writes. The replication offset advances even on an idle master, so an
+ * old checkpoint would drop out of the replication backlog.
  */
 const CHECKPOINT_INTERVAL_MS = 1000;
 
 /**
  * Forwards a replication stream command by command to the side that holds the copy.
  *
- * If a command cannot be translated, or may have had a different effect on the copy, its keys become dirty. Later
- * commands on a dirty key are skipped, and make their other keys dirty too. To repair a dirty key, its whole value is
- * read from the master, and written to the copy at exactly the stream position at which it was read.
+ * If a command cannot be translated, or may have had a different effect on the copy, its keys are marked as dirty (to
+ * be copied again). Later commands on a dirty key are skipped, and make their other keys dirty too. To repair a dirty
+ * key, its whole value is read from the master, and written to the copy when forwarding reaches the replication offset
+ * of that read.
  */
 export class CommandSync implements Sync {
   private readonly queue: CommandQueue;
@@ -135,7 +136,10 @@ export class CommandSync implements Sync {
     }
   }
 
-  /** Copies the keys that are dirty now. Keys that become dirty in the meantime are left for the next call. */
+  /**
+   * Copies again the keys whose value in the copy may be wrong (`dirty`). Keys that become dirty in the meantime are
+   * left for the next call.
+   */
   private async repair(): Promise<void> {
     const { reader, sink, task } = this.options;
     const { dirty, repairs } = this;

@@ -6,8 +6,8 @@ import type { KeyRef } from './key-finder.js';
 const MAX_DIRTY_KEYS = 1_000_000;
 
 /**
- * The keys whose value in the copy may be wrong, and that must be copied again. Each key has a position in the
- * replication stream at which its value was still correct.
+ * The keys whose value in the copy may be wrong, and that must be copied again. For each key, the class stores a
+ * position in the replication stream at which the value was still correct.
  */
 export class DirtyKeys {
   private readonly positions = new Map<string, StreamPosition>();
@@ -17,14 +17,13 @@ export class DirtyKeys {
   }
 
   /**
-   * The earliest position of any dirty key. It is that of the first key, because keys are added in the order of the
-   * stream.
+   * A position in the replication stream at which all these keys were still correct. Keys are added in stream order, so
+   * this is the first key's position.
    */
   get oldestPosition(): StreamPosition | undefined {
     return this.positions.values().next().value;
   }
 
-  /** Returns the keys that have been dirty the longest. */
   oldest(count: number, skip: (id: string) => boolean): KeyRef[] {
     const keys: KeyRef[] = [];
     for (const id of this.positions.keys()) {
@@ -44,8 +43,8 @@ export class DirtyKeys {
   }
 
   /**
-   * Marks the dirty keys of two databases as dirty in the other database too, because `SWAPDB` has moved their wrong
-   * values there.
+   * Handles a `SWAPDB`, which moves wrong values between two databases. Each key that is dirty in one of them is marked
+   * as dirty in both.
    */
   swap(one: number, other: number, position: StreamPosition): void {
     const affected = [...this.positions.keys()].map(keyOf).filter(({ database }) => [one, other].includes(database));

@@ -1,7 +1,7 @@
 import type { Argument } from '../../replication/resp.js';
 import type { StreamWrite } from './sink.js';
 
-/** These commands have the same effect whether or not their keys exist. */
+/** The commands that have the same effect whether or not their keys exist. */
 const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE']);
 const CHANGES_FIELD_TTLS = /^H(PERSIST|P?EXPIRE(AT)?|GETEX)$/;
 

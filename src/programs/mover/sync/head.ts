@@ -14,7 +14,7 @@ import type { Follower, Sync } from './session.js';
 
 const CONNECT_TIMEOUT_MS = 15_000;
 
-/** The mover's connection to server 0 of a receiving topology. */
+/** The mover's connection to server 0 of a topology that is waiting for its data. */
 export class HeadConnector {
   private feed?: FeedServer;
 
@@ -25,8 +25,8 @@ export class HeadConnector {
   ) {}
 
   /**
-   * Makes server 0 connect to the mover as a replica, and returns that replication link. This closes the previous link,
-   * and does not change any data.
+   * Makes server 0 connect to the mover as a replica, and returns that replication link. Any previous link is closed.
+   * No data is changed.
    */
   async connect(task: Task): Promise<ReplicaLink> {
     this.close();
@@ -49,7 +49,7 @@ export class HeadConnector {
   }
 }
 
-/** The replication link from the mover to server 0, with the replication IDs of its stream. */
+/** The replication link from the mover to server 0, and the replication IDs that the mover and the source use. */
 export interface HeadLink {
   readonly link: ReplicaLink;
   /**
@@ -61,9 +61,7 @@ export interface HeadLink {
   readonly source: string;
 }
 
-/**
- * The side that holds the copy, if that is a topology that has not been promoted yet. All of its servers are replicas.
- */
+/** A topology that holds a migration's copy and has not been promoted yet. All of its servers are replicas. */
 export class ReceivingFollower implements Follower {
   readonly isFenced = true;
   private recorded?: string;
@@ -97,8 +95,8 @@ export class ReceivingFollower implements Follower {
   }
 
   /**
-   * Returns the position that has been sent to server 0. Its `database` is always 0, which is harmless because a
-   * promoted server sends `SELECT` before its first write.
+   * Returns the position up to which the replication stream has been sent to server 0. The field `database` is always
+   * 0, which is harmless because a promoted server sends `SELECT` before its first write.
    */
   async position(): Promise<StreamPosition> {
     return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };
@@ -113,7 +111,7 @@ export class ReceivingFollower implements Follower {
     if (errors > 0) throw new NeedsTranslation(failure);
   }
 
-  /** Waits until all servers have the first copy, and records the result. */
+  /** Waits until all servers have loaded the initial copy of the data, and records the result. */
   async complete(sync: Sync): Promise<void> {
     await this.verify().catch(async (error: Error) => {
       if (!(error instanceof InvalidCopy)) throw error;

@@ -38,13 +38,13 @@ const RECONNECT_TIMEOUT_MS = 30_000;
 
 type Started = HeadLink & { readonly sync: Sync };
 
-/** Copies into a topology that is receiving data. */
+/** Copies the source's data into a topology that has not been promoted yet, by acting as the master of server 0. */
 export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
   /**
-   * The link to server 0, if the mover translates the source's commands. A translated stream has its own offsets, so it
-   * can only be resumed while this link stays open.
+   * The link to server 0, if the mover translates the source's commands. The offsets of a translated stream differ from
+   * the source's, so copying can resume only as long as this link stays open.
    */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
   /** The last known position in the source's replication stream up to which the copy is complete. */
@@ -150,7 +150,7 @@ export class Inbound {
 
   /**
    * Starts a sync that translates the source's dump and commands for the topology's engine.
-   * @param check whether to search the dump for module data, even if server 0 can read the dump's format
+   * @param check whether to search the dump for module data, even if the dump needs no translation
    */
   private async translate(attempt: Attempt, check: boolean): Promise<Started> {
     const { task, info, engine, roles, isDiscarded } = attempt;
@@ -196,8 +196,8 @@ export class Inbound {
   }
 
   /**
-   * Sends a dump to server 0 as a full sync. The copy is only reported as `loading` at the end of the transfer, because
-   * server 0 keeps its old data until the whole dump has arrived.
+   * Sends a dump to server 0 as a full sync. Server 0 keeps its old data until the whole dump has arrived, so the state
+   * `loading` is not recorded until the transfer ends.
    */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
     const { head } = this;

@@ -13,7 +13,7 @@ import type { Sync } from './session.js';
 
 export interface KeySyncOptions {
   readonly source: ByteClient;
-  /** The source's `run_id`. After a failover, the same address belongs to another server. */
+  /** The source's `run_id`. It reveals a failover, after which the same address belongs to another server. */
   readonly runId?: string;
   readonly changes: ChangedKeys;
   readonly reader: KeyReader;
@@ -22,14 +22,14 @@ export interface KeySyncOptions {
   readonly task: Task;
 }
 
-/** A key that is written all the time is copied once in this interval. */
+/** The interval at which changed keys are copied again. */
 const ROUND_INTERVAL_MS = 100;
 /** The commands that change keys without naming them. */
 const BULK_COMMANDS = ['flushall', 'flushdb', 'swapdb'];
 
 /**
- * Keeps a copy in sync with a master that refuses replication. It copies every key, and copies a key again whenever it
- * is written. The copy is consistent only after writes have stopped.
+ * Keeps a copy in sync with a master that refuses replication. Every key is copied once, and again after each change.
+ * The copy is consistent only after writes have stopped.
  */
 export class KeySync implements Sync {
   private readonly databases = new Set<number>();

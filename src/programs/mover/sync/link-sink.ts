@@ -5,11 +5,14 @@ import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /**
- * Sends commands to server 0 over its replication link. A replica never expires keys by itself, so the commands have
- * the same effect there however late they arrive.
+ * Sends commands to server 0 over its replication link. A replica never expires keys by itself, so a delayed command
+ * has the same effect there as it had on the source.
  */
 export class LinkSink implements Sink {
-  /** The position up to which commands have been sent. It is only valid while the link is open. */
+  /**
+   * The position in the source's replication stream up to which commands have been sent. Valid only while the link is
+   * open.
+   */
   checkpoint?: Checkpoint;
 
   constructor(readonly link: ReplicaLink) {

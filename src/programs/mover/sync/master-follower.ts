@@ -10,8 +10,8 @@ import type { Follower } from './session.js';
 const REPLICA_TIMEOUT_MS = 1000;
 
 /**
- * The side that holds the copy, if that is a master to which the mover writes as a client: an external Redis, or a
- * topology that has been promoted.
+ * A master that holds a migration's copy, and to which the mover writes as an ordinary client. It belongs to an
+ * external Redis, or a topology that has been promoted.
  */
 export class MasterFollower implements Follower {
   /**
@@ -42,8 +42,8 @@ export class MasterFollower implements Follower {
   }
 
   /**
-   * Makes the master create its replication backlog, by briefly connecting as a replica. Without a backlog the master
-   * has no replication offset, and rolling back the cutover needs one.
+   * Makes the master create its replication backlog, by briefly connecting as a replica. Rolling back the cutover needs
+   * this master's replication offset, which does not advance without a backlog.
    */
   async prepare(): Promise<void> {
     if ((await this.client.info('replication')).get('repl_backlog_active') === '1') return;
@@ -68,8 +68,8 @@ export class MasterFollower implements Follower {
   }
 
   /**
-   * Removes the applications' write permissions again if this side should be read-only. A restart of a server restores
-   * them, and an administrator may have added a user.
+   * Removes the applications' write permissions again if this side should be read-only. This is repeated because a
+   * restart restores the permissions, and because an administrator may have added a user.
    */
   async monitor(): Promise<void> {
     if (!this.isFenced) return;

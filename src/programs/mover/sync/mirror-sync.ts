@@ -7,8 +7,8 @@ import type { Task } from '../task.js';
 import { offsetOfWriter, type Sync } from './session.js';
 
 /**
- * The source's replication stream cannot be passed on unchanged. The mover has to start a new full sync, and translate
- * the commands.
+ * Thrown if the source's replication stream cannot be passed on unchanged. The mover has to start a new full sync, and
+ * translate the commands.
  */
 export class NeedsTranslation extends Error {}
 

@@ -80,8 +80,8 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
 }
 
 /**
- * Whether the side that does not accept writes has a valid checkpoint, which means that its copy is complete. The copy
- * may be far behind.
+ * Whether the side that does not accept writes holds a complete copy, as shown by a valid checkpoint key. A complete
+ * copy can still be far behind.
  */
 export async function hasCompleteCopy(roles: Roles): Promise<boolean> {
   return roles.marker.decode(await query(await roles.follower.masterEndpoint(), 'GET', MARKER_KEY)) !== undefined;

@@ -14,11 +14,10 @@ export interface Sync {
   /** Waits until every write that the master `writer` has accepted so far has been forwarded. */
   catchUp(writer: ServerConnection): Promise<void>;
   /**
-   * Throws if the source no longer sends keyspace notifications for all writes. A sync that uses replication does not
-   * need this method.
+   * Throws if the source no longer sends keyspace notifications for all writes. Undefined if the sync uses replication.
    */
   assertNotified?(): Promise<void>;
-  /** Stops forwarding for good, but keeps the connections open. */
+  /** Stops forwarding permanently, but keeps the connections open. */
   freeze(): void;
 }
 
@@ -26,7 +25,7 @@ export interface Sync {
 export interface Follower {
   /** The server that the data is written to. */
   readonly endpoint: Endpoint;
-  /** Whether applications are prevented from writing to it. */
+  /** Whether applications are prevented from writing to this side. */
   readonly isFenced: boolean;
   /** Waits until the server at `endpoint` has applied everything that was forwarded. */
   applied(): Promise<void>;
@@ -38,10 +37,10 @@ export interface Follower {
   prepare(sync: Sync): Promise<void>;
   /**
    * Returns the current position in this side's own replication stream. After a cutover, copying in the opposite
-   * direction starts there.
+   * direction starts at this position.
    */
   position(): Promise<StreamPosition>;
-  /** Checks the copy, and throws if it has become invalid. It is called every few seconds. */
+  /** Checks the copy, and throws if it has become invalid. Called every few seconds. */
   monitor(sync: Sync): Promise<void>;
 }
 
@@ -61,7 +60,7 @@ export interface SessionOptions {
   onCopying(): void;
 }
 
-/** Copying cannot continue until a user acts. The message describes what to do. */
+/** Thrown if copying cannot continue until a user acts. The message describes what to do. */
 export class NeedsOperator extends Error {}
 
 /** Returns a master's replication offset. Throws if the server is no longer a master with this `replicationId`. */

@@ -30,8 +30,8 @@ export async function startCommandSync(roles: Roles, follower: Endpoint, options
 }
 
 /**
- * Returns the checkpoint from which copying continues after a dump has been loaded. The database that the replication
- * stream has selected comes from the dump's field `repl-stream-db`.
+ * Returns the checkpoint from which copying continues after a dump has been loaded. The checkpoint's `database` comes
+ * from the dump's header field `repl-stream-db`.
  */
 export function checkpointOfDump(link: SourceLink, aux: ReadonlyMap<string, string>): Checkpoint {
   const position = { ...link.position, database: Math.max(0, Number(aux.get('repl-stream-db') ?? 0)) };
