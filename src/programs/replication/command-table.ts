@@ -5,13 +5,11 @@ import { query } from './query.js';
 export interface CommandTable {
   readonly known: ReadonlySet<string>;
   /**
-   * The write commands that a master can replicate. Commands that affect anything but the server's own data are
-   * excluded.
+   * The write commands that a master can replicate. Administrative and blocking commands and `MIGRATE` are excluded.
    */
   readonly writes: ReadonlySet<string>;
 }
 
-/** Reads a server's commands with COMMAND. */
 export async function commandTable(server: Endpoint): Promise<CommandTable> {
   const commands = (await query(server, 'COMMAND')) as [name: string, arity: number, flags: string[]][];
   const known = new Set<string>();

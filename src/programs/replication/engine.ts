@@ -1,7 +1,6 @@
 import type { Info } from '../../redis/info.js';
 import { TYPE } from './rdb/format.js';
 
-/** A release of Redis or Valkey. */
 export interface EngineRelease {
   /** The engine and its version for messages, for example `Redis 7.2.4`. */
   readonly name: string;
@@ -19,7 +18,7 @@ export interface RunningEngine extends EngineRelease {
   readonly hasFieldTtls: boolean;
 }
 
-/** The target cannot hold a value, or cannot run a command. The message names the key or the module. */
+/** Thrown if the target cannot hold a value, or cannot run a command. The message names the key or the module. */
 export class Untranslatable extends Error {
   constructor(
     message: string,
@@ -30,8 +29,8 @@ export class Untranslatable extends Error {
 }
 
 /**
- * The RDB versions at which Redis and Valkey diverge. Valkey forked at RDB version 11, and continues at 80. The
- * versions in between belong to Redis.
+ * The RDB versions at which Redis and Valkey diverge. Both share the versions up to 11. Redis continues with 12, and
+ * Valkey with 80.
  */
 export const RDB_VERSION = { fork: 11, valkey: 80 } as const;
 

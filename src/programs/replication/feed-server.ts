@@ -51,8 +51,8 @@ export class FeedServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
   /**
-   * The remote address and port of each connection that has logged in. Addresses are used instead of sockets, because a
-   * TLS socket does not expose its TCP socket.
+   * The remote address and port of each connection that has logged in. The address is the only way to match a TLS
+   * socket with its underlying TCP socket.
    */
   private readonly loggedIn = new Set<string>();
   private readonly events = new EventEmitter();
@@ -86,7 +86,6 @@ export class FeedServer {
     return link;
   }
 
-  /** Stops listening, and closes all links. */
   close(): void {
     this.server.close();
     for (const socket of this.sockets) socket.destroy();

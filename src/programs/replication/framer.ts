@@ -1,9 +1,6 @@
 import { MalformedData } from './rdb/malformed.js';
 
-/**
- * The size up to which a command is buffered as one frame. A larger command is passed on in several frames instead of
- * being buffered.
- */
+/** The size up to which a command is buffered as one frame. A larger command is split into several frames. */
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
 /** The name of a frame that holds an annotation of an append-only file, such as `#TS:1700000000`. */
@@ -98,8 +95,8 @@ export class CommandFramer {
   }
 
   /**
-   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. It is as strict as the engines' parser,
-   * so that code that filters frames sees the same commands as the server does.
+   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. The checks are as strict as a server's,
+   * so that a command filter and the server never interpret the same bytes differently.
    * @param position the offset after the byte in the current frame
    * @returns whether the byte ends a frame
    */

@@ -3,7 +3,7 @@ import type { Info } from '../../redis/info.js';
 import { engineOf } from './engine.js';
 import { query, queryInfo } from './query.js';
 
-/** What a data set needs from its target. Unknown needs are not checked. */
+/** The resources that a data set needs on the target server. An undefined field is not checked. */
 export interface CapacityNeeds {
   /** The memory that the data uses, in bytes. See {@link dataMemory}. */
   readonly usedMemory?: number;
@@ -51,8 +51,9 @@ export function databaseProblem(needed: number, available: number): string | und
 }
 
 /**
- * Returns an error message if `needed` bytes exceed the target's `maxmemory`. A replica ignores that limit while it
- * loads data. It would then be killed for lack of memory, or evict keys after its promotion.
+ * Returns an error message if `needed` bytes exceed the target's `maxmemory`. The target cannot enforce that limit
+ * itself, because replicas ignore it. With too much data, it would be killed for lack of memory, or evict keys after
+ * its promotion.
  */
 export function memoryProblem(needed: number, target: Info): string | undefined {
   const maxmemory = Number(target.get('maxmemory'));

@@ -37,7 +37,6 @@ export function keyCounts(info: Info): Map<number, number> {
   return counts;
 }
 
-/** The number of keys in all databases. */
 export function totalKeys(info: Info): number {
   return [...keyCounts(info).values()].reduce((sum, keys) => sum + keys, 0);
 }

@@ -21,8 +21,8 @@ export interface ReceivingTopologyOptions {
   /** The servers, by ordinal. This property is read for each use, so a getter can return new credentials. */
   readonly servers: readonly Endpoint[];
   /**
-   * The topology's password, which signs the orders to the agents. It is read for each order. Undefined if the topology
-   * has no password.
+   * The topology's password, which signs the requests to the agents. It is read again for each request. Undefined if
+   * the topology has no password.
    */
   readonly password?: string;
 }
@@ -35,19 +35,19 @@ const AGENT_TIMEOUT_MS = 6000;
 const MAX_PROBLEM_LENGTH = 1000;
 
 /**
- * A client for the agents and servers of a topology that is receiving data. It is used by the programs that feed in
- * that data: the mover, the restore Job and the bridge.
+ * A client for the agents and servers of a topology that does not accept writes yet, because its data is being loaded.
+ * Used by the programs that load the data: the mover, the restore Job and the bridge.
  */
 export class ReceivingTopology {
   /**
-   * The reply of server 0's agent to this client's last order. The next order repeats its nonce, and is refused if
-   * another program has sent an order in between.
+   * The last reply from the agent of server 0. The next request repeats the nonce in this reply, so the agent refuses
+   * that request if another program has sent one in between.
    */
   private last?: IncarnationStatus;
 
   constructor(private readonly options: ReceivingTopologyOptions) {}
 
-  /** Returns server 0, which replicates directly from the program that feeds in the data. */
+  /** Returns server 0, which replicates directly from the program that loads the data. */
   head(): Endpoint {
     return this.options.servers[HEAD_ORDINAL] as Endpoint;
   }
@@ -56,9 +56,7 @@ export class ReceivingTopology {
     return this.exchange(ordinal);
   }
 
-  /**
-   * Makes server 0 replicate from the address in `feeder`, instead of from any other program that was feeding in data.
-   */
+  /** Makes server 0 replicate from the given address. This replaces any other program that was loading data. */
   async attach(feeder: Omit<Extract<UnsignedOrder, { order: 'attach' }>, 'order'>): Promise<IncarnationStatus> {
     this.last = await this.status();
     return this.orderHead({ order: 'attach', ...feeder });
@@ -68,25 +66,23 @@ export class ReceivingTopology {
     return this.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, MAX_PROBLEM_LENGTH) } });
   }
 
-  /**
-   * Waits until all servers have the expected data, checks it, and returns the number of keys. See {@link verifyCopy}.
-   */
+  /** Waits until all servers have the expected data, checks it, and returns the number of keys. */
   verify(expected: ExpectedCopy, options?: VerifyCopyOptions): Promise<number> {
     return verifyCopy(this.options.servers, expected, options);
   }
 
   /**
    * Asks the agent of server 0 to promote the topology, so that it accepts writes. The promotion is final if the
-   * returned phase is `active`. Repeat the call while the phase is `promoting`. After an error, the outcome may be
-   * unknown.
+   * returned phase is `active`. Repeat the call while the phase is `promoting`. If the call throws, the promotion may
+   * still have happened.
    */
   promote(offset: number): Promise<IncarnationStatus> {
     return this.orderHead({ order: 'promote', offset });
   }
 
   /**
-   * Sends an order to one agent.
-   * @param status the agent's latest status. The order repeats its ID and nonce.
+   * Sends a signed request (`order`) to one agent.
+   * @param status the agent's latest status. Its ID and nonce are copied into the request.
    * @throws Error - if the agent refuses the order or does not reply
    */
   async order(ordinal: number, { id, nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {

@@ -8,12 +8,12 @@ import type { ReplicationPosition } from './source-link.js';
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
 /**
- * How long the link may be idle before it is closed. A replica acknowledges every second, but not while it flushes its
- * old data or runs a slow command.
+ * How long the replication link may be idle before it is closed. The value is high because a replica sends nothing
+ * while it flushes its old data or runs a slow command.
  */
 const SILENCE_TIMEOUT_MS = 300_000;
 
-/** The replica closed the connection, exited or stopped responding. */
+/** Thrown if the replica closed the connection, exited or stopped responding. */
 export class LinkClosed extends Error {}
 
 /** A connection on which this program acts as the master of a replica that has sent PSYNC. */
@@ -72,7 +72,7 @@ export class ReplicaLink {
     await this.waitUntil(() => this.acknowledged >= position.offset);
   }
 
-  /** Accepts a partial resync. The replication ID may be newer than the requested one. */
+  /** Grants the replica a partial resync. `position` may have a newer replication ID than the replica requested. */
   resume(position: ReplicationPosition): void {
     this.reply(`+CONTINUE ${position.replicationId}`, position);
   }
@@ -84,7 +84,7 @@ export class ReplicaLink {
   }
 
   /**
-   * Sends a PING every second from now on, which advances `offset`.
+   * Starts sending a PING every second. Each PING advances `offset`.
    * @param isAtBoundary returns false while a command is only partly written
    */
   keepAlive(isAtBoundary: () => boolean = () => true): void {
@@ -99,7 +99,6 @@ export class ReplicaLink {
     this.socket.destroy();
   }
 
-  /** Records the offset that the replica has acknowledged. `FeedServer` calls this for each `REPLCONF ACK`. */
   onAcknowledged(offset: number): void {
     this.acknowledged = offset;
     this.wake();

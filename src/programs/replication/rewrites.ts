@@ -7,8 +7,8 @@ export interface RewriteContext {
   readonly target: RunningEngine;
   readonly known: ReadonlySet<string>;
   /**
-   * Whether the rewrite sees all arguments. False for a very large command, in which only the leading arguments may be
-   * changed.
+   * Whether the rewrite receives all arguments of the command. For a very large command, it receives only the leading
+   * arguments.
    */
   readonly isWhole: boolean;
 }
@@ -23,8 +23,8 @@ export type Rewrite = (args: readonly Buffer[], context: RewriteContext) => Argu
 const LATEST_FIELD_DEADLINE = String(2 ** 46 - 1);
 
 /**
- * The translations for commands that differ between engines or versions, by command name. They drop conditions such as
- * `NX`, because a master only replicates a conditional command if its condition held.
+ * The translations for commands that differ between engines or versions, by command name. Conditions such as `NX` can
+ * be dropped, because a conditional command is not replicated unless its condition was true.
  */
 export const REWRITES: Readonly<Record<string, Rewrite>> = {
   SET(args) {
@@ -58,8 +58,8 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
 
   HGETDEL: (args) => [['HDEL', ...args.slice(1, 2), ...args.slice(4)]],
 
-  // A Redis replica ignores HPERSIST if the field has expired by the replica's own clock. It does accept a new expiry
-  // time, so the time is extended first.
+  // A Redis replica ignores HPERSIST if the field has expired by the replica's own clock. The replica does accept
+  // HPEXPIREAT for such a field, so the expiry time is extended first.
   HPERSIST(args, { target, isWhole }) {
     if (target.family !== 'redis' || !target.hasFieldTtls || !isWhole) return 'unchanged';
     return [['HPEXPIREAT', ...args.slice(1, 2), LATEST_FIELD_DEADLINE, ...args.slice(2)], [...args]];
@@ -125,8 +125,8 @@ function removeStreamOptions(args: readonly Buffer[], { known }: RewriteContext)
 }
 
 /**
- * Returns an argument as upper-case text, to read an option or a number. It is cut off after 24 bytes, because longer
- * arguments can only be values.
+ * Returns an argument as upper-case text, to read an option or a number. The text is cut off after 24 bytes, because no
+ * option or number is longer.
  */
 function word(arg: Buffer | undefined): string {
   return arg?.toString('latin1', 0, 24).toUpperCase() ?? '';

@@ -21,7 +21,7 @@ export interface SourceLinkOptions {
   readonly dumpOnly?: boolean;
 }
 
-/** The source replied with an error to AUTH or PSYNC. */
+/** Thrown if the source replies to AUTH or PSYNC with an error. */
 export class SyncRefused extends Error {}
 
 const HANDSHAKE_TIMEOUT_MS = 5000;
@@ -37,13 +37,14 @@ const MAX_LINE_BYTES = 64 * 1024;
 
 /**
  * The version that this program announces with `REPLCONF version`. Valkey refuses to send hash field TTLs to a replica
- * that announces no version. Redis rejects the option harmlessly.
+ * that announces no version. Redis replies with an error, which is ignored.
  */
 const VALKEY_VERSION = '9.0.0';
 
 /**
- * A connection on which this program acts as a replica. The source counts the link for `WAIT`, so the link acknowledges
- * only the offsets that are passed to `acknowledge()`. A slow reader slows down the source's sending (backpressure).
+ * A connection on which this program acts as a replica. The source's `WAIT` counts this link like any replica, so an
+ * offset is not acknowledged until the caller passes it to `acknowledge()`. If the caller reads slowly, the source
+ * sends slowly (backpressure).
  */
 export class SourceLink {
   /** The position of the dump, or the position at which a partial resync continues. */
@@ -138,7 +139,7 @@ export class SourceLink {
 
   /**
    * Sends an acknowledgement now, and then every second. After a diskless sync, the source sends no commands until it
-   * has received the first one.
+   * has received an acknowledgement.
    */
   private startAcknowledging(): void {
     if (this.socket.destroyed) return;
@@ -179,7 +180,7 @@ export class SourceLink {
   }
 
   /**
-   * Yields the dump of a diskless sync, which ends with the random bytes `mark`. These are always at the end of a
+   * Yields the dump of a diskless sync, which ends with the random bytes `mark`. `mark` is always at the end of a
    * chunk, because the source sends nothing more until the dump is acknowledged.
    */
   private async *readUntil(mark: Buffer): AsyncGenerator<Buffer> {

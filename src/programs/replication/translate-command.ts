@@ -5,9 +5,9 @@ import { encodeCommands } from './resp.js';
 import { REWRITES } from './rewrites.js';
 
 /**
- * Overwrites the channel name of a PUBLISH or SPUBLISH with dashes. Otherwise a lagging replica could deliver an old
- * message from the source's Sentinels or agents to those of this topology. The length stays the same, and so do the
- * replication offsets.
+ * Overwrites the channel name of a PUBLISH or SPUBLISH with dashes. This keeps messages of the source's Sentinels and
+ * agents from reaching this topology's Sentinels and agents. The name keeps its length, so the replication offsets do
+ * not change.
  */
 export function silencePublish(frame: Frame): void {
   if (frame.name === 'PUBLISH' || frame.name === 'SPUBLISH') frame.args[1]?.fill('-');
@@ -22,7 +22,7 @@ export class CommandTranslator {
   ) {}
 
   /**
-   * Returns the bytes to send instead of the frame. They can hold any number of commands, including none.
+   * Translates a command, or a part of a large command. The returned bytes can hold zero, one or several commands.
    * @throws Untranslatable - if the target has no equivalent of the command
    */
   translate(frame: Frame): Buffer {

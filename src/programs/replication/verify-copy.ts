@@ -25,7 +25,7 @@ export interface VerifyCopyOptions {
   onWait?(reason: string): void;
 }
 
-/** The servers have applied all commands, but their data is wrong or too large. Waiting does not fix this. */
+/** Thrown if the servers have applied all commands, but their data is wrong or too large. Waiting does not fix this. */
 export class InvalidCopy extends Error {}
 
 const FIRST_POLL_MS = 2;

@@ -5,8 +5,8 @@ import { MalformedData } from './malformed.js';
 /** Checks the checksum at the end of a dump without parsing the dump. */
 export class TailChecksum {
   /**
-   * The latest bytes, not yet hashed. If the dump ends here, they hold its checksum and possibly the end marker of a
-   * diskless sync.
+   * The latest bytes, not yet hashed. At the end of the dump, these bytes hold the checksum and possibly the end marker
+   * of a diskless sync.
    */
   private last: Buffer = Buffer.alloc(0);
 
@@ -29,8 +29,8 @@ export class TailChecksum {
 }
 
 /**
- * Throws if a dump's stored checksum differs from the computed one. A checksum of zero is accepted, because servers
- * with `rdbchecksum no` store that.
+ * Throws if a dump's stored checksum differs from the computed one. A stored checksum of zero is accepted, because it
+ * means that the server has `rdbchecksum no`.
  */
 export function checkChecksum(stored: Buffer, computed: Buffer): void {
   const isDisabled = stored.every((byte) => byte === 0);

@@ -12,8 +12,8 @@ import { translatedType, translateValue } from './translate-value.js';
 
 export interface ConvertDumpOptions {
   /**
-   * Whether to parse even a dump that needs no translation, to check its checksum, modules and databases. An engine
-   * exits when it cannot load a dump, so a file of unknown origin should be checked first.
+   * Whether to verify the dump's checksum, modules and databases even if the dump needs no translation. An engine exits
+   * when it cannot load a dump, so a file of unknown origin should be checked first.
    * @default false
    */
   readonly check?: boolean;

@@ -4,8 +4,8 @@ const POLYNOMIAL = 0x95ac9329ac4bc9b5n;
 const STRIDE = 8;
 
 /**
- * The upper 32 bits of the lookup tables, whose lower bits are in `LOW`. The tables are split because BigInt arithmetic
- * is about twenty times slower.
+ * The upper 32 bits of each entry in the CRC lookup tables. `LOW` has the lower 32 bits. The entries are split because
+ * BigInt arithmetic is about twenty times slower.
  */
 const HIGH = new Int32Array(STRIDE * 256);
 const LOW = new Int32Array(STRIDE * 256);

@@ -62,7 +62,10 @@ export const CHECKSUM_BYTES = 8;
 /** The length of the random mark that ends a dump in a diskless sync. */
 export const END_MARK_BYTES = 40;
 
-/** The dump contains a value type or an opcode that is newer than this program, so the rest cannot be parsed. */
+/**
+ * Thrown if a dump contains a value type or an opcode that is newer than this program, so that the rest cannot be
+ * parsed.
+ */
 export class UnknownRecord extends Error {}
 
 export function encodeLength(length: number): Buffer {
@@ -83,7 +86,7 @@ export function encodeTime(time: number): Buffer {
   return bytes;
 }
 
-/** A dump without keys that every engine loads. A checksum of zero means that the dump has no checksum. */
+/** Returns an empty dump in a format that every engine loads. Its checksum is zero, which disables the check. */
 export function emptyDump(): Buffer[] {
   return [Buffer.from('REDIS0009'), Buffer.of(OPCODE.end), Buffer.alloc(CHECKSUM_BYTES)];
 }

@@ -10,7 +10,6 @@ export const FIELD_TTL_TYPES: readonly number[] = [
 ];
 
 export interface FieldVisitor {
-  /** Called once, before the first field. */
   count?(fields: number): void;
   /**
    * Called for each field of the hash.
@@ -19,15 +18,14 @@ export interface FieldVisitor {
   field(name: Buffer, value: Buffer, expiresAt: number | undefined): void;
 }
 
-/** Reads a hash of one of the {@link FIELD_TTL_TYPES}. */
 export function* readHashFields(reader: Reader, type: number, visitor: FieldVisitor): Parsing<void> {
   const earliest = type === TYPE.valkeyHashWithTtls ? 0 : yield* reader.time();
   if (type === TYPE.hashListpackWithTtls) return visitListpack(yield* reader.string(), visitor);
   const count = yield* reader.length();
   visitor.count?.(count);
   for (let left = count; left > 0; left--) {
-    // Redis stores a field's expiry time before the field, as the distance from the hash's earliest expiry time plus
-    // one. Valkey stores the absolute time after the field.
+    // Redis stores the expiry time before the field, as (time - the hash's earliest expiry time + 1). Valkey stores the
+    // absolute time after the field.
     const distance = type === TYPE.hashWithTtls ? yield* reader.length() : 0;
     const name = reader.stringNow() ?? (yield* reader.string());
     const value = reader.stringNow() ?? (yield* reader.string());

@@ -3,7 +3,6 @@ import { MAGIC_BYTES, OPCODE } from './format.js';
 import { MalformedData } from './malformed.js';
 import { type Parsing, Reader } from './reader.js';
 
-/** The information at the start of a dump. */
 export interface DumpHeader {
   readonly version: number;
   /** The auxiliary fields, such as `used-mem` and `repl-stream-db`. */
@@ -45,7 +44,6 @@ export async function peekHeader(dump: Chunks): Promise<{ header: DumpHeader; by
   return { header: { version: versionIn(start), aux, engine }, bytes: bytes() };
 }
 
-/** Returns the RDB version in the first bytes of a dump. */
 export function versionIn(start: Buffer): number {
   const version = Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(start.toString('latin1', 0, MAGIC_BYTES))?.[1]);
   if (!(version > 0)) throw new MalformedData('the file is not an RDB file');

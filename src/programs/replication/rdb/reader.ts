@@ -5,15 +5,15 @@ import { MalformedData } from './malformed.js';
 export type Parsing<T> = Generator<undefined, T, undefined>;
 
 /**
- * The width in bytes of a string that is stored as an integer, by the negative code that `length()` returns for such a
- * string.
+ * RDB can store a string as an integer, and `length()` then returns a negative code. This maps each code to the
+ * integer's width in bytes.
  */
 const INTEGER_WIDTHS: Readonly<Record<number, number>> = { [-1]: 1, [-2]: 2, [-3]: 4 };
 const COMPRESSED = -4;
 
 /**
- * Reads the primitives of the RDB format from input that arrives in chunks. It never modifies a buffer that it
- * returned.
+ * Reads the primitives of the RDB format from input that arrives in chunks. Returned buffers stay valid, because they
+ * are never overwritten.
  */
 export class Reader {
   private bytes: Buffer = Buffer.alloc(0);
@@ -23,7 +23,6 @@ export class Reader {
   private kept?: number;
   private discarded = 0;
 
-  /** The number of bytes read so far. */
   get position(): number {
     return this.discarded + this.at;
   }
@@ -68,7 +67,6 @@ export class Reader {
     this.kept = undefined;
   }
 
-  /** Skips all input that has been fed so far. */
   skipAvailable(): void {
     this.at = this.end;
   }

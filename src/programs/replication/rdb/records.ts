@@ -9,7 +9,7 @@ export interface RecordMetadata {
   readonly database?: number;
   /** When the next key expires, in milliseconds since 1970. */
   readonly expiresAt?: number;
-  /** How long the next key has not been accessed, in seconds. */
+  /** The idle time of the next key: the seconds since it was last accessed. */
   readonly idle?: number;
   readonly frequency?: number;
   /** The source code of a function library. */

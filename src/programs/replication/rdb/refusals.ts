@@ -1,6 +1,6 @@
 import { type RunningEngine, Untranslatable } from '../engine.js';
 
-/** The only module that is built into Redis. Its data type has the same name. */
+/** The name of the only module that is built into Redis, and also of that module's data type. */
 const VECTOR_SET = 'vectorset';
 
 /** Quotes a key for a message. Keys can be long, and can contain any bytes. */
@@ -20,10 +20,10 @@ export function refuseKey(target: RunningEngine, key: Buffer, reason: string): U
 }
 
 /**
- * Throws `Untranslatable` if the target has no module that could load a module's data type. A dump names only the type
- * and not its module. So if the target has any module that might match, the check passes, and the target decides when
- * it loads the data.
- * @param key the key that holds the data, or undefined for data outside keys
+ * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not say which
+ * module a type belongs to, so the check passes if any of the target's modules might match. The target then finds out
+ * when it loads the data.
+ * @param key the key that holds the data, or undefined for a module's global data
  */
 export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {
   const candidates = target.modules.filter((name) => (name === VECTOR_SET) === (type === VECTOR_SET));

@@ -70,8 +70,8 @@ function* skipStrings(reader: Reader, count: number): Parsing<void> {
 const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 /**
- * Reads the ID at the start of a module's data, and returns the name of the data type. The ID holds that name in nine
- * characters of 6 bits, followed by a version.
+ * Reads the ID at the start of a module's data, and returns the name of the data type. The ID consists of the name
+ * (nine characters of 6 bits each) and a version.
  */
 export function* readModuleType(reader: Reader): Parsing<string> {
   const id = (yield* reader.bigLength()) >> 10n;
@@ -92,8 +92,9 @@ export function* skipModuleFields(reader: Reader): Parsing<void> {
 }
 
 /**
- * Handles a section of a stream value that older RDB types lack. `since` is the first type that has the section. The
- * parser `section` skips it, and returns true if it holds data that applications would miss.
+ * A callback for each section of a stream value that older RDB value types lack. `since` is the first type that has the
+ * section. `section` is a parser that skips the section, and returns true if dropping the section would lose data that
+ * applications need.
  */
 export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
@@ -134,7 +135,10 @@ export function* skipIds(reader: Reader): Parsing<boolean> {
   return count > 0;
 }
 
-/** Skips the message IDs that idempotent producers sent recently. They expire after minutes, so they may be dropped. */
+/**
+ * Skips the message IDs that idempotent producers sent recently. These IDs expire after minutes anyway, so losing them
+ * is acceptable.
+ */
 export function* skipProducers(reader: Reader): Parsing<void> {
   yield* skipLengths(reader, 2);
   yield* repeat(reader, function* () {

@@ -19,7 +19,7 @@ const ENTRY_FLAG = { deleted: 1, sameFields: 2 };
 
 /**
  * Converts a stream to commands, one entry at a time, like an AOF rewrite. Pending entries whose message was deleted
- * are dropped, because no command can recreate them. The next XAUTOCLAIM would drop them too.
+ * are dropped, because no command can recreate them. The source would also drop them at the next XAUTOCLAIM.
  */
 export function* streamToCommands(job: ValueJob): Parsing<void> {
   const { reader, key, type, target, emit } = job;

@@ -39,9 +39,8 @@ export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: 
 }
 
 /**
- * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica. Memory use
- * does not depend on the size of the dump. Only single elements, module values and a stream's pending entries are held
- * in memory whole.
+ * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica. The dump is
+ * streamed, and only a single element, a module value or a stream's pending entries must fit into memory at once.
  * @param onKey called after the commands for a key have been added to a batch
  * @throws Untranslatable - if the target cannot hold a value
  */

@@ -8,8 +8,8 @@ import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refu
 import { readModuleType, skipModuleFields, skipStream, skipValue } from './skip-value.js';
 
 /**
- * Returns the RDB value type to which a value must be converted so that the target can load it. That is `type` itself
- * if no conversion is needed.
+ * Returns the RDB value type to which a value must be converted so that the target can load it. Returns `type` if no
+ * conversion is needed.
  */
 export function translatedType(type: number, target: RunningEngine): number {
   if (FIELD_TTL_TYPES.includes(type)) {

@@ -13,15 +13,15 @@ import { translatedType, translateValue } from './translate-value.js';
 
 /**
  * The size of the largest value that is written with one RESTORE. A larger value is written in several commands, so
- * that it neither blocks the server nor exceeds its limits.
+ * that no command blocks the server or exceeds the server's size limits.
  */
 export const MAX_RESTORE_BYTES = 4 * 1024 * 1024;
 const MAX_COMMAND_BYTES = 256 * 1024;
 const MAX_COMMAND_ARGUMENTS = 2000;
 
 /**
- * The RDB version that is written into generated DUMP payloads. It is old enough for every target. RESTORE only checks
- * that a payload's version is not too new. The value's type decides how it is loaded.
+ * The RDB version that is written into generated DUMP payloads. Every target accepts this old version. It also works
+ * for newer value types, because RESTORE only checks that the version is not too new.
  */
 const PAYLOAD_VERSION = Buffer.of(9, 0);
 
