@@ -5,12 +5,12 @@ import { createInterface } from 'node:readline';
 import { type LogEvent, type ProgramName, parseLogLine } from '../../contract/log.js';
 import { createLogger, type Logger } from './log.js';
 
-/** Runs one command, and reports its events. It throws if the command fails. */
+/** Runs one command, and passes its events to `reply`. Throws if the command fails. */
 export type CommandHandler<Command> = (command: Command, reply: Logger<LogEvent>) => Promise<void>;
 
 /**
- * Accepts commands on a Unix socket, which only processes in the same container can open. Behind a service mesh,
- * connections from other pods also come from a loopback address, so a TCP port would not be safe.
+ * Accepts commands on a Unix socket, which only processes in the same container can open. A loopback TCP port would not
+ * be safe, because a service mesh makes connections from other pods look local.
  */
 export async function serveCommands<Command>(
   path: string,

@@ -3,8 +3,8 @@ import { DRAIN_PATH } from '../../contract/relay.js';
 import type { Address } from '../../redis/address.js';
 
 /**
- * A drain takes a few milliseconds, but far longer on a busy node. This timeout leaves the agent half of its 2 seconds
- * for pausing the master.
+ * How long to wait for the gateway to deliver its held replies. That normally takes a few milliseconds, but far longer
+ * on a busy node. The agent has 2 s in total, so this timeout leaves it 1 s to pause the master.
  */
 const DRAIN_TIMEOUT_MS = 1000;
 

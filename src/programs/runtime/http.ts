@@ -33,7 +33,10 @@ export interface HttpServerOptions {
   readonly get: Readonly<Record<string, HttpHandler>>;
   /** The POST handlers, by path. Any client can call them, so they must authenticate the request themselves. */
   readonly signedPost?: Readonly<Record<string, HttpHandler>>;
-  /** Handles every other POST request. Only loopback clients are accepted, and the response may take any time. */
+  /**
+   * Handles POST requests to paths that are not in `signedPost`. Only loopback clients are accepted. There is no
+   * timeout.
+   */
   readonly post?: HttpHandler;
 }
 
@@ -44,14 +47,13 @@ export interface HttpServerOptions {
 const MAX_CONNECTIONS = 128;
 const REQUEST_TIMEOUT_MS = 5000;
 /**
- * The timeout for a request to a `signedPost` handler. An agent may take 4 s to reply to an order, and longer when it
- * is starved of CPU.
+ * The timeout for a request to a `signedPost` handler. An agent may take 4 s to reply, and longer when it is starved of
+ * CPU.
  */
 const SIGNED_POST_TIMEOUT_MS = 15_000;
 const MAX_HEADER_BYTES = 8192;
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
 
-/** Starts a program's HTTP server. Rejects if it cannot listen. */
 export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   const limits = { maxHeaderSize: MAX_HEADER_BYTES, connectionsCheckingInterval: 2 * REQUEST_TIMEOUT_MS };
   const server = createServer(limits, (request, response) => {

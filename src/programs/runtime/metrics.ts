@@ -19,7 +19,6 @@ export function counter(name: string, help: string, value: MetricValue): MetricF
   return { ...gauge(name, help, value), type: 'counter' };
 }
 
-/** Counts observations in cumulative buckets. */
 export class Histogram {
   private readonly buckets: { readonly bound: number; count: number }[];
   private count = 0;

@@ -26,9 +26,15 @@ export class Backoff {
 export interface RetryOptions {
   /** The delay after the first failure. */
   readonly delayMs: number;
-  /** The delay doubles up to this value. @default - the delay is constant */
+  /**
+   * The longest delay. The delay doubles after each failure until it reaches this value.
+   * @default - the delay is constant
+   */
   readonly maxDelayMs?: number;
-  /** A failure after this much time is final. A running attempt is not interrupted. @default - no timeout */
+  /**
+   * The time after which a failed attempt is no longer retried. A running attempt is not interrupted.
+   * @default - no timeout
+   */
   readonly timeoutMs?: number;
   /** Interrupts the delay, so that `retry` rejects. */
   readonly signal?: AbortSignal;

@@ -5,7 +5,7 @@ import { type Address, parseAddress } from '../../redis/address.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Lists every invalid environment variable, so that all of them can be fixed at once. */
+/** An error that lists every invalid environment variable, so that all of them can be fixed at once. */
 export class SettingsError extends Error {
   constructor(readonly problems: readonly string[]) {
     super(`environment: ${problems.join('; ')}`);
@@ -28,7 +28,9 @@ export function readPasswordFile(file: string): string {
   return readFileSync(file, 'utf8').replace(/\n+$/, '');
 }
 
-/** Reads typed variables. For an invalid one, it records the problem and returns a placeholder. */
+/**
+ * Reads and validates environment variables. For an invalid variable, it adds to `problems` and returns a placeholder.
+ */
 export class EnvironmentReader {
   readonly problems: string[] = [];
 
@@ -38,7 +40,6 @@ export class EnvironmentReader {
     return this.environment[name] !== undefined;
   }
 
-  /** Returns the variable without checking it. */
   optional(name: string): string | undefined {
     return this.environment[name];
   }
