@@ -8,13 +8,11 @@ import { type CommandTarget, NoReply, noReplyMessage, ReplyError } from './conne
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
-/** The delay before a connection is opened again. */
 const RECONNECT_DELAY_MS = 50;
 
 /** The timeout for connecting and for each command during a drill. */
 const COMMAND_TIMEOUT_MS = 1000;
 
-/** The ioredis options for finding the master through the Sentinels. */
 function masterOptions(settings: ProgramSettings): RedisOptions {
   const { sentinels, fronts = sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
@@ -93,7 +91,7 @@ export class ApplicationConnection implements CommandTarget {
 }
 
 /**
- * A connection to the master that follows failovers through Sentinel until it is closed, as an application's would.
+ * A connection to the master that reconnects through the Sentinels after a failover, like an application's connection.
  * Commands are never resent, because that would hide a lost write.
  */
 export class ReconnectingApplicationConnection {
@@ -146,7 +144,6 @@ export class ReconnectingApplicationConnection {
   }
 }
 
-/** Whether the error is an error reply from the server, as opposed to a connection failure. */
 export function isIoredisReplyError(error: unknown): error is Error {
   return error instanceof RedisReplyError;
 }

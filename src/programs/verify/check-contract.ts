@@ -15,7 +15,6 @@ export async function ping({ client }: CheckContext): Promise<string> {
   return `PONG in ${Date.now() - connected} ms (found and connected in ${connected - connecting} ms)`;
 }
 
-/** Checks that `GET` of a missing key returns null. */
 export async function getMissing({ client, keys }: CheckContext): Promise<string> {
   expect('GET of a key that was never set', await client.call('GET', keys.name('missing')), null);
   return 'a missing key returns null';

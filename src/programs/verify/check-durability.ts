@@ -13,8 +13,8 @@ import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /**
- * The number of reads that `heldReplies` checks. If replies were not held, this many could not all pass by chance,
- * because replicas then acknowledge only about five times a second.
+ * The number of reads with which `heldReplies` tests that replies wait for the replicas. Without the relay, replicas
+ * acknowledge only about five times a second, so this many reads cannot all pass by chance.
  */
 const READS = 20;
 
@@ -46,8 +46,8 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
 }
 
 /**
- * Checks that the master's replies are held back: when a reply arrives, enough replicas must have acknowledged an
- * offset beyond the one at which the command ran.
+ * Checks that the master's replies are held back until the replicas confirm them. By the time a reply arrives, enough
+ * replicas must have acknowledged a higher offset than the master had when the command ran.
  */
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');

@@ -20,7 +20,6 @@ export async function noPassword(context: CheckContext): Promise<string> {
   return summarize(withPassword, withoutPassword);
 }
 
-/** Checks that a wrong password is rejected. */
 export async function wrongPassword(context: CheckContext): Promise<string> {
   const { withPassword, withoutPassword } = await allEndpoints(context);
   const wrong = randomBytes(16).toString('hex');
@@ -33,7 +32,6 @@ export async function wrongPassword(context: CheckContext): Promise<string> {
 
 interface Endpoints {
   readonly withPassword: readonly Address[];
-  /** The servers and Sentinels that are configured without a password. */
   readonly withoutPassword: readonly Address[];
 }
 

@@ -9,7 +9,7 @@ import { knownServers, mastersOf } from './survey.js';
 
 const VALUE = 'replicated by the verification';
 
-/** Checks that every replica acknowledges a write, and then returns the value. */
+/** Checks that every replica acknowledges a write, and that the written value can be read on each replica. */
 export async function replicatedWrite(context: CheckContext): Promise<string> {
   const { client, keys, settings } = context;
   const key = keys.toWrite('replication');
@@ -41,7 +41,7 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
   return `a write reached all ${expected} replicas in ${milliseconds} ms`;
 }
 
-/** Checks that every replica rejects writes, which would be lost at its next full sync. */
+/** Checks that every replica rejects writes. A write to a replica would be lost at the next full sync. */
 export async function readOnlyReplicas(context: CheckContext): Promise<string> {
   const key = context.keys.name('read-only');
   const addresses = await replicas(context);

@@ -85,7 +85,7 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
   return `${settings.quorum} of ${answered.length} on each, and CKQUORUM is OK`;
 }
 
-/** The Sentinels that replied. `sentinelsAgree` reports the others. */
+/** Returns the Sentinels that replied. Missing replies are reported by the check `sentinelsAgree`. */
 function responding(survey: Survey): RespondingSentinel[] {
   const answered = survey.sentinels.flatMap(({ address, view }) => (view ? [{ address, view }] : []));
   if (answered.length === 0) throw new Unknown('no Sentinel replies any more');

@@ -6,9 +6,9 @@ import { checkEach, listed, messageOf } from './finding.js';
 import type { ClientService, ProgramSettings } from './job-settings.js';
 
 /**
- * Checks that each Service that applications use routes to the right kind of server. It retries until `deadline`,
- * because new proxies and endpoints need time. The servers are already ready, so a Service that is still unreachable
- * then counts as unhealthy, not as unknown.
+ * Checks that each Service that applications use routes to the right kind of server. Retries until `deadline`, because
+ * new proxies and endpoints need time. A Service that is still unreachable at the deadline counts as unhealthy instead
+ * of unknown, because the servers behind it are known to be ready.
  */
 export async function clientServices(settings: ProgramSettings, deadline: number, stop: AbortSignal): Promise<string> {
   const check = async (service: ClientService) => {

@@ -4,7 +4,7 @@ import { CheckConnection, withConnection } from './connection.js';
 import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';
 
-/** Checks that every server has the configured `min-replicas-*` settings, because any replica can become the master. */
+/** Checks the `min-replicas-*` settings on every server, because any replica can become the master. */
 export async function writeSafety({ survey, settings }: CheckContext): Promise<string> {
   const expected: [string, number][] = [['min-replicas-to-write', settings.minReplicas]];
   // The maximum lag has no effect unless writes require replicas.

@@ -7,10 +7,8 @@ import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
 /** A network failure or timeout. Unlike an error reply, it gives no information about the server's configuration. */
 export class NoReply extends Error {}
 
-/** An error reply from a server or Sentinel. */
 export class ReplyError extends Error {}
 
-/** A connection that checks send commands to. */
 export interface CommandTarget {
   /**
    * Sends a command and returns its reply.
@@ -79,12 +77,10 @@ export function failure(outcome: Failure, address: string): ReplyError | NoReply
   }
 }
 
-/** The message for a missing reply. */
 export function noReplyMessage(reason?: string): string {
   return reason ?? `no answer within ${OPERATION_TIMEOUT_MS / 1000} s`;
 }
 
-/** Runs a function with a connection, and always closes the connection afterwards. */
 export async function withConnection<C extends CommandTarget, T>(
   connection: C,
   use: (connection: C) => Promise<T>,

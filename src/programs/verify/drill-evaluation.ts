@@ -20,7 +20,7 @@ export interface DrillTimeline {
   readonly ended: number;
 }
 
-/** The outage counts as ongoing if no write was acknowledged for this long before the drill ended. */
+/** If a drill ends with this long a period without an acknowledged write, the outage counts as ongoing. */
 const OPEN_OUTAGE_MS = 2000;
 
 export function measure(
@@ -59,8 +59,8 @@ export interface DrillFailure {
 }
 
 /**
- * Returns the reasons why the drill has failed: a loss of writes that were guaranteed, an ongoing outage, or no
- * recovery in time.
+ * Returns the reasons why the drill has failed: the loss of a write that must survive a failover, an ongoing outage, or
+ * no recovery in time.
  */
 export function evaluateDrill(
   timeline: DrillTimeline,
@@ -90,7 +90,6 @@ export function evaluateDrill(
   return problems;
 }
 
-/** Summarizes the measurements in one line. */
 export function describe(figures: DrillMeasurements): string {
   const { from, to, outageMs, healthyMs, acknowledged, lost, confirmed, lostConfirmed } = figures;
   return [

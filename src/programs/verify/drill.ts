@@ -14,11 +14,9 @@ import { deleteKeys, readBack } from './read-back.js';
 import { mastersOf, type Survey } from './survey.js';
 import { switchOver } from './switchover.js';
 
-/** The settings and callbacks of a drill. */
 export interface DrillContext {
   readonly settings: ProgramSettings;
   readonly drill: DrillSettings;
-  /** Logs a progress message. */
   readonly report: (text: string) => void;
   /** Receives the measurements, even if the drill fails. */
   readonly measured: (figures: DrillMeasurements) => void;
@@ -29,7 +27,7 @@ export interface DrillContext {
 /**
  * Runs the drill and returns its summary. The drill starts only if all checks have passed, and deletes its keys at the
  * end.
- * @throws Unhealthy if guaranteed writes were lost, or the topology did not recover in time
+ * @throws Unhealthy if a write that must survive a failover was lost, or the topology did not recover in time
  * @throws Unknown if the drill did not start, or its result cannot be determined
  */
 export async function runDrill(context: DrillContext, checks: readonly CheckReport[]): Promise<string> {

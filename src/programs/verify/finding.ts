@@ -12,7 +12,6 @@ export class Unhealthy extends Error {
 /** A check whose result cannot be determined, for example because a server did not reply. Results in exit code 2. */
 export class Unknown extends Error {}
 
-/** Joins items with commas for a message. An empty list becomes `none`. */
 export function listed(items: readonly string[]): string {
   return items.length === 0 ? 'none' : items.join(', ');
 }

@@ -18,22 +18,22 @@ import { messageOf } from './finding.js';
 export const MODES = ['verify', 'switchover', 'observe'] as const;
 export type JobMode = (typeof MODES)[number];
 
-/** The settings of a failover drill. */
 export interface DrillSettings {
   readonly mode: Exclude<JobMode, 'verify'>;
   readonly limitSeconds: number;
   readonly writers: number;
-  /** Whether even a crash must lose no acknowledged write, as in the durable profile. @default false */
+  /**
+   * Whether every acknowledged write must survive even a crash, as in the durable profile.
+   * @default false
+   */
   readonly isLossless?: boolean;
 }
 
-/** A Service that applications connect to. */
 export interface ClientService {
   readonly address: Address;
   readonly target: 'sentinel' | 'master' | 'read';
 }
 
-/** The verification Job's settings, read from its environment variables and mounted Secrets. */
 export interface ProgramSettings {
   readonly mode: JobMode;
   readonly topology: string;
@@ -72,8 +72,8 @@ export interface ProgramSettings {
     /** The agent of server 0. */
     readonly agent: Address;
     /**
-     * Whether the topology keeps receiving data until a user promotes it. A complete copy then counts as healthy. False
-     * for a restore, which promotes the topology by itself.
+     * Whether the topology keeps receiving data until a user promotes it. If true, the topology counts as healthy once
+     * it holds a complete copy of the data. False for a restore, which promotes the topology by itself.
      */
     readonly awaitsCutover: boolean;
   };

@@ -9,14 +9,14 @@ export class TestKeys {
   private readonly prefix = `redis-sentinel:verification:${randomBytes(8).toString('hex')}`;
   private readonly written = new Set<string>();
 
-  /** Returns a key name that needs no cleanup. */
+  /** Returns the name of a test key without registering it for cleanup. */
   name(purpose: string): string {
     return `${this.prefix}:${purpose}`;
   }
 
   /**
-   * Returns the name of a key that is about to be written, and registers it for cleanup. The key is registered first,
-   * because a write that times out may still succeed.
+   * Returns the name of a key that is about to be written, and registers it for cleanup. The key is registered before
+   * the write, because a write that times out may still succeed.
    */
   toWrite(purpose: string): string {
     const key = this.name(purpose);

@@ -5,7 +5,6 @@ import { messageOf } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import type { TestKeys } from './keys.js';
 
-/** A write that the master acknowledged. */
 export interface DrillAck {
   readonly key: string;
   readonly value: string;
@@ -15,14 +14,13 @@ export interface DrillAck {
   readonly confirmed: boolean;
 }
 
-/** The results of all writes in a drill. */
 export interface DrillHistory {
   readonly acks: readonly DrillAck[];
   readonly refused: number;
   readonly unanswered: number;
 }
 
-/** The timeout of `WAIT`. It must be shorter than the connection's command timeout. */
+/** The timeout of the `WAIT` command. The value must be lower than the connection's command timeout. */
 const WAIT_TIMEOUT_MS = 500;
 
 /** The TTL of the drill's keys, so that they disappear even if the Job is killed. */

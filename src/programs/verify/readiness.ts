@@ -30,8 +30,8 @@ function missingServers(survey: Survey, master: string, replicas: number): strin
 }
 
 /**
- * Lists differences that normally disappear within moments, such as a Sentinel that has not yet seen every replica. The
- * Job waits for these too. If they remain, the checks report them as unhealthy (exit code 1).
+ * Lists problems that normally disappear within moments, such as a Sentinel that has not yet seen every replica. The
+ * Job waits for them to disappear. If they remain, the checks report the topology as unhealthy (exit code 1).
  */
 export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
   const masters = mastersOf(survey);
@@ -56,8 +56,8 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
 }
 
 /**
- * Lists the peers that a Sentinel does not yet see as up. Extra entries are not listed, because waiting does not remove
- * them.
+ * Lists the peers that a Sentinel does not yet see as up. Stale peers in the Sentinel's lists are not reported here,
+ * because waiting does not remove them.
  */
 function unsettledView(view: SentinelReplies, settings: ProgramSettings): string[] {
   const up = (peers: readonly SentinelPeer[]) => peers.filter((one) => downFlags(one) === '').length;

@@ -10,10 +10,10 @@ import { pause } from './readiness.js';
 import { mastersOf, takeSurvey } from './survey.js';
 
 /**
- * Waits while the topology is receiving data. The topology has no Sentinels and no master then, so the other checks
- * cannot run.
+ * Waits while the topology is receiving its data, for example from a migration or a restore. During that time it has no
+ * Sentinels and no master, so the other checks cannot run.
  * @returns a description if the topology holds a complete copy and awaits its promotion, or undefined if the topology
- *   is active
+ * is active
  * @throws Unhealthy if loading the data has failed
  * @throws Unknown if loading has not finished by the deadline
  */

@@ -4,7 +4,6 @@ export const EXIT_CODES: Readonly<Record<Verdict, 0 | 1 | 2>> = { healthy: 0, un
 
 const MARKS: Readonly<Record<Verdict, string>> = { healthy: 'ok   ', unhealthy: 'FAIL ', unknown: '?    ' };
 
-/** Formats the result of a check as one line for people. */
 export function formatCheck(check: CheckReport): string {
   const { name, verdict, found, expected, fix } = check;
   const text = verdict === 'unhealthy' ? `found ${found}; expected ${expected}; to fix: ${fix}` : found;

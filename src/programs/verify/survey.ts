@@ -7,7 +7,6 @@ import { CheckConnection, type CheckLogin, failure, replyIn, withConnection } fr
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
-/** The replies of one Sentinel to the queries of `takeSurvey()`. */
 export interface SentinelReplies extends FullSentinelView {
   /** The reply to `SENTINEL MYID`. */
   readonly id: string;
@@ -17,7 +16,6 @@ export interface SentinelReplies extends FullSentinelView {
   readonly ckquorumReply: string;
 }
 
-/** The replication state that a server reports. */
 export interface SurveyedServer {
   readonly role: string;
   /** The address of a replica's master. Empty for a master. */
@@ -60,8 +58,8 @@ export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
 }
 
 /**
- * Rewrites each replica's master address to the form that the Sentinels use. During a TLS transition, replicas may
- * report a hostname and Sentinels an IP address, or vice versa, for the same server.
+ * Rewrites the master address that each replica reports to the form that the Sentinels use. While TLS is being enabled
+ * or disabled, one side may name a server by its hostname, and the other by its IP address.
  */
 async function normalizeAddresses(servers: readonly Observed<SurveyedServer>[]): Promise<Observed<SurveyedServer>[]> {
   const known = servers.map(({ address }) => address);
@@ -83,7 +81,6 @@ async function resolve(text: string): Promise<string> {
   return formatAddress({ host: address, port });
 }
 
-/** The distinct masters that the Sentinels report. */
 export function mastersOf({ sentinels }: Pick<Survey, 'sentinels'>): string[] {
   return [...new Set(sentinels.flatMap(({ view }) => (view ? [view.named] : [])))];
 }

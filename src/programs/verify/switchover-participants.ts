@@ -49,7 +49,8 @@ export class Participants {
 
   /**
    * Pauses writes on the master. The pause expires by itself if this process dies. In the `durable` profile, the
-   * gateway is first asked to deliver its held replies, because it cannot confirm them during the pause.
+   * gateway is first asked to deliver its held replies, because replies cannot be confirmed by the replicas during the
+   * pause.
    */
   pause(ms: number): Promise<unknown> {
     return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {
@@ -65,8 +66,8 @@ export class Participants {
   }
 
   /**
-   * Waits until all replicas have reached the master's offset, and returns the reason if time runs out. The replicas
-   * are queried directly, because the master's view can be a second old.
+   * Waits until all replicas have reached the master's offset, and returns a message if time runs out. The replicas are
+   * queried directly, because the master's view can be a second old.
    */
   async awaitCatchUp(inTime: () => boolean): Promise<string | undefined> {
     const target = Number((await this.info(this.master)).get('master_repl_offset'));
@@ -130,8 +131,8 @@ export class Participants {
 
   /**
    * Makes the old master a replica of the new one, and disconnects its clients so that they find the new master.
-   * Returns whether that succeeded. If not, its agent and the Sentinels demote it later, and the drill detects any lost
-   * writes.
+   * Returns whether that succeeded. After a failure, the agent and the Sentinels demote the old master later, and the
+   * drill detects any lost writes.
    */
   demote(newMaster: Address): Promise<boolean> {
     const request = withConnection(CheckConnection.to(this.master, this.settings), async (old) => {

@@ -1,6 +1,6 @@
-// A switchover from outside the pods that loses no writes. With `SENTINEL FAILOVER` only, the old master would
-// acknowledge writes until it is demoted, and those would be lost. The steps are therefore similar to the agent's
-// switchover:
+// A switchover from outside the pods that loses no writes. A plain `SENTINEL FAILOVER` is not enough: the old master
+// would acknowledge writes until it is demoted, and those writes would be lost. The steps are therefore similar to the
+// agent's switchover:
 // 1. Pause writes on the master.
 // 2. Wait until all replicas have caught up, so that Sentinel may choose any of them.
 // 3. Send `SENTINEL FAILOVER` and wait for the promotion.
@@ -23,18 +23,15 @@ export interface DrillSwitchover {
   readonly pausedMs: number;
 }
 
-/**
- * The time allowed for the replicas to catch up, which normally takes milliseconds, and for the Sentinel to accept the
- * failover.
- */
+/** The total time for the replicas to catch up (normally milliseconds) and for the Sentinel to accept the failover. */
 const CATCH_UP_TIMEOUT_MS = 1500;
 const MAX_ATTEMPTS = 3;
 const ATTEMPT_DELAY_MS = 1000;
 
 /**
  * Switches the master of a healthy topology. Makes up to three attempts, each with the next Sentinel.
- * @param deadline the time after which no further attempt starts, by `performance.now()`. Like `stop`, it is only
- *   checked between attempts, so a switchover is never interrupted.
+ * @param deadline the time after which no further attempt starts, by `performance.now()`. Neither `deadline` nor `stop`
+ * interrupts a running attempt.
  * @throws Unknown if a server or Sentinel does not reply
  * @throws Unhealthy if no Sentinel promoted a replica, or a replica lags. The master is then unchanged.
  */

@@ -13,7 +13,6 @@ import { settledSurvey, waitUntilReady } from './readiness.js';
 import { waitWhileReceiving } from './receiving.js';
 import { mastersOf, type Survey } from './survey.js';
 
-/** Receives progress messages and results during a verification. */
 export interface VerificationListener {
   /**
    * Receives a message about what the Job is waiting for.
@@ -117,7 +116,6 @@ function runCheck(check: Check, context: CheckContext, end: AbortSignal): Promis
   });
 }
 
-/** Runs and times a check, and converts its result or error into a report. */
 async function timedCheck(name: string, run: () => Promise<string>): Promise<CheckReport> {
   const started = Date.now();
   const verdict = await run().then((found) => ({ verdict: 'healthy' as const, found }), verdictOf);
