@@ -29,9 +29,7 @@ export type ConnectionState = 'connecting' | 'ready' | 'closed';
 
 type Settle = (outcome: Outcome) => void;
 
-/**
- * A command that awaits its reply. It stays queued after a timeout, so that later replies still match their commands.
- */
+/** A command that awaits its reply. It stays queued after a timeout, so that later replies match their commands. */
 interface Pending {
   settle?: Settle;
   timer?: Timer;
@@ -53,7 +51,7 @@ const MAX_PENDING = 10_000;
  * an `Outcome` and never rejects. A reply that arrives after its timeout is discarded, and later replies still match
  * their commands.
  *
- * A stall of this process does not cause a timeout, because received data is read before a command counts as timed out.
+ * A stall of this process does not cause false timeouts, because data that has arrived is read first.
  */
 export class Connection {
   /** Resolves when the connection is established and authenticated, or has failed. */
@@ -71,9 +69,9 @@ export class Connection {
   private outbox = '';
   private flushing = false;
   /**
-   * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user. There is a
-   * second reason: a server at `maxclients` sends an error and closes at once, and another write would fail before that
-   * error is read.
+   * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user. Waiting also
+   * preserves the error from a server at `maxclients`: that server closes the connection at once, so a second write
+   * would fail before the error is read.
    */
   private held = false;
   private subscribed = false;
@@ -108,8 +106,9 @@ export class Connection {
   }
 
   /**
-   * Since when the oldest pending command has been waiting, by `performance.now()`. The time to connect is excluded,
-   * because it does not reflect the server's health. A command that timed out counts until its reply arrives.
+   * The time at which the oldest pending command began to wait, by `performance.now()`. Time spent connecting is
+   * excluded, because it does not reflect the server's health. A command that timed out stays pending until its reply
+   * arrives.
    */
   get oldestPendingSince(): number | undefined {
     const [oldest] = this.pending;
@@ -145,7 +144,6 @@ export class Connection {
     this.finish({ kind: 'refused', message: 'the connection was closed locally' });
   }
 
-  /** Starts the connect timeout, authenticates, and queues the setup commands. */
   private authenticate(): void {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
     const auth = authCommand(this.endpoint);
@@ -284,7 +282,6 @@ function outcomeOf(reply: Reply): Outcome {
   return { kind: kindOfError(reply.error), message: reply.error };
 }
 
-/** Encodes a command in RESP. */
 export function encode(args: readonly string[]): string {
   return `*${args.length}\r\n${args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('')}`;
 }

@@ -2,7 +2,6 @@ import { connect as connectTcp, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Failure } from './outcome.js';
 
-/** The supported subset of the options of `tls.connect()`. */
 export type TlsConnectOptions = Pick<
   ConnectionOptions,
   'ca' | 'cert' | 'key' | 'secureContext' | 'servername' | 'checkServerIdentity' | 'rejectUnauthorized'
@@ -30,7 +29,6 @@ export interface Endpoint {
   readonly connectTimeoutMs?: number;
 }
 
-/** Returns the AUTH command for an endpoint, or undefined if it has no password. */
 export function authCommand({ user, password }: Pick<Endpoint, 'user' | 'password'>): string[] | undefined {
   if (password === undefined) return undefined;
   return user === undefined ? ['AUTH', password] : ['AUTH', user, password];
@@ -44,13 +42,11 @@ export function needsNoPassword(error: string): boolean {
 /** How long a connection is idle before TCP keepalive probes start. The probes detect a peer that has disappeared. */
 const KEEP_ALIVE_MS = 10_000;
 
-/** Opens a TCP or TLS socket. */
 export function dial({ host, port, tls }: Endpoint): Socket {
   const options = { host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
   return tls ? connectTls({ ...options, ...tls }) : connectTcp(options);
 }
 
-/** Error codes that mean that the peer has closed the connection. */
 const CLOSED_ERROR_CODES = ['ECONNRESET', 'ECONNABORTED', 'EPIPE'];
 
 /**
@@ -59,7 +55,6 @@ const CLOSED_ERROR_CODES = ['ECONNRESET', 'ECONNABORTED', 'EPIPE'];
  */
 const NO_SUCH_FAMILY = ['EADDRNOTAVAIL', 'EAFNOSUPPORT', 'ENETUNREACH'];
 
-/** Matches the error codes of a failed TLS handshake or certificate verification. */
 const TLS_FAILURE =
   /^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
 
@@ -78,8 +73,8 @@ export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): F
 
 /**
  * Classifies the errors for a hostname with several addresses. The result is `refused` only if every usable address
- * refused the connection. Node's `AggregateError` is not enough for this, because it has no message and only the code
- * of the first error.
+ * refused the connection. The errors are examined one by one, because Node's `AggregateError` has only the first
+ * error's code, and no message.
  */
 function outcomeOfAll(errors: readonly NodeJS.ErrnoException[], afterMs: number): Failure {
   const message = errors.map((error) => error.message).join('; ');

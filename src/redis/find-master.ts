@@ -14,13 +14,9 @@ export interface Discovery {
   server(host: string, port: number): Endpoint;
 }
 
-/** Sends a command to the Sentinel with the given index. */
 export type SentinelSender = (index: number, query: readonly string[], timeoutMs: number) => Promise<Outcome>;
 
-/**
- * The timeout for asking a Sentinel for the master. It is short, so that an unresponsive Sentinel does not delay the
- * query to the next Sentinel for long.
- */
+/** The timeout for asking a Sentinel for the master. The value is low, so that the next Sentinel is tried soon. */
 const SENTINEL_TIMEOUT_MS = 500;
 
 /**

@@ -11,8 +11,8 @@ export interface Gap extends Window {
 
 /**
  * Measures an outage: the longest gap between acknowledgements that overlaps the window. A gap that crosses an edge of
- * the window counts in full. If there is no acknowledgement beyond an edge, the gap extends to that edge, so an ongoing
- * outage is counted too.
+ * the window counts in full. If no acknowledgement comes before or after the window, the window's edge takes its place,
+ * so an ongoing outage is counted too.
  * @param acknowledgedAt the times of the acknowledgements, in any order
  */
 export function longestGap(acknowledgedAt: readonly number[], window: Window): Gap {

@@ -10,9 +10,7 @@ export function isList(reply: Reply): reply is readonly Reply[] {
   return Array.isArray(reply);
 }
 
-/**
- * The result of a command. The kinds of failure are separate because each allows a different conclusion about the peer.
- */
+/** The result of a command: a reply, or a failure. Each kind of failure implies a different state of the peer. */
 export type Outcome =
   | { readonly kind: 'reply'; readonly reply: Reply }
   /** An error reply that is neither `busy` nor `denied`, such as `ERR` or `READONLY`. */
@@ -44,10 +42,8 @@ export type Outcome =
 
 export type OutcomeKind = Outcome['kind'];
 
-/** Any outcome other than a successful reply. */
 export type Failure = Exclude<Outcome, { kind: 'reply' }>;
 
-/** Classifies an error reply by its error code. */
 export function kindOfError(message: string): 'error' | 'busy' | 'denied' {
   const code = message.split(' ', 1)[0] ?? '';
   if (code === 'LOADING' || code === 'BUSY' || code === 'MASTERDOWN' || code === 'MISCONF') return 'busy';

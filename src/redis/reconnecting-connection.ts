@@ -20,12 +20,11 @@ export interface ReconnectOptions {
    */
   readonly retryMs?: number;
   /**
-   * Whether to reconnect when a command times out. Clients without Sentinel support do this, because nothing else
-   * reveals that a proxy has disappeared.
+   * Whether to reconnect when a command times out. Clients without Sentinel support need this, because a timeout is
+   * their only sign that a proxy has disappeared.
    * @default false
    */
   readonly closeOnTimeout?: boolean;
-  /** Receives connection events, for logging. */
   onEvent?(event: ReconnectEvent, detail: string): void;
 }
 
@@ -41,10 +40,11 @@ export class ReconnectingConnection {
 
   /**
    * Connects to the master through the Sentinels, as an application does. Reconnects after `READONLY`, and when a
-   * Sentinel announces another master. That announcement is the only way to get away from a master that hangs.
+   * Sentinel announces another master. Without that announcement, the client would stay connected to a master that
+   * hangs.
    *
-   * `options.first` is the Sentinel to ask first. Vary it between clients, so that they do not all wait for the same
-   * dead node.
+   * `options.first` is the index of the Sentinel to ask first. Vary it between clients, so that they do not all wait
+   * for the same dead node.
    */
   static toMaster(
     discovery: Discovery,
@@ -63,7 +63,6 @@ export class ReconnectingConnection {
     return reconnecting;
   }
 
-  /** Connects to one fixed endpoint. */
   static toServer(endpoint: () => Endpoint, options: ReconnectOptions = {}): ReconnectingConnection {
     return new ReconnectingConnection(async () => {
       const connection = Connection.open(endpoint());
@@ -79,7 +78,6 @@ export class ReconnectingConnection {
     void this.reconnect();
   }
 
-  /** Sends a command on the current connection. */
   async send(args: readonly string[], timeoutMs: number): Promise<Outcome> {
     const connection = this.current;
     if (!connection) return { kind: 'refused', message: `not connected: ${this.lastFailure}` };

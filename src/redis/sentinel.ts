@@ -27,7 +27,6 @@ export interface ReplicaPeer extends SentinelPeer {
 
 /** The parsed reply to `SENTINEL MASTER`. */
 export interface SentinelView {
-  /** The monitored master. */
   readonly master: SentinelPeer;
   readonly configEpoch: number;
   readonly quorum: number;
@@ -36,7 +35,8 @@ export interface SentinelView {
   readonly replicaCount: number;
   readonly otherSentinelCount: number;
   /**
-   * The stage of this Sentinel's own failover, such as `wait_start` while it requests votes. Empty if there is none.
+   * The stage of this Sentinel's own failover, such as `wait_start` while it requests votes. Empty if no failover is
+   * running.
    */
   readonly failoverState: string;
   /**
@@ -46,7 +46,6 @@ export interface SentinelView {
   readonly heardMs: number;
 }
 
-/** A Sentinel's view, including its lists of replicas and other Sentinels. */
 export interface FullSentinelView extends SentinelView {
   readonly replicas: readonly ReplicaPeer[];
   readonly otherSentinels: readonly SentinelPeer[];

@@ -2,8 +2,8 @@
 const STALL_THRESHOLD_MS = 50;
 
 /**
- * A timeout that allows for stalls of this process. If the timer fires late, it waits again for as long as it was late,
- * but at most `ms`. Replies that arrived during the stall can then still be read.
+ * A timeout that allows for stalls of this process. If the timer fires late, the timeout is extended by that delay, up
+ * to another `ms`. This leaves time to read replies that arrived during the stall.
  */
 export class Timer {
   private readonly dueAt: number;

@@ -3,18 +3,14 @@ import { Connection } from './connection.js';
 import type { Discovery, SentinelSender } from './find-master.js';
 import { reportedAddress } from './sentinel.js';
 
-/** The delay before a lost subscription is opened again. */
 const RESUBSCRIBE_DELAY_MS = 200;
-/**
- * The interval and timeout of the pings that detect a dead subscription. A node that dies does not close its
- * connections.
- */
+/** The interval and timeout of the pings on each subscription. They detect a dead node, which closes no connections. */
 const PING_INTERVAL_MS = 1000;
 
 /**
  * Subscribes to all Sentinels, and emits `change` when a Sentinel reports a different master than it did before. All
- * clients of a program share one instance. A repeated report is ignored, because some Sentinels still report the old
- * master for a second after a failover.
+ * clients of a program share one instance. Each Sentinel's reports are compared only with its own, because some
+ * Sentinels still report the old master for a second after a failover.
  */
 export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   private readonly connections = new Map<number, Connection>();
@@ -65,8 +61,8 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
       },
     });
     this.connections.set(index, connection);
-    // Both commands are sent in one packet, so no change can happen between them, and an earlier change is still
-    // noticed.
+    // The query detects a failover from before the subscription. Both commands are sent in one packet, so no failover
+    // can happen between them.
     void connection.send(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]).then((outcome) => {
       const address = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
       if (address) this.recordMaster(index, address.host);
