@@ -8,11 +8,9 @@ import type { AgentEvent } from './events.js';
 import type { MemberNames } from './tls/member-names.js';
 import type { EndpointResolver, TlsStore } from './tls/tls-store.js';
 
-/** The settings and services that all parts of the agent share. */
 export interface AgentContext {
   readonly settings: AgentSettings;
   readonly plan: PodConfig;
-  /** The servers' passwords. */
   readonly passwords: Passwords;
   /** The Sentinels' passwords. This is the same object as `passwords` if both use one password. */
   readonly sentinelPasswords: Passwords;

@@ -41,9 +41,7 @@ const PROXY_CHECK_MAX_AGE_MS = 2000;
 /** Replies older than this are stale. The pod's server is polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
-/**
- * How often the pod's memory volume is polled if inotify is unavailable. A crash is then noticed up to this much later.
- */
+/** How often the pod's memory volume is polled without inotify. A crash may be noticed this much later. */
 const FILE_POLL_MS = 100;
 
 /** A periodic task that runs alongside the decision loop. */
@@ -58,11 +56,11 @@ export class Agent implements DriverHost {
   readonly counters = new Counters();
   /** The handlers for password changes, one for each distinct password of the topology. */
   readonly passwordRotations: readonly PasswordRotation[];
-  /** Certificate renewal. Undefined without TLS. */
+  /** Puts renewed certificates into use. Undefined without TLS. */
   readonly renewal?: CertificateRenewal;
   /**
-   * Restarts a Valkey Sentinel that keeps counting old `master_down` votes. Undefined without a Sentinel, and with
-   * Redis, whose Sentinel discards those votes itself.
+   * Restarts a Valkey Sentinel that keeps counting old `master_down` votes. Undefined if the pod has no Sentinel or
+   * runs Redis, whose Sentinel discards those votes itself.
    */
   readonly staleVotes?: StaleVotes;
   /** Measures clock skew. Undefined in a pod without a server. */
@@ -178,8 +176,8 @@ export class Agent implements DriverHost {
   }
 
   /**
-   * Whether the agent may forward client connections to the server or the Sentinel. It forwards them only while TLS is
-   * being turned on or off.
+   * Whether the agent may forward client connections to the server or the Sentinel. Connections pass through the agent
+   * only while TLS is being turned on or off.
    */
   mayAdmitClients(part: 'redis' | 'sentinel'): boolean {
     if (part === 'sentinel') return this.observed.sentinel.state === 'running';

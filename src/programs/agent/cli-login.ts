@@ -21,7 +21,7 @@ type Target = 'redis' | 'sentinel';
 
 /**
  * Prepares a redis-cli session in this pod's server or Sentinel container. Those containers do not mount the Secrets,
- * so the password goes into a file in the pod's memory volume. It never leaves the pod.
+ * so the password goes into a file in the pod's memory volume. The password never leaves the pod.
  * @param args `redis` or `sentinel`, and optionally a user
  * @throws Error if the pod does not run the requested process, or the user does not exist
  */
@@ -57,9 +57,7 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
   throw new Error(`User '${user}' cannot log in. Use one of: ${validUsers.join(', ')}.`);
 }
 
-/**
- * Returns the password that the pod currently logs in with. During a rotation, it differs from the one in the Secret.
- */
+/** Returns the password that the pod logs in with. During a rotation, the Secret may hold a different one. */
 function topologyPassword(
   { passwordFile, sentinelPassword, passwordsDir }: AgentSettings,
   part: Target,

@@ -3,12 +3,12 @@ export const STALL_THRESHOLD_MS = 50;
 
 /**
  * A monotonic clock that excludes the time during which the agent itself was stalled, for example stopped or starved of
- * CPU. Otherwise that time would count as a server's failure to reply, and a healthy server could be killed on a busy
+ * CPU. Without this, a stall would count as a server's failure to reply, and a healthy server could be killed on a busy
  * node.
  *
- * Before sleeping, the caller announces its latest wake-up time with `expect()`. The next reading counts any delay
- * beyond that time plus `STALL_THRESHOLD_MS` as a stall. A stall that ends before the wake-up time is not detected, so
- * the agent must wake up often while a timeout is running.
+ * Before sleeping, the caller announces its latest wake-up time with `expect()`. If the clock is next read more than
+ * `STALL_THRESHOLD_MS` after that time, the excess counts as a stall. A stall that ends before the wake-up time is not
+ * detected, so the agent must wake up often while a timeout is running.
  */
 export class Clock {
   /** The number of stalls so far. Exported as a metric, together with their total and longest duration. */

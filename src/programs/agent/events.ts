@@ -1,6 +1,5 @@
 import type { EventFields, EventName } from '../../contract/agent-events.js';
 
-/** An event in the agent's log. */
 export interface AgentEvent {
   readonly name: EventName;
   /** Structured values. Undefined values are not logged. */

@@ -11,7 +11,7 @@ import { event } from './events.js';
 import { readText, replaceFileOnDisk } from './files.js';
 import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
 
-/** The timeout for a request to another agent. It is longer than the 2 s for which that agent may delay a long poll. */
+/** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
 const REQUEST_TIMEOUT_MS = 3000;
 /** The delay before a failed write to the volume is reported. Without it, the agent would retry in a tight loop. */
 const FAILED_SAVE_DELAY_MS = 1000;

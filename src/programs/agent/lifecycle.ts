@@ -20,14 +20,14 @@ import { type SavedState, StateFile } from './state-file.js';
 const VOLUME_RETRY_MS = 5000;
 /** The key in `WaitTracker` for a server that fails to start. */
 const START_WAIT_KEY = 'start';
-/** A shell reports a process that was killed by a signal with this exit status plus the signal number. */
+/** A shell's exit status for a process that was killed by a signal is this number plus the signal number. */
 const SIGNAL_STATUS = 128;
 /** The exit statuses of a crash, as opposed to an external kill: SIGILL, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. */
 const CRASH_STATUSES = [4, 6, 7, 8, 11].map((signal) => SIGNAL_STATUS + signal);
 
 /**
  * Tracks the starts and exits of the pod's server and Sentinel. Inspects the volume before each start, and saves the
- * state that a restarted agent needs. Saved state applies only to the process for which it was recorded.
+ * state that a restarted agent needs. The saved state is ignored if the server or Sentinel has restarted since.
  */
 export class Lifecycle {
   readonly redis: EngineContainer;
@@ -37,10 +37,9 @@ export class Lifecycle {
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
-  /** The token of the container run in which this agent process started the server. */
+  /** The unique ID (token) of the container run in which this agent process started the server. */
   private startedHere?: string;
 
-  /** @param isServerConnected whether a connection to the pod's own server is established */
   constructor(
     private readonly context: AgentContext,
     private readonly facts: VolumeFacts,
@@ -167,9 +166,9 @@ export class Lifecycle {
   }
 
   /**
-   * Restores data files that were moved aside as damaged, after the server has also failed without them. The cause is
-   * then something else, such as a missing module or an unknown command in an ACL rule. Those errors look like a
-   * damaged file, because the server detects them after parsing its configuration and exits in the same way.
+   * Restores data files that were moved aside as damaged, if the server also fails to start without them. The files are
+   * then not the cause, which may be a missing module or an unknown command in an ACL rule. The agent cannot tell those
+   * errors from a damaged file, because the server exits at the same stage and in the same way.
    */
   private async restoreSetAside(): Promise<void> {
     const { server } = this.saved;

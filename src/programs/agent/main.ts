@@ -30,14 +30,13 @@ import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
 /** The interval at which a missing or invalid Secret is read again at startup. */
 const SECRET_RETRY_MS = 500;
-/**
- * The liveness probe fails if the decision loop has not run for this long. It normally runs at least once per second.
- */
+/** The liveness probe fails if the decision loop, which normally runs every second, has not run for this long. */
 const LIVENESS_TIMEOUT_MS = 30_000;
 
 /**
- * The readiness result while the agent's listener for both plaintext and TLS is closed. That listener exists only while
- * TLS is being turned on or off, and is briefly closed after the server, the Sentinel or the agent starts.
+ * The readiness result while the agent's forwarding listener is closed. That listener accepts both plaintext and TLS,
+ * and exists only while TLS is being turned on or off. It is closed for a moment after the server, the Sentinel or the
+ * agent starts.
  */
 const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
@@ -61,7 +60,7 @@ async function main(words: readonly string[]): Promise<void> {
   else process.stdout.write(await status(settings));
 }
 
-/** Runs a subcommand for the CLI, which reads a result from standard output and an error from standard error. */
+/** Runs a subcommand for the CLI. Prints the result as JSON on standard output, or the error on standard error. */
 async function printResult(subcommand: () => Promise<unknown>): Promise<void> {
   try {
     console.log(JSON.stringify(await subcommand()));
@@ -139,7 +138,7 @@ async function run(settings: AgentSettings): Promise<void> {
   listeners.push(...createDualModeListeners(settings, agent));
   for (const listener of listeners) listener.start();
   const changed = await awaitAddressChange({ settings }, addresses);
-  // All of the agent's state is keyed by address, so it starts again. The kubelet restarts it without touching the
+  // All of the agent's state is keyed by address, so the agent exits. The kubelet restarts it without touching the
   // server.
   log(event('addresses-changed', { names: Object.keys(changed).join(','), to: Object.values(changed).join(',') }));
   process.exit(0);
@@ -192,7 +191,7 @@ async function awaitPassword(
 }
 
 /**
- * Waits until a valid certificate is mounted. Neither the server nor the Sentinel starts before that, and there is no
+ * Waits until a valid certificate is mounted. Neither the server nor the Sentinel starts until then, and there is no
  * fallback to plaintext. Returns undefined without TLS.
  */
 async function awaitCertificate(settings: AgentSettings, waiting: WaitTracker): Promise<TlsStore | undefined> {

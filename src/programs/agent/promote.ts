@@ -21,7 +21,7 @@ const REQUEST_TIMEOUT_MS = 1000;
 
 /**
  * The `promote` subcommand. Orders the agent to make this pod's server the master, even if newer data on another server
- * is lost. It is for the two cases that the agents do not decide automatically:
+ * is lost. The subcommand is meant for the two cases that the agents do not decide automatically:
  * - No server has any data left.
  * - The last master does not return, and a strict topology cannot determine which server has every confirmed write.
  *

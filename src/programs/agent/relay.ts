@@ -10,8 +10,8 @@ import { bindOf } from './tls/transition.js';
 const WRITE_RETRY_MS = 1000;
 
 /**
- * Writes the file from which the gateway sidecar reads how to connect to the server (`RelayAccess`). It keeps the file
- * up to date with the current password and certificate.
+ * Writes the file from which the gateway sidecar reads how to connect to the server (`RelayAccess`). This class keeps
+ * the file up to date with the current password and certificate.
  */
 export class RelayAccessWriter {
   private written?: string;
@@ -49,15 +49,15 @@ export class RelayAccessWriter {
 }
 
 /**
- * Returns the server's `bind` directive. In the durable profile, it lists explicit addresses, because the server must
- * not listen on the loopback addresses from which the gateway connects (see `RELAY_SOURCE_PREFIX`).
+ * Returns the server's `bind` directive. In the durable profile, the directive lists explicit addresses, because the
+ * server must not listen on the loopback addresses from which the gateway connects (see `RELAY_SOURCE_PREFIX`).
  */
 export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
   return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
 }
 
 /**
- * Returns the ACL rules that all users of the server get. With Valkey in the durable profile, they forbid
+ * Returns the ACL rules that all users of the server get. With Valkey in the durable profile, the rules forbid
  * `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would redirect its client to the master's own port, which
  * bypasses the gateway.
  */

@@ -8,15 +8,13 @@ import type { LoadFailure } from './observe/volume.js';
 export interface ServerRun {
   /** The unique ID of the container run, which changes each time the container restarts. */
   readonly token: string;
-  /** The data that was on the volume when the server started. */
   readonly data: VolumeData;
-  /** The server has finished loading its data. */
+  /** Whether the server has finished loading its data. */
   readonly loaded: boolean;
-  /** The data files were set aside as damaged before this start. */
+  /** Whether the data files were moved aside as damaged before this start. */
   readonly aside?: boolean;
 }
 
-/** The state that survives a restart of the agent. */
 export interface SavedState {
   readonly durable?: Partial<DurableMemory>;
   readonly server?: ServerRun;

@@ -1,5 +1,5 @@
 // `agent.cjs switchover` passes a request to the running agent through a file in the pod's memory volume. It runs under
-// `kubectl exec`, so the API server authenticates the request and no port accepts one.
+// `kubectl exec`, so the API server authenticates the request and no network port needs to accept such requests.
 
 import { randomUUID } from 'node:crypto';
 import { linkSync } from 'node:fs';

@@ -21,8 +21,8 @@ export interface AddressRepairHooks {
 
 /**
  * Moves this pod's server and Sentinel to new ClusterIPs, as `decideAddressRepair` orders. It runs only in pods that
- * have seen a Service change its ClusterIP. It sends its own requests, because the agent's regular polls translate
- * former addresses into current ones.
+ * have seen a Service change its ClusterIP. It queries the server and the Sentinel itself, because the agent's regular
+ * polls hide former addresses by translating them into current ones.
  */
 export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);

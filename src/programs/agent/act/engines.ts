@@ -22,8 +22,8 @@ import { bindOf } from '../tls/transition.js';
 type OrderOf<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
 /**
- * Starts and kills the pod's server and Sentinel. To start either, it writes the configuration file and then sends an
- * order to the container's launch script through a named pipe.
+ * Starts and kills the pod's server and Sentinel. To start a process, this class writes its configuration file, and
+ * then signals the container's launch script through a named pipe.
  */
 export class Engines {
   constructor(

@@ -20,7 +20,6 @@ import { resultOf } from './result-of.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
 
-/** The timeout for a command to a server. */
 const COMMAND_TIMEOUT_MS = 1000;
 
 /**
@@ -29,8 +28,8 @@ const COMMAND_TIMEOUT_MS = 1000;
  */
 export class Executor {
   /**
-   * The connection that writes the master's epoch and offset into the AOF. It is separate because a pause of writes
-   * would block every later command on it.
+   * The connection that writes the master's epoch and offset into the AOF. These writes have their own connection,
+   * because during a pause of writes they block, along with every command behind them.
    */
   private readonly markLink: Link;
   private readonly lease: Lease;
@@ -126,8 +125,9 @@ export class Executor {
   }
 
   /**
-   * Pauses writes on the local server. In the durable profile, a switchover (which passes `number`) first lets the
-   * gateway release the replies that it is holding back. Fencing a master must not wait for that.
+   * Pauses writes on the local server. In the durable profile, a switchover first lets the gateway release the replies
+   * that it is holding back. Only a switchover passes `number`. Without it, the pause fences an isolated master and
+   * starts at once.
    */
   private pause(ms: number, number: number | undefined): void {
     const { local, gatewayPort } = this.context.settings;

@@ -6,19 +6,20 @@ import { Link } from '../observe/link.js';
 import { serverLink } from '../observe/servers.js';
 
 /**
- * More replicas than any topology has. WAIT for this many always times out, and requiring this many blocks all writes.
+ * A replica count that no topology reaches. A WAIT for this many replicas always times out, and `min-replicas-to-write`
+ * with this value blocks all writes.
  */
 const UNREACHABLE_REPLICA_COUNT = 999;
 /**
- * The extra delay on the timer that allows writes again after the lease has expired. It lets one timer cover several
- * renewals, because each new timer needs a new connection.
+ * After the master's lease has expired, a timer allows writes again. This extra delay is added to that timer, so that
+ * it need not be replaced at every renewal of the lease. Each new timer needs a new connection.
  */
 const RELEASE_STEP_MS = 2500;
 
 /** One period of the master's lease, which begins with a renewal. */
 interface LeaseTerm {
   readonly link: Link;
-  /** The latest time at which this period ends, on the real-time clock. Infinity until the server has started it. */
+  /** The latest real time at which this period ends. Infinity until the server has started its timer. */
   endsBy: number;
   isRevoked: boolean;
 }
@@ -26,13 +27,13 @@ interface LeaseTerm {
 /**
  * Implements the master's lease: the local server blocks writes by itself unless the agent renews the lease in time.
  *
- * The command that blocks writes is pipelined behind a WAIT that can only time out, and so acts as a timer. The command
- * that allows writes again waits in the same way on another connection. This works even if the agent hangs. If the
- * agent's process exits, its connections close and neither command runs.
+ * A WAIT that can only time out serves as a timer, and the command that blocks writes is pipelined behind it. On
+ * another connection, the command that allows writes again is pipelined behind a longer WAIT. The timers work even if
+ * the agent hangs. If the agent's process exits, its connections close and neither command runs.
  *
- * A renewal cancels the previous timer by pipelining the opposite command behind it. The server runs both commands with
- * no other client in between, and the connection can be reused. Closing the connection would also work, but a new one
- * for each renewal takes twice the CPU time, and a handshake with TLS.
+ * To cancel the previous timer, a renewal pipelines the command that allows writes behind the command that blocks them.
+ * The server runs both with no other client in between, and the connection can be reused. Closing the connection would
+ * also cancel the timer, but a new connection for each renewal takes twice the CPU time, plus a handshake if TLS is on.
  */
 export class Lease {
   private term?: LeaseTerm;
@@ -58,8 +59,8 @@ export class Lease {
   /**
    * Cancels the lease by closing its connections.
    *
-   * @param mayWrite whether to allow writes again if an expired lease has blocked them. A replica needs this, because
-   *   it may be promoted later.
+   * @param mayWrite whether to allow writes again if an expired lease has blocked them. Pass true for a replica,
+   *   because it may be promoted later.
    */
   end(mayWrite: boolean): void {
     for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();

@@ -12,7 +12,7 @@ const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECO
  *
  * The result is `done` if the node accepts or refuses the connection. It is `refused` if the error comes from
  * elsewhere: no route, an unknown name, or a Service without endpoints behind Cilium's socket load balancer (EPERM).
- * kube-proxy refuses connections to such a Service in the same way as a node's kernel.
+ * With kube-proxy, a Service without endpoints gives `done`, because its refusal looks like the node's own.
  */
 export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });

@@ -3,7 +3,7 @@ import type { OrderResult } from '../decide/observed-state.js';
 
 /**
  * Maps a command's outcome to an order's result. `refused` means that the command was certainly not executed. `failed`
- * means a timeout or a lost connection, so the command may have been executed, or may still be.
+ * means a timeout or a lost connection, so the command may have been executed, or may be executed later.
  */
 export function resultOf(outcome: Outcome): OrderResult {
   switch (outcome.kind) {

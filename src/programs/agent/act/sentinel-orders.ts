@@ -9,13 +9,12 @@ import type { OutcomeCallback } from '../observe/link.js';
 import type { SentinelConnections } from '../observe/sentinels.js';
 import { resultOf } from './result-of.js';
 
-/** The timeout for a command to a Sentinel. */
 const COMMAND_TIMEOUT_MS = 1000;
-/** The timeout for commands that make a Sentinel write its file. */
+/** The timeout for commands that make a Sentinel save its configuration file. */
 const ANNOUNCE_TIMEOUT_MS = 2000;
-/** A Sentinel never votes in epoch 0, so a request in this epoch only returns its last vote. */
+/** The epoch for reading a Sentinel's last vote. A Sentinel never votes in epoch 0, so the request changes nothing. */
 const NO_EPOCH = 0;
-/** The run ID for such a request. Any value except `*` works. */
+/** The run ID in a vote request that only reads a Sentinel's last vote. Any value except `*` works. */
 const NO_CANDIDATE = 'none';
 
 /** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
@@ -40,7 +39,7 @@ export class SentinelOrders {
   }
 
   /**
-   * Announces a master and its epoch to all Sentinels, in the hello message that they use among themselves. Each
+   * Announces a master and its epoch to all Sentinels, using the hello message that Sentinels send to each other. Each
    * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
    */
   announce(master: MemberAddress, epoch: number, number: number | undefined): void {
@@ -108,15 +107,15 @@ export class SentinelOrders {
     this.sentinels.link(address)?.ask(command, done, timeoutMs);
   }
 
-  /** Returns a callback that sets the order's result once all Sentinels have finished. */
+  /** Returns a callback that records the result of order `number` once every Sentinel has replied or failed. */
   private all(number: number | undefined): OutcomeCallback {
     const collect = this.results.collector(number, this.context.plan.sentinels.length);
     return (outcome) => collect(resultOf(outcome));
   }
 
   /**
-   * Builds a Sentinel hello message for the recipient `to`. It has host names if the recipient uses host names, and IP
-   * addresses otherwise, because the recipient passes the addresses on to clients.
+   * Builds a Sentinel hello message for the recipient `to`. The message contains host names if the recipient uses host
+   * names, and IP addresses otherwise. The form matters because the recipient passes these addresses on to clients.
    */
   private hello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): string {
     const { settings, plan, memberNames } = this.context;

@@ -22,7 +22,7 @@ import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
-/** How long the agent's status lists a setting that was changed at runtime. The alert fires for the same time. */
+/** How long a setting that was changed at runtime stays in the agent's status and keeps its alert firing. */
 const CHANGE_RETENTION_MS = 900_000;
 /**
  * The name of a file that an operator can create in the pod's memory volume. While it exists, the agent reports changed
@@ -38,8 +38,8 @@ export interface SettingsGuardHost {
 }
 
 /**
- * Reports and undoes runtime changes to important settings of this pod's server and Sentinel. See `decide/settings.ts`
- * for the settings, which the topology's guarantees depend on.
+ * Reports and undoes runtime changes to important settings of this pod's server and Sentinel. These are the settings
+ * that the topology's guarantees depend on (see `decide/settings.ts`).
  */
 export class SettingsGuard {
   private readonly checks = new Periodic(CHECK_INTERVAL_MS);
@@ -155,8 +155,8 @@ export class SettingsGuard {
   }
 
   /**
-   * Restores a changed setting unless an operator has disabled that, and reports the change.
-   * @param restore returns whether it succeeded
+   * Restores a changed setting unless an operator has turned restoring off, and reports the change.
+   * @param restore restores the setting, and returns whether that succeeded
    */
   private async handle(change: ChangedSetting, restore: () => Promise<boolean>): Promise<void> {
     const { settings, clock } = this.context;

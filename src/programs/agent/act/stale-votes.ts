@@ -9,13 +9,12 @@ import type { SentinelConnections } from '../observe/sentinels.js';
 const REQUEST_TIMEOUT_MS = 1000;
 
 /**
- * Restarts the local Sentinel if it keeps counting old `master_down` votes. `StaleVotesDriver` decides when, and this
- * class queries the real Sentinel.
+ * Restarts the local Sentinel if it keeps counting old `master_down` votes. `StaleVotesDriver` makes the decision, and
+ * this class connects it to the real Sentinel.
  */
 export class StaleVotes implements StaleVotesHost {
   private readonly driver = new StaleVotesDriver(this);
 
-  /** @param isSentinelRunning returns whether the local Sentinel is running */
   constructor(
     private readonly context: AgentContext,
     private readonly sentinels: SentinelConnections,

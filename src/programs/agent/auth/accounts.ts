@@ -21,7 +21,8 @@ export interface Login {
 
 /**
  * Returns the credentials of an internal ACL user, whose password is derived from the topology's `password`. If `users`
- * is not set, or the topology's processes still log in as `default`, it returns only the unchanged `password`.
+ * is not set, or the topology's processes still log in as `default`, the result is the unchanged `password` without a
+ * user name.
  */
 export function loginOf(
   { users }: Pick<AgentSettings, 'users'>,

@@ -14,8 +14,8 @@ const RELOAD_TIMEOUT_MS = 1000;
 const RELOAD_PATH = '/-/reload';
 
 /**
- * Creates an empty password file if there is none, because the exporter exits without one. With an empty file, it keeps
- * running and reports the server as down.
+ * Creates an empty password file if there is none, because the exporter exits without one. With an empty file, the
+ * exporter keeps running and reports the server as down.
  */
 export function prepareExporter({ exporter }: AgentSettings, log: (event: AgentEvent) => void): void {
   if (exporter && !existsSync(exporter.passwordsFile)) write(exporter.passwordsFile, '{}', log);
@@ -23,11 +23,12 @@ export function prepareExporter({ exporter }: AgentSettings, log: (event: AgentE
 
 /**
  * Keeps the exporter's password file up to date. The file maps the URLs of the pod's server and Sentinel to their
- * passwords. After each change, a reload is requested until it succeeds, because the exporter may not be running yet.
+ * passwords. After each change, the agent asks the exporter to reload the file. It retries until that succeeds, because
+ * the exporter may not be running yet.
  */
 export class ExporterPasswords {
   private written?: string;
-  /** The exporter has not yet reloaded the latest file. */
+  /** Whether the exporter has yet to reload the latest file. */
   private needsReload = false;
   private triedAt = -Infinity;
   private isReloading = false;

@@ -41,8 +41,8 @@ export function rotatablePasswords({ settings, passwords, sentinelPasswords }: A
 }
 
 /**
- * Rotates one password. `PasswordDriver` decides the steps, and this class runs them against the real servers and
- * Sentinels.
+ * Rotates one password. `PasswordDriver` decides the steps, and this class runs those steps against the real servers
+ * and Sentinels.
  */
 export class PasswordRotation implements PasswordHost {
   private readonly driver = new PasswordDriver(this);

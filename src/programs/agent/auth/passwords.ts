@@ -6,11 +6,10 @@ import { readText, remove, replaceFile, writePrivate } from '../files.js';
 export interface MountedPassword {
   readonly value?: string;
   readonly fault?: string;
-  /** The file does not exist or cannot be read. */
+  /** Whether the file does not exist or cannot be read. */
   readonly missing?: boolean;
 }
 
-/** Reads and validates a password. */
 export function readSecret(path: string): MountedPassword {
   let bytes: Buffer;
   try {
@@ -41,8 +40,9 @@ export const NO_SECRET =
  * The password that this pod logs in with and, during a rotation, a second one that its server and Sentinel also
  * accept.
  *
- * Everything in the pod uses these instead of the mounted Secret, because the kubelet can update the Secret at any time
- * to a password that no other pod accepts yet. They are stored on the pod's memory volume for the lifetime of the pod.
+ * The pod's processes use these passwords instead of the mounted Secret, because the kubelet can update the Secret at
+ * any time to a password that no other pod accepts yet. The passwords are stored on the pod's memory volume for the
+ * lifetime of the pod.
  */
 export class Passwords {
   /** Returns an instance without a password, for when authentication is disabled. */

@@ -3,18 +3,18 @@ import { readText, replaceFile } from '../files.js';
 import { hashOf } from './accounts.js';
 import { readSecret } from './passwords.js';
 
-/** The result of reading one user's Secret. */
 export interface SecretReadResult {
   readonly user: string;
-  /** The Secret contains a new password, which has now been stored. */
+  /** Whether the Secret contained a new password, which has now been stored. */
   readonly changed: boolean;
   /** Why the Secret's value cannot be used. The stored passwords remain valid. */
   readonly fault?: string;
 }
 
 /**
- * The passwords of users that have their own Secret: the newest one, and the previous one, which stays valid until the
- * pod is recreated. Only hashes are stored, on the pod's memory volume, because the pod never logs in as these users.
+ * The passwords of users that have their own Secret. Each user has its newest password and the previous one, which
+ * stays valid until the pod is recreated. The pod never logs in as these users, so it stores only hashes, on its memory
+ * volume.
  */
 export class UserPasswords {
   private readonly path: string;

@@ -21,7 +21,7 @@ export interface AgentSettings extends Policy {
   readonly redisPort: number;
   readonly sentinelPort: number;
   readonly agentPort: number;
-  /** The port on which the agent streams the server's role to the clients' proxies. */
+  /** The port on which the agent reports the server's role to the proxies that route clients to the master. */
   readonly rolePort: number;
   /**
    * The HTTP port of the gateway sidecar, which holds back the server's replies until replicas have confirmed the
@@ -41,11 +41,11 @@ export interface AgentSettings extends Policy {
   /** The arguments for `SENTINEL DEBUG`. */
   readonly sentinelDebug: readonly string[];
   readonly persistent: boolean;
-  /** The data is persisted as RDB snapshots instead of an AOF. */
+  /** Whether the data is persisted as RDB snapshots instead of an AOF. */
   readonly snapshots: boolean;
   /**
-   * Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. It
-   * has no effect on a volume that is in use.
+   * Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. The
+   * setting has no effect if the volume is already in use.
    */
   readonly mayReceive: boolean;
   /** Whether the topology is one of two disaster recovery sites, because its file sets `standbyOf`. */
@@ -55,8 +55,8 @@ export interface AgentSettings extends Policy {
   /** The memory that the topology's configuration assigns to the server's container, in bytes. */
   readonly memory: number;
   /**
-   * The path of the servers' mounted password, which the Sentinels also use unless they have their own. Undefined
-   * without a password.
+   * The path of the mounted file with the servers' password. The Sentinels use it too, unless they have their own.
+   * Undefined without a password.
    */
   readonly passwordFile?: string;
   /** The Sentinels' password: the same as the servers', none, or a separate one in a file. */
@@ -76,13 +76,12 @@ export interface AgentSettings extends Policy {
    */
   readonly passwordsDir: string;
   /**
-   * The directory with one password file for each user that has its own Secret. It can be set without `users`, for the
-   * `backup` user.
+   * The directory with one password file for each user that has its own Secret. It can be set even if `users` is not,
+   * because the `backup` user has such a file.
    */
   readonly usersDir?: string;
 }
 
-/** The agent's TLS settings. */
 export interface AgentTlsSettings {
   readonly dir: string;
   readonly clients: 'none' | 'optional' | 'required';
@@ -90,7 +89,6 @@ export interface AgentTlsSettings {
   readonly transition?: TlsTransitionSettings;
 }
 
-/** The agent's ACL settings. */
 export interface UserSettings {
   /**
    * The state of the `default` user. `closed`: disabled. `open`: accepts the topology's password. `used`: like `open`,

@@ -20,8 +20,8 @@ export function serverAddressesPath(dataDir: string): string {
 
 /**
  * The path of the server's PID file, which the server writes after parsing its configuration and before loading its
- * data. If the server exits without writing it, the data files were not the cause. If it exits later, the cause may be
- * the data files, a module, or a command in an ACL rule.
+ * data. If the server exits without writing the PID file, the data files were not the cause. If it exits later, the
+ * cause may be the data files, a module, or a command in an ACL rule.
  */
 export function pidFilePath(runDir: string): string {
   return join(runDir, 'redis.pid');

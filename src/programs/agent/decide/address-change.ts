@@ -1,6 +1,6 @@
 /**
- * How long DNS must keep returning a Service's former address before the pod switches back to it. The reply may be
- * stale, because CoreDNS caches replies for up to 30 s.
+ * How long DNS must keep returning a Service's former address before the pod switches back to it. Until then, the DNS
+ * reply may be stale, because CoreDNS caches replies for up to 30 s.
  */
 const STALE_DNS_MS = 45_000;
 /**
@@ -51,10 +51,10 @@ export function decideAddressChange(
 
 /**
  * Shows whether this pod's server and Sentinel still use ClusterIPs that have been replaced. A field is undefined if
- * its server or Sentinel did not reply.
+ * the server or Sentinel that it describes did not reply.
  */
 export interface FormerAddressUse {
-  /** Undefined unless this pod's server replicates from another member. */
+  /** The state of this pod's server as a replica. Undefined unless it replicates from another member. */
   readonly replica?: { readonly usesFormerMaster: boolean; readonly isSyncing: boolean };
   /** Which former addresses appear in the master's list of replicas. The master is queried at its current address. */
   readonly master?: { readonly listsThisReplicaAsFormer: boolean; readonly listsFormerReplica: boolean };
@@ -78,8 +78,8 @@ export interface AddressRepairMemory {
  * Moves this pod's server and Sentinel to the new addresses. No server restarts and no role changes, so no data is
  * lost.
  *
- * A Sentinel learns replicas from the master and never forgets one. Its restart therefore waits until the master lists
- * only current addresses.
+ * A Sentinel learns replicas from the master and never forgets one. The agent therefore does not restart the Sentinel
+ * until the master lists only current addresses.
  *
  * | observed                                           | unless                                         | then                 |
  * |----------------------------------------------------|------------------------------------------------|----------------------|

@@ -32,8 +32,8 @@ import { decidePlannedStop, isPromoting, isSwitchingOver } from './switchover-st
 import { decideTakeover } from './takeover.js';
 
 /**
- * Runs each of the agent's decision functions once, and returns their combined orders and their state for the next
- * round. It uses no I/O, clock or randomness, so the same arguments always produce the same orders.
+ * Runs each of the agent's decision functions once, and returns their combined orders and the state to pass to the next
+ * call. It uses no I/O, clock or randomness, so the same arguments always produce the same orders.
  */
 export function decide(observed: ObservedState, memory: Memory): Decision {
   const { plan } = observed;

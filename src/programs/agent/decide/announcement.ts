@@ -6,13 +6,13 @@ import type { Step } from './orders.js';
 import { freshInfo, isSilent, majority, reportedMaster, runningInfo } from './views.js';
 
 /**
- * How long to wait for another agent to announce the promotion that it has performed. An agent announces at once, so
- * after this long it is assumed to have died.
+ * How long to wait for another agent to announce a promotion that it has performed. Agents announce at once, so after
+ * this timeout the other agent is assumed to have died.
  */
 const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
 /**
- * How long the agent tries to announce its server's promotion. After that, it relies on the Sentinels, which notice a
- * promotion within a second or two.
+ * How long the agent tries to announce its server's promotion. After that, the agent relies on the Sentinels, which
+ * notice a promotion within a second or two.
  */
 const ANNOUNCE_DEADLINE_MS = 3000;
 
@@ -20,10 +20,11 @@ const ANNOUNCE_DEADLINE_MS = 3000;
  * Announces the local server as master when another process has promoted it. An elected Sentinel notices the promotion
  * only with its next INFO, up to a second later, and clients are not notified until then.
  *
- * The agent only announces the result of an election that has already been held. If a majority has elected a Sentinel
- * in one epoch, and that Sentinel lists this server as promoted, it would make the same announcement. If an agent was
- * elected, it promotes one server per epoch and normally announces that server itself. If it dies in between, the
- * promoted server's agent makes the announcement.
+ * The agent only announces the result of an election that has already been held. There are two cases:
+ * - A majority has elected a Sentinel, and that Sentinel lists this server as promoted. The Sentinel would make the
+ *   same announcement later.
+ * - A majority has elected another agent, which has promoted this server but died before announcing it. An agent
+ *   promotes only one server per epoch.
  *
  * The first matching row applies.
  *
@@ -114,8 +115,8 @@ function announceAgentPromotion(
   if (now - since < AGENT_ANNOUNCE_TIMEOUT_MS || reported.answered < majority(plan.sentinels.length))
     return wait('promoted by an agent');
   const seen = observed.servers.get(old);
-  // Sentinels remember their votes forever, so a manual promotion must not be mistaken for the result of an agent's old
-  // election.
+  // Sentinels remember their votes forever, so the votes may be from an old election, and this server may have been
+  // promoted by hand.
   if (freshInfo(seen, since)?.role === 'master') return wait('the old master is still up');
   const isUnreachable = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
   if (!freshInfo(seen, since) && !isUnreachable) return wait(`querying ${old}`);

@@ -5,8 +5,8 @@ import type { SwitchoverPhase } from './switchover-phases.js';
 import { localServer } from './views.js';
 
 /**
- * How often the Sentinels' connections are closed while a pause of writes blocks them. The value is half of the
- * shortest down-after that a topology may have.
+ * How often the Sentinels' connections are closed while a pause of writes blocks them. The value is half of the lowest
+ * allowed `down-after-milliseconds`.
  */
 const CLOSE_INTERVAL_MS = 500;
 
@@ -15,9 +15,9 @@ const CLOSE_INTERVAL_MS = 500;
  * connections.
  *
  * Sentinels publish their hello messages on the master, and the pause blocks PUBLISH. The PINGs on that connection then
- * get no reply either. After down-after, the Sentinels would promote a replica that may lack writes. This lost writes
- * on Redis 8.0 and Valkey 8.1, when all replicas hung while the master was stopping. A Sentinel reopens a closed
- * connection at once and sends PING first.
+ * get no reply either. After down-after, the Sentinels would promote a replica that may lack writes. Writes were lost
+ * in this way on Redis 8.0 and Valkey 8.1, when all replicas hung while the master was stopping. A Sentinel reopens a
+ * closed connection at once and sends PING first.
  *
  * | Condition | Action |
  * |---|---|

@@ -5,7 +5,7 @@ import type { Step } from './orders.js';
 
 /** The longest interval between CPU samples. */
 const MAX_SAMPLE_INTERVAL_MS = 8000;
-/** The CPU usage, in percent of one core, from which a Sentinel may be in a busy loop. About 2% is normal. */
+/** A Sentinel may be in a busy loop if it uses at least this percentage of one CPU core. About 2% is normal. */
 export const BUSY_LOOP_CPU_PERCENT = 25;
 
 /**
@@ -13,11 +13,12 @@ export const BUSY_LOOP_CPU_PERCENT = 25;
  *
  * While a pod is down, its Service has no endpoint, and an ICMP message rejects connection attempts. Linux queues that
  * error on the socket. If the pod returns before the attempt times out, the next SYN succeeds, but the socket keeps
- * reporting the error. Sentinel never reads it, so its event loop spins and uses a whole core. This was seen after most
- * pod replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
+ * reporting the error. Sentinel never reads the error, so its event loop spins and uses a whole core. This was seen
+ * after most pod replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
  *
- * A reset takes about 100 ms, far less than down-after. The interval doubles so that a Sentinel that is busy for
- * another reason is not reset all the time. A starting Sentinel is busy too, but not for two samples in a row.
+ * A reset takes about 100 ms, far less than down-after. The sampling interval doubles after each reset, so that a
+ * Sentinel that is busy for another reason is not reset all the time. A starting Sentinel is busy too, but not for two
+ * samples in a row.
  *
  * | CPU usage | Action |
  * |---|---|

@@ -4,13 +4,13 @@ import type { ObservedState, PodConfig } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 
 /**
- * How long before a failover timeout the server must start to reply BUSY. The agent needs this time to raise
- * down-after, because each Sentinel writes its configuration file before it replies.
+ * How much sooner the server must start to reply BUSY than a failover could begin. The agent needs this time to raise
+ * the Sentinels' `down-after-milliseconds`, because each Sentinel saves its configuration file before it replies.
  */
 const RAISE_MARGIN_MS = 1000;
 /**
  * After a script has run for this long, the local Sentinel may kill it. A master sends nothing to its replicas during a
- * script, and they disconnect after 20 s (`repl-timeout`).
+ * script, so the replicas disconnect after 20 s (`repl-timeout`).
  */
 const SCRIPT_KILL_AFTER_MS = 10_000;
 /**
@@ -22,8 +22,8 @@ const KILL_RETRY_MS = 5000;
 
 /**
  * Returns `busy-reply-threshold`, in milliseconds: how long a script runs before the server replies BUSY to other
- * clients. Until then a script looks like a hang, so the reply must come early enough for the agent to prevent a
- * failover.
+ * clients. Until then, the server appears to hang. The threshold is low enough that the agent sees BUSY in time to
+ * prevent a failover.
  */
 export function busyReplyMs({ strict, maxLag, downAfter }: Pick<PodConfig, 'strict' | 'maxLag' | 'downAfter'>): number {
   const limit = strict ? maxLag : downAfter;
@@ -31,8 +31,8 @@ export function busyReplyMs({ strict, maxLag, downAfter }: Pick<PodConfig, 'stri
 }
 
 /**
- * Returns the raised down-after that the Sentinels get while the master runs a long script, in milliseconds. The value
- * is used for nothing else, so it also shows that down-after was raised because of a script.
+ * Returns the raised `down-after-milliseconds` that the Sentinels get while the master runs a long script. No other
+ * feature sets this exact value, so an agent that sees it can conclude that a script was the cause.
  */
 export function busyDownAfter({ downAfter }: Pick<PodConfig, 'downAfter'>): number {
   return downAfter + 20_000;
@@ -40,8 +40,8 @@ export function busyDownAfter({ downAfter }: Pick<PodConfig, 'downAfter'>): numb
 
 /**
  * Prevents a failover while the master runs a long script, function or module command. Sentinel treats a BUSY reply as
- * no reply, so the agent raises down-after on all Sentinels. Each Sentinel's own agent restores it once a master
- * replies again (see sentinel.ts), so the restore does not depend on this agent.
+ * no reply, so the agent raises down-after on all Sentinels. Once a master replies again, the agent in each Sentinel's
+ * pod restores the normal value (see sentinel.ts), even if this agent has died.
  *
  * | Condition | Action |
  * |---|---|

@@ -26,10 +26,11 @@ export interface CandidacyState {
  * majority of the servers are candidates, the most up-to-date one promotes itself. A running replica that has never
  * synced with its master becomes a candidate too, after the same delay as a server that waits to start.
  *
- * With `promote-if-certain`, as in `strict`, the new master must have every write that WAIT confirmed. Such a write is
- * on the master and on half of the servers, so every majority includes a server that has it. A majority must therefore
- * know its exact position, and the best position must be in the latest epoch that the Sentinels report. A server whose
- * file predates a full sync has no exact position. If these conditions cannot be met, an operator decides.
+ * With `promote-if-certain`, as in `strict`, the new master must have every write that WAIT confirmed. A confirmed
+ * write is on the master and on enough replicas that every majority of the servers includes one that has it. A
+ * promotion therefore requires exact positions from a majority, and the best position must be in the latest epoch that
+ * the Sentinels report. A position is not exact if the server's data file predates a full sync. If these conditions
+ * cannot be met, an operator decides.
  *
  * The first matching row applies.
  *

@@ -6,8 +6,8 @@ const MAX_OBSERVATION_AGE_MS = 5000;
 
 /**
  * Decides whether the agent may forward client connections to the local server, as it does while TLS is being turned on
- * or off. If the agent was down, its server was unreachable, and a failover may have happened. The old master would
- * then accept writes that are lost. The same risk exists after the agent has stalled for as long as a failover takes.
+ * or off. While the agent is down or stalled, its server is unreachable, so a failover may happen. If the agent then
+ * forwarded clients to the old master, their writes would be lost.
  *
  * The first matching row applies.
  *

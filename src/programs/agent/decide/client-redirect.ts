@@ -9,13 +9,13 @@ const REMOTE_ELECTION_MS = 1000;
 /** How long an isolated master's Sentinel is kept down, so that client libraries try another Sentinel. */
 const SENTINEL_DOWNTIME_MS = 10_000;
 /**
- * How often an isolated master disconnects its clients. Clients can come back through a Sentinel that still reports
- * this master.
+ * How often an isolated master disconnects its clients. It does so repeatedly, because clients can come back through a
+ * Sentinel that still reports this master.
  */
 const DISCONNECT_INTERVAL_MS = 2000;
 /**
- * The minimum interval between two restarts of the local Sentinel to redirect clients. The kubelet delays a container
- * that exits twice in ten minutes.
+ * The minimum interval between two restarts of the local Sentinel to redirect clients. The kubelet delays the restart
+ * of a container that exits twice in ten minutes.
  */
 const MIN_RESTART_INTERVAL_MS = 600_000;
 /** The Sentinel polling interval while too few replicas are connected. */
@@ -23,11 +23,11 @@ const SENTINEL_POLL_MS = 500;
 
 /**
  * Makes the clients of an isolated master look for the master on the other side of a network partition. A client may be
- * able to reach both sides. It would stay with this master, which rejects its writes, because the local Sentinel keeps
- * reporting this master.
+ * able to reach both sides. Because the local Sentinel keeps reporting this master, the client would otherwise stay
+ * here and have its writes rejected.
  *
- * The agent cannot tell whether another side exists or the other nodes are dead, so it stops the Sentinel for only a
- * few seconds. A client that reaches another Sentinel stays with it. All other clients come back and can still read.
+ * The agent cannot tell a partition from dead nodes, so it stops the local Sentinel for only a few seconds. A client
+ * that reaches another Sentinel in that time keeps using that Sentinel. All other clients come back and can still read.
  *
  * The first matching row applies.
  *

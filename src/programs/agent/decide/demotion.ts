@@ -14,8 +14,9 @@ const MAX_OBSERVATION_AGE_MS = 1500;
 /** The maximum age of the Sentinel replies from which the agent reads the current epoch when its server is promoted. */
 const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 /**
- * In the `strict` profile, how long an old master waits for the new master to reply before becoming its replica anyway.
- * Sentinels only report a server that was promoted, so if it does not reply as master for this long, it has exited.
+ * In the `strict` profile, how long an old master waits for the new master to reply. After this timeout, the old master
+ * becomes a replica anyway. The Sentinels report only servers that were promoted, so the new master is assumed to have
+ * exited since.
  */
 const NEW_MASTER_TIMEOUT_MS = 3000;
 /** The delay before a REPLICAOF that had no effect is sent again. */
@@ -102,7 +103,6 @@ function follow(
 }
 
 interface Replacement {
-  /** The state of this pod's server. */
   readonly info: NonNullable<ReturnType<typeof runningInfo>>;
   /** The master that a majority of the Sentinels reports, and its epoch. */
   readonly master: MemberAddress;

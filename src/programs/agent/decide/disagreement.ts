@@ -21,9 +21,9 @@ const DISAGREEMENT_TIMEOUT_MS = 10_000;
  * Repairs Sentinels that report different masters in the same epoch. The master's agent wins an election in a new
  * epoch, and announces its own server as master.
  *
- * The disagreement arises when a Sentinel forgets a vote or is pointed at a master by hand. It would be permanent, even
- * across restarts, because only a higher epoch replaces a configuration. While it lasts, no agent can fail over or
- * switch over.
+ * The disagreement arises when a Sentinel forgets a vote or is pointed at a master by hand. Without a repair it would
+ * be permanent, even across restarts, because only a higher epoch replaces a Sentinel's configuration. While the
+ * Sentinels disagree, no agent can fail over or switch over.
  *
  * The first matching row applies.
  *

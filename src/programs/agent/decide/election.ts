@@ -19,13 +19,13 @@ const MAX_ELECTION_ATTEMPTS = 5;
 const RIVAL_WAIT_MS = 1000;
 const RIVAL_WAIT_PER_ORDINAL_MS = 200;
 /**
- * The longest stall of the agent after which it still uses an election that it has won. If half of down-after is
- * shorter, that is the limit instead.
+ * If the agent stalls for longer than this during an election, it discards the result. The limit is lowered to half of
+ * `down-after-milliseconds` if that is shorter.
  */
 const MAX_STALL_MS = 1000;
 /**
- * How long an agent waits before it retries an election that it lost to a Sentinel. If that Sentinel is not elected
- * either, it abandons its failover after a second or two.
+ * How long an agent waits before it retries an election that it lost to a Sentinel. If that Sentinel does not get a
+ * majority either, it abandons its failover after a second or two.
  */
 export const FAILOVER_RETRY_MS = 200;
 /** The lowest epoch of an election. Epoch 1 is reserved for the first start of a new topology. */
@@ -46,8 +46,8 @@ export type ElectionStep =
 /**
  * Creates an election to replace the master `old`.
  *
- * @param after an epoch that the new election must exceed, because this agent has already won it and may have promoted
- *   another replica in it
+ * @param after the new election uses a higher epoch than this. Pass an epoch that this agent has already won and may
+ *   have used for a promotion.
  */
 export function newElection(observed: ObservedState, old: MemberAddress, after = 0): Election {
   const { now, realNow } = observed;
@@ -74,8 +74,9 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stall
  * Advances an election by one step. The agent requests the Sentinels' votes in a new epoch, as a Sentinel does before a
  * failover. Each Sentinel votes once per epoch, so at most one replica is promoted per epoch.
  *
- * The votes go to an ID that belongs to no Sentinel. Every Sentinel that votes, including the local one, then leaves
- * the failover to the agent for twice the failover timeout. One crash therefore causes one promotion.
+ * The agent requests the votes under its own ID, which differs from every Sentinel's ID. Every Sentinel that votes,
+ * including the local one, then leaves the failover to the agent for twice the failover timeout. One crash therefore
+ * causes one promotion.
  *
  * An election has two phases. In `views`, the agent asks each Sentinel which master it reports. In `votes`, it counts
  * the votes.
@@ -101,7 +102,7 @@ export function stepElection(observed: ObservedState, election: Election, nextNu
 
 /**
  * Returns the master address for a vote request: `old` if given, or else the master that the Sentinel reports. A
- * Sentinel votes only on a master that it monitors.
+ * Sentinel votes only if the request names the master that it monitors.
  */
 export function masterToReplace(
   old: MemberAddress | undefined,

@@ -6,22 +6,19 @@ import { selectBestReplica } from './replica-selection.js';
 import { freshInfo, isSentinelElected, majority, reportedMaster } from './views.js';
 
 const PROMOTION_TIMEOUT_MS = 2000;
-/**
- * The timeout for disconnecting the replicas from the old master during a failover. Comparing their offsets afterwards
- * has the same timeout.
- */
+/** The timeout for each of two failover steps: detaching the replicas, and comparing their offsets. */
 const DETACH_TIMEOUT_MS = 1000;
 /**
- * How long a replica stays without a master after a failover has disconnected it. Its own agent then reconnects it,
- * because that failover can no longer promote a replica.
+ * How long a replica stays without a master after a failover has disconnected it. By then the failover has timed out,
+ * so the replica's own agent reconnects it.
  */
 export const REATTACH_AFTER_MS = 5000;
 /**
  * How often the agent repeats its announcement of a new master. Sentinels apply the announcement (a hello message) at
- * once, so all have replied within this time.
+ * once, so all of them have replied within this time.
  */
 const ANNOUNCE_INTERVAL_MS = 500;
-/** How long the agent keeps announcing a new master. After that, the Sentinels spread the news among themselves. */
+/** How long the agent keeps announcing a new master. After that, it relies on the Sentinels to inform each other. */
 const ANNOUNCE_TIMEOUT_MS = 10_000;
 
 export type FailoverStep =
@@ -40,10 +37,10 @@ export type FailoverStep =
 /**
  * Creates the state of a failover that replaces the master `old` with the replica `chosen`.
  *
- * @param followers the replicas that may still confirm the old master's writes. Empty if its process is known to be
- *   dead.
- * @param after an epoch that the new election must exceed, because this agent has already won it and may have promoted
- *   another replica in it
+ * @param followers the replicas that may still confirm the old master's writes. Empty if the old master's process is
+ *   known to be dead.
+ * @param after the new election uses a higher epoch than this. Pass an epoch that this agent has already won and may
+ *   have used for a promotion.
  */
 export function newFailover(
   observed: ObservedState,
@@ -58,14 +55,14 @@ export function newFailover(
 
 /**
  * Advances a failover that this agent leads, after a crash or instead of a Sentinel's slower failover:
- * 1. `elect`: win an epoch from the Sentinels.
+ * 1. `elect`: win the Sentinels' votes in a new epoch.
  * 2. `leave`: detach the replicas from the old master.
  * 3. `choose`: compare their offsets, which are now final.
  * 4. `promote`: promote the replica with the highest offset, and announce it to the servers and the Sentinels.
  *
- * An old master that is only silent may return at any moment, and writes that a replica then confirmed would be lost.
- * The replicas are therefore detached before their offsets are compared. Raft has the same rule: a node that has voted
- * accepts nothing more from the previous leader. Steps 2 and 3 are skipped without `followers`.
+ * An unresponsive old master may return at any moment. A replica could then still confirm its writes, which the new
+ * master would lack. The replicas are therefore detached before their offsets are compared. Raft has the same rule: a
+ * node that has voted accepts nothing more from the previous leader. Steps 2 and 3 are skipped without `followers`.
  */
 export function stepFailover(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
   if (failover.phase === 'elect') {
@@ -79,7 +76,7 @@ export function stepFailover(observed: ObservedState, failover: Failover, nextNu
     return detachReplicas(observed, { ...failover, election }, nextNumber);
   }
   if (hasStalledTooLong(observed, failover.election)) {
-    // Never announce an election that may be outdated. If it was still valid, a new election promotes the same replica.
+    // After a stall the election may be outdated, so repeat it. If nothing has changed, the same replica is chosen.
     const { old, epoch } = failover.election;
     const again: Failover = { ...failover, phase: 'elect', election: newElection(observed, old, epoch) };
     return inProgress(again, 'this agent was stalled', { sentinels: 0 });
@@ -175,9 +172,9 @@ function awaitPromotion(observed: ObservedState, failover: Failover, nextNumber:
  * Returns the orders that announce the new master `chosen` to the Sentinels, and make the other servers its replicas.
  * Both happen at once, because a `strict` master accepts no write until it has a replica.
  *
- * Only the configured servers are contacted, not the replicas that INFO lists. Any client that may run PSYNC can add an
- * address to INFO, and logging in there would reveal the agent's password. A server that a scale-up has added is
- * reconfigured by its own agent.
+ * The orders go only to the configured servers, not to the replicas that INFO lists. Any client that may run PSYNC can
+ * add an address to INFO, and logging in at that address would reveal the agent's password. A server that a scale-up
+ * has added is reconfigured by its own agent.
  */
 export function announceMaster({ plan }: ObservedState, chosen: MemberAddress, epoch: number, number: number): Order[] {
   const followers = plan.servers.filter((server) => server !== chosen);
@@ -197,8 +194,8 @@ export function newCompletedPromotion(
 
 /**
  * Repeats the announcement of a new master until a majority of the Sentinels reports its epoch, or the timeout expires.
- * After that, `promoted` is undefined in the result. Only the Sentinels are notified again, because they ignore an
- * outdated epoch, whereas a server would obey an outdated REPLICAOF.
+ * After that, `promoted` is undefined in the result. The repeats go to the Sentinels only, which ignore an outdated
+ * epoch. A server would obey an outdated REPLICAOF.
  */
 export function repeatAnnouncement(
   observed: ObservedState,

@@ -11,24 +11,24 @@ const SENTINEL_REPLY_TIMEOUT_MS = 250;
 /** The maximum age of a WAIT result or of a Sentinel's reply. Older ones are ignored. */
 const MAX_OBSERVATION_AGE_MS = 1500;
 /**
- * The timeout for the WAIT that checks whether the replicas confirm writes. After it, no replica counts as confirming.
- * A healthy server replies within 100 ms.
+ * The timeout for the WAIT that checks whether the replicas confirm writes. If it expires, the agent counts zero
+ * confirming replicas. A healthy server replies within 100 ms.
  */
 const CONFIRM_TIMEOUT_MS = 500;
 /**
- * The time that is added to down-after to get the duration of an isolated master's CLIENT PAUSE.
+ * How much longer than `down-after-milliseconds` the CLIENT PAUSE of an isolated master lasts.
  *
- * If the agent dies or hangs, the pause must last until the master has been replaced. Otherwise, if the partition
- * healed at that moment, the master's remaining replicas would confirm writes that are then lost. Sentinels that still
- * reach the master notice the pause only when it blocks their next hello message, up to 2.5 s later.
+ * If the agent dies or hangs, the pause must last until the master has been replaced. If writes resumed earlier, the
+ * master's remaining replicas could confirm writes that the failover then loses. The margin includes up to 2.5 s for
+ * Sentinels that still reach the master, because they notice the pause only when it blocks their next hello message.
  */
 const PAUSE_MARGIN_MS = 6000;
 const PAUSE_RENEWAL_MS = 1000;
 /** The maximum lag of a replica that counts as connected. INFO reports lag in whole seconds. */
 const MAX_REPLICA_LAG_MS = 1000;
 /**
- * A Sentinel counts as reaching the master if the master has replied to it within this time. A Sentinel pings every 500
- * ms, so its next check will not consider the master down.
+ * A Sentinel counts as reaching the master if the master has replied to it within this time. Sentinels ping every 500
+ * ms, so such a Sentinel is not about to consider the master down.
  */
 const RECENT_PING_MS = 700;
 /**
@@ -43,12 +43,13 @@ export interface FenceState {
 }
 
 /**
- * Fences an isolated master: pauses its writes before the others can elect a new one. It applies with `strict` or
+ * Fences an isolated master: pauses its writes before a new master can be elected. Fencing applies with `strict` or
  * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` also stops writes, but a second
  * or two later, and the writes acknowledged in between are lost when the partition heals.
  *
  * A master is isolated if too few replicas confirm its writes and no majority of the Sentinels replies. If only one of
- * these conditions holds, a replica is busy or a Sentinel is lost, and the agent would notice any election.
+ * these conditions holds, the master is not isolated: a replica is busy or Sentinels are down, and the agent would
+ * notice any election.
  *
  * | State | Condition | Action |
  * |---|---|---|
@@ -62,9 +63,9 @@ export interface FenceState {
  * | Fenced | Enough replicas have been back for 5 s, and no Sentinel reports it down, another master or a failover | Lift the fence |
  * | Fenced | Otherwise | Renew the pause every second |
  *
- * When a partition heals, the agent may reach the Sentinels before they reach the master. They could still consider it
- * down a moment later and replace it. Their replies to the agent are therefore not enough: their own PINGs must have
- * succeeded.
+ * When a partition heals, the agent may reach the Sentinels before they reach the master. The Sentinels could still
+ * consider the master down a moment later and replace it. The agent therefore waits until the Sentinels' own PINGs to
+ * the master succeed.
  */
 export function decideFence(observed: ObservedState, memory: FenceState, noSwitchover: boolean): Step<FenceState> {
   const { plan, now } = observed;
@@ -124,8 +125,9 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
  * Fences a `strict` master if all Sentinels consider it down, although its replicas still confirm writes.
  *
  * An expired certificate can cause this: the replicas' connections keep working, while Sentinels that reconnect fail.
- * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. They do not
- * disconnect the replicas from the old master first, so a remaining replica would confirm writes that are then lost.
+ * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. Unlike an
+ * agent, the Sentinels do not disconnect the replicas from the old master first, so without the fence a replica would
+ * confirm writes that are then lost.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
@@ -164,11 +166,12 @@ function fenceMaster(
 /**
  * Returns how many replicas confirm the master's writes according to WAIT, and when that was measured.
  *
- * If the WAIT has been pending for too long, the result is zero. Otherwise a server that hangs on its disk would be
- * fenced seconds after a new master was elected. Network storage can fail together with the network, for example.
+ * If the WAIT has been pending for too long, the result is zero. Without this rule, a master that hangs on its disk
+ * would be fenced seconds after a new master was elected. Such a hang is likely if network storage fails together with
+ * the network.
  *
- * If no request can be sent, because the connection is lost and the server is at its client limit, the replica lag in
- * INFO is used. It is in whole seconds, so the fence comes later.
+ * If WAIT cannot be sent, the replicas are counted by their lag in INFO instead. This happens if the connection is lost
+ * while the server is at its client limit. The lag is in whole seconds, so an isolated master is detected later.
  */
 function confirmingReplicas(
   observed: ObservedState,
@@ -217,10 +220,7 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   };
 }
 
-/**
- * Resumes writes on a fenced master. It also checks the replicas again at once, because the master may already be
- * isolated again.
- */
+/** Resumes writes on a fenced master, and at once checks whether the master is isolated again. */
 function liftFence(memory: FenceState, why: string): Step<FenceState> {
   return {
     memory: lifted(memory),
@@ -232,9 +232,9 @@ function liftFence(memory: FenceState, why: string): Step<FenceState> {
 }
 
 /**
- * Counts the Sentinels that recently had a reply from the master and consider it up. A Sentinel that considers it down
- * is excluded, because it may just have voted for a failover whose leader has not replied yet. A Sentinel that rejects
- * the agent, for example because of its password, is included because it is reachable.
+ * Counts the Sentinels that recently had a reply from the master and consider it up. A Sentinel that considers the
+ * master down is excluded, because it may just have voted for a failover that the agent has not seen yet. A Sentinel
+ * that rejects the agent, for example because of its password, is included because it is reachable.
  */
 function countSentinelsSeeingUp(observed: ObservedState, since: number): number {
   const maxReplyAgeMs = Math.max(RECENT_PING_MS, observed.plan.downAfter / 2);

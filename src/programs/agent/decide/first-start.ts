@@ -4,8 +4,8 @@ import { type StartContext, startMaster, wait } from './start-orders.js';
 import { majority, reportedMaster } from './views.js';
 
 /**
- * Whether this pod's server is server 0 and may start as an empty master. It may if the topology has never stored data,
- * or if the server exited during the topology's first start, before it had written a data file.
+ * Whether this pod's server is server 0 and may start as an empty master. This is allowed if the topology has never
+ * stored data, or if the server exited during the topology's first start, before it had written a data file.
  */
 export function isFirstStart({ observed, reported, memory }: StartContext): boolean {
   const { plan, data } = observed;
@@ -17,9 +17,9 @@ export function isFirstStart({ observed, reported, memory }: StartContext): bool
 }
 
 /**
- * Records in the Sentinels that a new topology has started, and then starts its empty master. The record is epoch 1,
- * and a majority of the Sentinels must have it on disk before any write is accepted. Otherwise, after a full outage
- * that also loses this server's volume, the topology would be mistaken for a new one.
+ * Records in the Sentinels that a new topology has started, and then starts its empty master. The Sentinels record the
+ * start by moving to epoch 1. A majority of them must have that epoch on disk before any write is accepted. Otherwise,
+ * after a full outage that also loses this server's volume, the topology would be mistaken for a new one.
  */
 export function recordFirstStart(context: StartContext, memory: StartMemory): Step<StartMemory> {
   const { observed, reported, nextNumber } = context;

@@ -6,13 +6,13 @@ import { idle, type PollNeeds, type Step } from './orders.js';
 import { classifyPeers } from './peers.js';
 import { freshInfo, majority, otherServers, reportedMaster, runningInfo } from './views.js';
 
-/** Older replies of Sentinels and servers are ignored. */
+/** Replies of Sentinels and servers are ignored once they are older than this. */
 const REPLY_MAX_AGE_MS = 2500;
 /** The delay after an election, before the next one can start. */
 const ELECTION_RETRY_MS = 1000;
 /**
- * The maximum number of unknown replicas that the agent remembers. It is more than any scale-up adds, and limits the
- * memory that clients can use up by registering as replicas with PSYNC.
+ * The maximum number of replicas outside the configured servers that the agent remembers. No scale-up adds this many.
+ * The limit keeps clients from exhausting the agent's memory by registering as replicas with PSYNC.
  */
 const MAX_NEW_REPLICAS = 32;
 /**
@@ -37,8 +37,8 @@ export interface ForeignMasterMemory {
 
 /**
  * Repairs Sentinels that report a master that is not a member of the topology. Sentinels accept any hello message with
- * a higher epoch, so any client that may publish can cause this. The real master's agent wins an election in a later
- * epoch and announces its own server.
+ * a higher epoch, so any client that may publish can make them report a false master. The real master's agent wins an
+ * election in a later epoch and announces its own server.
  *
  * An unknown address can also belong to a server that a scale-up has added and a failover has promoted. Replacing that
  * server would lose writes, so the agent acts only if there is no sign of a failover.

@@ -7,26 +7,26 @@ import { localServer } from './views.js';
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
 export const HANG_TIMEOUT_MS = 60_000;
 /**
- * How long INFO must be pending before an unanswered WAIT also counts as a sign that the server hangs. WAIT by itself
- * proves nothing, because it also blocks while writes are paused.
+ * How long INFO must be pending before an unanswered WAIT also counts as a sign that the server hangs. An unanswered
+ * WAIT by itself proves nothing, because it also blocks while writes are paused.
  */
 const INFO_PENDING_MS = 500;
 const KILL_RETRY_MS = 5000;
 /**
- * How long the agent must have run without a stall before it kills the server. After a stall, replies may be waiting
- * unread, and a server that was frozen with the whole node is about to reply.
+ * How long the agent must have run without a stall before it kills the server. Right after a stall, the server's reply
+ * may still be unread. If the whole node was frozen, the server also needs time to reply.
  */
 const MIN_RUN_WITHOUT_STALL_MS = 50;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
 const STALL_THRESHOLD_MS = 20;
 
 /**
- * Kills a server that has stopped replying. The Sentinels replace a hung master after down-after. If it then resumed,
- * it would acknowledge the writes queued in its sockets before it was demoted, which is a split brain. A killed server
- * cannot resume, and is replaced at once.
+ * Kills a server that has stopped replying. The Sentinels replace a hung master after down-after. If the hung master
+ * then resumed, it would acknowledge the writes queued in its sockets before it was demoted, which is a split brain. A
+ * killed server cannot resume, and is replaced at once.
  *
- * Only missing replies on an established connection count, and only while the agent itself is running. A late reply,
- * from a slow disk or a busy node, is still a reply.
+ * The agent measures how long a request on an established connection has had no reply, excluding the agent's own
+ * stalls. A late reply, from a slow disk or a busy node, is still a reply.
  *
  * | Condition | Action |
  * |---|---|

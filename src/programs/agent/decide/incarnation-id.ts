@@ -7,8 +7,8 @@ import { otherServers, runningInfo } from './views.js';
 /** How long a master without a data set ID waits for the other agents to report theirs, before it creates a new ID. */
 const PEER_TIMEOUT_MS = 5000;
 /**
- * How often a replica compares its data set ID with its master's. Comparing after each reconnect is not enough, because
- * a full sync can start and finish between two polls.
+ * How often a replica compares its data set ID with its master's. Comparing only after an observed reconnect is not
+ * enough, because a full sync can start and finish between two polls.
  */
 const RECHECK_MS = 60_000;
 
@@ -19,8 +19,8 @@ export interface IncarnationIdMemory {
 }
 
 /**
- * Keeps the incarnation ID on this pod's volume up to date. That random ID identifies the data set, and all servers
- * with the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
+ * Keeps the data set's ID (the incarnation ID) on this pod's volume up to date. The ID is random, and all servers with
+ * the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
  *
  * | server                  | condition                                   | result                      |
  * |-------------------------|---------------------------------------------|-----------------------------|

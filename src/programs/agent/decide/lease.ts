@@ -6,13 +6,13 @@ import { idle, type Step } from './orders.js';
 import { runningInfo } from './views.js';
 
 /**
- * How long a master may accept writes after its lease is renewed. The time counts from when the agent sent the request
- * that showed that the master is not isolated.
+ * How long a master may accept writes after its lease is renewed. The agent renews the lease after checking that the
+ * master is not isolated, and the time counts from the start of that check.
  */
 export const LEASE_MS = 700;
 /**
- * The minimum time for which the server blocks writes after the lease expires, if the agent does not return. By then
- * the master has been replaced, or `min-replicas-max-lag` rejects writes.
+ * The minimum time for which the server blocks writes after the lease expires, unless the agent allows them again.
+ * After this time, the master has been replaced, or `min-replicas-max-lag` rejects writes.
  */
 const MIN_WRITE_BLOCK_MS = 5000;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
@@ -26,8 +26,8 @@ export interface LeaseState {
 
 /**
  * Renews the master's lease, which is its time-limited permission to accept writes. Leases exist only with
- * `detectNodeLoss`. The server runs the timer itself, so writes stop even if the agent hangs. The replicas receive each
- * renewal, so their agents can tell when the master has stopped accepting writes (see node-loss.ts).
+ * `detectNodeLoss`. The server runs the timer itself, so writes stop even if the agent hangs. Each renewal is
+ * replicated, so the replicas' agents can tell when the master has stopped accepting writes (see node-loss.ts).
  *
  * | Condition | Action |
  * |---|---|
@@ -78,8 +78,8 @@ export function decideLease(
 }
 
 /**
- * Whether the master's lease has expired, by the server's clock or by the agent's. Both are checked, because a stalled
- * server starts its timer late, when it reads the command.
+ * Whether the master's lease has expired, by the server's clock or by the agent's. The server's clock is not enough,
+ * because a stalled server reads the renewal late, and so starts its timer late.
  */
 function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
   return number !== undefined && (results.get(number) === 'done' || realNow > endsAt);
@@ -87,7 +87,8 @@ function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infi
 
 /**
  * Renews the master's lease if replicas or Sentinels have confirmed since the last renewal that it is not isolated. The
- * lease counts from the request instead of the reply, because the master may have become isolated in between.
+ * lease counts from when the agent asked for that confirmation, not from the reply, because the master may have become
+ * isolated in between.
  */
 function renew(
   observed: ObservedState,

@@ -25,8 +25,8 @@ const IDLE_MARK_MS = 10_000;
  */
 export const MARK_CHANGES = 2;
 /**
- * The shortest gap between two regular polls, as a fraction of the interval. A poll may run early (see
- * drive/periodic.ts), but an even earlier one was requested by another decision.
+ * The shortest gap between two regular polls, as a fraction of the interval. Regular polls may run somewhat early (see
+ * drive/periodic.ts). A poll after a shorter gap is an extra one that another decision requested.
  */
 const MIN_POLL_GAP_FRACTION = 0.7;
 /** The maximum age of a Sentinel's reply that still counts. */
@@ -191,8 +191,8 @@ function maintainReplica(
 
 /**
  * Tracks whether the data file matches the data in memory, and returns the orders that record this on the volume. After
- * a full sync, the file holds the old data until its rewrite has finished. A server that exits in between restarts with
- * the old data, although it has confirmed newer writes.
+ * a full sync, the file holds the old data until its rewrite has finished. A server that exits before then restarts
+ * with the old data, although it has confirmed newer writes.
  *
  * @param isReady whether the server is a master or in sync
  * @param mayHaveFullSynced whether a full sync may have happened since the last poll
@@ -219,7 +219,7 @@ function trackDataFile(
 
 /**
  * Whether the nearest Sentinel reports the local server as master, in a reply that is newer than the server's last
- * INFO. For a replica, this means that another pod's agent has just promoted it.
+ * INFO. If the server was a replica in that INFO, this means that another pod's agent has just promoted it.
  */
 function isReportedAsMaster(observed: ObservedState): boolean {
   const nearest = observed.sentinels.get(observed.plan.nearest);

@@ -67,23 +67,22 @@ export interface DurableMemory {
   readonly patient: boolean;
 }
 
-/** The state while the master runs a long script. */
 export interface BusyMemory {
-  /** The number of the order that raised down-after. */
+  /** The number of the order that raised the Sentinels' `down-after-milliseconds`. */
   readonly order?: number;
   /** Whether all Sentinels have confirmed the raised down-after. */
   readonly isConfirmed?: boolean;
-  /** Which Sentinels have had their normal down-after restored. */
+  /** Which Sentinels have had their normal `down-after-milliseconds` restored: this pod's (`own`) or all. */
   readonly leftTo?: 'own' | 'all';
   readonly killedAt?: number;
 }
 
 export interface StartMemory {
-  /** Since when a server that may be promotable has been silent. */
+  /** Since when another server, which may be a promotable replica, has not replied. */
   readonly silentSince?: number;
   /**
-   * Since when the Sentinels have reported this server as master while it lacks complete data and no replica is
-   * promotable.
+   * Since when this server has been unable to start because its data is incomplete, although the Sentinels report it as
+   * master and no replica is promotable.
    */
   readonly emptySince?: number;
   /** Since when the master that the Sentinels report has been down while no replica is promotable. */
@@ -105,14 +104,14 @@ export interface MaintenanceMemory {
   /**
    * The state of the data file. Undefined if the server was not in sync.
    * - `complete`: the file holds all data, and the volume records that.
-   * - `copying`: the server is loading a full sync, which the file predates.
+   * - `copying`: the server is loading a full sync, and the file still holds the old data.
    * - `outdated`: the file has not been rewritten since the full sync.
    * - `unknown`: the file is in use and being rewritten.
    */
   readonly file?: 'complete' | 'copying' | 'outdated' | 'unknown';
   /**
-   * The state when the agent last wrote the master's epoch and offset into the AOF: the epoch, the server's change
-   * counter including that write, the online replicas, and the time.
+   * The agent's last write of the master's epoch and offset into the AOF. `changes` is the server's change counter
+   * after that write, and `replicas` lists the replicas that were online.
    */
   readonly mark?: {
     readonly epoch: number;
@@ -141,8 +140,8 @@ export interface IsolationMemory {
 
 export interface FenceMemory {
   /**
-   * Since when too few replicas have confirmed writes. Only Sentinel replies to later requests show that the master is
-   * not isolated.
+   * Since when too few replicas have confirmed writes. A Sentinel's reply proves that the master is not isolated only
+   * if the request was sent after this time.
    */
   readonly unconfirmedSince?: number;
   /** When a majority of the Sentinels last replied while too few replicas confirmed. */
@@ -155,7 +154,7 @@ export interface FenceMemory {
 }
 
 export interface LeaseMemory {
-  /** When the agent sent the request whose reply allowed the last renewal. The next renewal needs a later request. */
+  /** When the check that allowed the last lease renewal began. The next renewal needs a later check. */
   readonly verifiedAt?: number;
   /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
   readonly stalledMs?: number;
@@ -172,8 +171,8 @@ export interface NodeLossMemory {
   readonly master?: MemberAddress;
   readonly since?: number;
   /**
-   * Describes the response to a connection attempt to the master's node. While it is set, no more attempts are made.
-   * The next lease renewal clears it.
+   * Describes how the master's node responded to a connection attempt. While this field is set, no more attempts are
+   * made. It is cleared when the master next renews its write lease.
    */
   readonly probeResult?: string;
   /** When the agent last restored the local Sentinel's down-after. */
@@ -222,8 +221,8 @@ export interface Election {
   /** The agent's total stall time (`realNow - now`) when the election began, in milliseconds. */
   readonly stalledMs: number;
   /**
-   * Whether the election repairs Sentinels that report the wrong master. Each Sentinel is then asked to vote on
-   * replacing the master that it currently reports, instead of `old`.
+   * Whether the election repairs Sentinels that report the wrong master. If so, each vote request names the master that
+   * the Sentinel currently reports, instead of `old`.
    */
   readonly isRepair?: boolean;
 }
@@ -276,8 +275,8 @@ export interface AnnouncementMemory {
 
 export interface DisagreementMemory {
   /**
-   * Since when the Sentinels have reported different masters in one epoch. It is reset when an election to repair this
-   * fails.
+   * Since when the Sentinels have reported different masters in one epoch. The time is reset when an election fails to
+   * end the disagreement.
    */
   readonly since?: number;
   readonly election?: Election;
@@ -288,7 +287,7 @@ export interface DisagreementMemory {
 }
 
 export interface TakeoverMemory {
-  /** Since when a majority of the Sentinels has considered the master down, with none elected for a failover. */
+  /** Since when a majority of the Sentinels has considered the master down without electing a leader. */
   readonly downSince?: number;
   /** Since when this agent has waited for the agent of a more up-to-date replica. */
   readonly deferredSince?: number;
@@ -299,7 +298,7 @@ export interface TakeoverMemory {
 }
 
 export interface StuckFailoverMemory {
-  /** Whether this agent has raised down-after to unblock a failover. It is `unknown` after the agent starts. */
+  /** Whether this agent has raised `down-after-milliseconds` to unblock a failover. The initial value is `unknown`. */
   readonly raised: 'yes' | 'no' | 'unknown';
   readonly raisedAt?: number;
 }
@@ -330,7 +329,7 @@ export interface BlockedConnectionsMemory {
 export interface SentinelMemory {
   /**
    * Since when the agent has been asking the other Sentinels for the master, in order to start the local Sentinel. If
-   * an election may be running, that start is delayed until `heldUntil`.
+   * an election may be running, the local Sentinel's start is delayed until `heldUntil`.
    */
   readonly adoptingSince?: number;
   readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
@@ -346,7 +345,7 @@ export interface SentinelMemory {
   readonly masterRepliesSince?: number;
   /**
    * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
-   * milliseconds. It doubles with each reset.
+   * milliseconds. The timeout doubles with each reset.
    */
   readonly reconnectAfter?: number;
   /** When the agent last killed the Sentinel. */

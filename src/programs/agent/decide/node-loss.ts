@@ -6,8 +6,8 @@ import { idle, type Order, type Step } from './orders.js';
 import { freshView, runningInfo } from './views.js';
 
 /**
- * After this long without a renewal of the master's lease, a replica's agent starts to test whether the master's node
- * responds. Renewals are due every 250 ms.
+ * A master regularly renews a short permission to write (its lease). After this long without a renewal, a replica's
+ * agent starts to test whether the master's node responds. Renewals are due every 250 ms.
  */
 const PROBE_AFTER_MS = 350;
 /**
@@ -25,18 +25,20 @@ const LEASE_TRUST_AFTER_MS = 3000;
  */
 const PROBE_INTERVAL_MS = 50;
 const MIN_PROBES = 10;
-/** A connection attempt to the master's node counts as unanswered after this long. A network round trip takes less. */
+/** A connection attempt to the master's node counts as unanswered after this long (over one round trip). */
 const PROBE_TIMEOUT_MS = 200;
 /**
- * The local Sentinel's down-after once the master's node is declared lost. No topology may configure a value this low.
+ * The local Sentinel's `down-after-milliseconds` once the master's node is declared lost. The value is lower than any
+ * that a topology may configure.
  */
 const NODE_LOST_DOWN_AFTER_MS = 400;
 
 /**
- * Detects the loss of the master's node, if `detectNodeLoss` is set. It runs on replicas. A silent process may only be
- * busy, but a node that does not respond to new connections is down or isolated. A master on that node stops accepting
- * writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own
- * Sentinel consider the master down at once. Once a majority of the Sentinels agrees, `decideTakeover` fails over.
+ * Detects the loss of the master's node, if `detectNodeLoss` is set. This decision runs in the replicas' pods. A silent
+ * process may only be busy, but a node that does not respond to new connections is down or isolated. A master on that
+ * node stops accepting writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The
+ * agent therefore makes its own Sentinel consider the master down at once. Once a majority of the Sentinels agrees,
+ * `decideTakeover` fails over.
  *
  * | Condition | Action |
  * |---|---|

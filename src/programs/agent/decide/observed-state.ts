@@ -25,13 +25,13 @@ export type MemberAddress = string;
 
 export interface PollState {
   readonly contact: Contact;
-  /** When the agent sent the request whose outcome is in `contact`. -Infinity until there is one. */
+  /** When the agent sent the request whose outcome is in `contact`. -Infinity before the first outcome. */
   readonly askedAt: number;
   /** When the last reply of any kind arrived. */
   readonly answeredAt?: number;
   /**
-   * When the oldest unanswered request on the open connection was sent. It stays set after that request has timed out
-   * and `contact` has become `silent`.
+   * When the oldest unanswered request on the open connection was sent. The field stays set after that request has
+   * timed out and `contact` has become `silent`.
    */
   readonly pendingSince?: number;
 }
@@ -40,14 +40,15 @@ export interface ObservedServer extends PollState {
   readonly info?: ServerInfo;
   /** When the request that returned `info` was sent, or -Infinity if there is none. */
   readonly infoAt: number;
-  /** How up to date the server's data is. The server publishes this only while it is a candidate for master. */
+  /** How up to date the server's data is. Set only while the server is a candidate for master. */
   readonly position?: DataPosition;
   readonly positionAt: number;
 }
 
 /**
  * How up to date a data file is. The master's agent regularly writes the configuration epoch and the replication offset
- * into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes` counts the data after them.
+ * into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes` is the size of the data that
+ * follows them.
  */
 export interface DataPosition {
   readonly epoch: number;
@@ -55,7 +56,6 @@ export interface DataPosition {
   readonly bytes: number;
 }
 
-/** A Sentinel's reply to a vote request. */
 export interface Vote {
   /** The number of the order that requested the vote. */
   readonly order: number;
@@ -79,7 +79,6 @@ export const REPORTED_MASTER = 'reported_master';
 /** The outcome of a numbered order. */
 export type OrderResult = 'done' | 'refused' | 'failed';
 
-/** The state of the pod's server or Sentinel process. */
 export interface EngineProcess {
   /**
    * `absent`: the container is not running. `waiting`: the container waits for the agent's order to start. `running`:
@@ -126,7 +125,6 @@ export interface SavedSentinelState {
   readonly hadData: boolean;
 }
 
-/** The pod's static configuration. */
 export interface PodConfig extends Policy {
   readonly ordinal: number;
   readonly hasServer: boolean;
@@ -159,12 +157,15 @@ export interface PeerReport {
 export interface PendingOrder {
   readonly order: ReceiveOrder;
   readonly receivedAt: number;
-  /** Whether the order carried the agent's current nonce when it arrived. If not, it is late or replayed. */
+  /**
+   * Whether the order carried the agent's current nonce (a single-use token) when it arrived. If not, the order is late
+   * or replayed.
+   */
   readonly hasCurrentNonce: boolean;
 }
 
 /**
- * The state that the agent needs to track which data set (incarnation) the topology holds, and to load data from a
+ * The state that the agent needs to identify the topology's data set (its incarnation), and to import data from a
  * migration, a restore or another site.
  */
 export interface ObservedIncarnation {
@@ -172,17 +173,20 @@ export interface ObservedIncarnation {
   readonly mayReceive: boolean;
   /**
    * Whether the topology is one of two disaster recovery sites (`standbyOf`). The bridge between the sites may then
-   * make it read-only.
+   * make the topology read-only.
    */
   readonly isSite?: boolean;
   /**
-   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`). Its servers may then start
+   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`). If so, its servers may start
    * without waiting for the bridge to check the other site.
    */
   readonly isFormerSite?: boolean;
   /** When the bridge between the two sites last allowed the server to start after a full outage. */
   readonly startAllowedAt?: number;
-  /** The phase and data set ID that are stored on this pod's volume. Undefined if the volume has no such record. */
+  /**
+   * The record on this pod's volume that holds the data set's ID and the phase, such as `receiving` or `active`.
+   * Undefined if the volume has no record.
+   */
   readonly record?: IncarnationRecord;
   /** Whether a new `record` is being written to the volume. */
   readonly isSaving: boolean;
@@ -217,8 +221,8 @@ export interface ObservedState {
    */
   readonly incarnation?: ObservedIncarnation;
   /**
-   * How many replicas confirmed the latest check, and when it was sent. A check is `PUBLISH` followed by `WAIT
-   * minReplicas 100` on a dedicated connection.
+   * How many replicas confirmed the latest check, and when that check was sent. A check is `PUBLISH` followed by
+   * `WAIT minReplicas 100` on a dedicated connection.
    */
   readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
   /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
@@ -228,8 +232,8 @@ export interface ObservedState {
   /** Since when the local server has replied BUSY, because it runs a script, a function or a module command. */
   readonly busySince?: number;
   /**
-   * The clients that the local server has disconnected for exceeding a limit. This is only reported, not used in
-   * decisions.
+   * The clients that the local server has disconnected for exceeding a limit. The agent reports them, but no decision
+   * depends on them.
    */
   readonly clientsDisconnected?: ClientsDisconnected;
   /** When the preStop hook requested a switchover. */

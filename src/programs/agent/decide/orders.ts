@@ -3,11 +3,11 @@ import type { AgentEvent } from '../events.js';
 import type { DataPosition, MemberAddress } from './observed-state.js';
 
 /**
- * An action that a decision requests. Each order is executed once, with a timeout, by code that makes no decisions. If
- * an order has a `number`, its result appears under that number in `ObservedState.results`.
+ * An action that a decision requests. The agent executes each order once, with a timeout. If an order has a `number`,
+ * its result appears under that number in `ObservedState.results`.
  */
 export type Order =
-  /** Starts the waiting server in the given role. `setAside` first moves a damaged data file out of the way. */
+  /** Starts the waiting server in the given role. With `setAside`, a damaged data file is first moved away. */
   | {
       readonly do: 'start-server';
       readonly as: 'master' | 'replica' | 'candidate';
@@ -40,18 +40,18 @@ export type Order =
   | { readonly do: 'pause'; readonly ms: number; readonly number?: number }
   | { readonly do: 'unpause'; readonly number?: number }
   /**
-   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If this lease expires, the
-   * server blocks writes for `refuseMs`, and the order's result is `done`.
+   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If that time (the lease)
+   * runs out, the server blocks writes for `refuseMs`, and the order's result is `done`.
    */
   | { readonly do: 'hold-lease'; readonly ms: number; readonly refuseMs: number; readonly number: number }
   /**
-   * Stops the timer of the master's lease. With `mayWrite`, it also allows writes again if an expired lease has blocked
-   * them.
+   * Stops the timer of the master's time-limited permission to write (its lease). With `mayWrite`, the order also
+   * unblocks writes that an expired lease has blocked.
    */
   | { readonly do: 'end-lease'; readonly mayWrite: boolean }
   /**
    * Attempts a connection to a Sentinel's port. The result is `done` if the node responds, even with a refusal, and
-   * `refused` if the network reports it unreachable.
+   * `refused` if the network reports the node unreachable.
    */
   | { readonly do: 'probe'; readonly machine: MemberAddress; readonly number: number }
   /** Closes the Sentinels' connections that the pause of writes has blocked. */
@@ -74,8 +74,8 @@ export type Order =
   /** Reads each Sentinel's last vote without requesting a new one. */
   | { readonly do: 'ask-given-votes'; readonly old: MemberAddress; readonly number: number }
   /**
-   * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The result arrives when all were
-   * notified.
+   * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The result arrives once every Sentinel
+   * has been notified.
    */
   | { readonly do: 'announce'; readonly master: MemberAddress; readonly epoch: number; readonly number?: number }
   /** Makes all Sentinels write their state to disk. */
@@ -92,7 +92,7 @@ export type Order =
   | { readonly do: 'follow-feeder'; readonly host: string; readonly port: number; readonly number: number }
   /** Links the server's `dump.rdb` to another name in the same folder. */
   | { readonly do: 'keep-dump'; readonly file: string; readonly number: number }
-  /** Writes the topology's phase and data set ID to the volume. */
+  /** Writes the data set's ID and the topology's phase, such as `receiving` or `active`, to the volume. */
   | { readonly do: 'save-incarnation'; readonly record: IncarnationRecord }
   /** Replies to the pending request of the process that imports data. Without `refusal`, the request has succeeded. */
   | { readonly do: 'reply-to-feeder'; readonly refusal?: string }
@@ -119,7 +119,7 @@ export interface PollNeeds {
   own?: number;
   /** The other servers' INFO. */
   servers?: number;
-  /** The positions that candidates publish. */
+  /** How up to date each server's data is, as published for the election after a full outage. */
   positions?: number;
   /** SENTINEL MASTER from the nearest Sentinel. */
   nearest?: number;
@@ -131,44 +131,43 @@ export interface PollNeeds {
   allReplicas?: number;
   /** The number of replicas that confirm a PUBLISH on the local master, according to WAIT. */
   confirmed?: number;
-  /** The master's lease renewals, as a replica receives them. A new round runs when the last one reaches this age. */
+  /**
+   * The master's renewals of its write lease, as a replica receives them. The decisions run again when the last renewal
+   * reaches this age.
+   */
   lease?: number;
   /** The local Sentinel's CPU usage. */
   cpu?: number;
-  /** The incarnation records of the other members. They are long-polled, so changes arrive at once. */
+  /** The data set ID and import phase of each other member. They are long-polled, so changes arrive at once. */
   agents?: number;
   /** The interval between attempts to connect to a Sentinel that is not listening. */
   reconnect?: number;
 }
 
-/** The result of one decision: its new memory, its orders and its explanation. */
+/** The result of one decision function: its state for the next run, its actions and an explanation. */
 export interface BaseStep<Memory, Does> {
   readonly memory: Memory;
   readonly orders: readonly Does[];
   /** A short explanation of the decision, for `/status` and the log. */
   readonly why: string;
-  /** The events to log. */
   readonly log?: readonly AgentEvent[];
 }
 
-/**
- * The result of a decision about roles and failovers. It also states what to poll and when to decide again. The
- * decisions about passwords, certificates and stale votes run at fixed intervals instead.
- */
+/** A `BaseStep` for decisions about roles and failovers, which also states what to poll and when to run again. */
 export interface Step<Memory> extends BaseStep<Memory, Order> {
   readonly needs: PollNeeds;
   /** The longest time until the decision must run again, in milliseconds. */
   readonly again?: number;
 }
 
-/** Returns a step without orders. */
+/** Returns the result of a decision that takes no action. */
 export function idle<Memory>(memory: Memory, why: string, needs: PollNeeds = NO_NEEDS): Step<Memory> {
   return { memory, orders: [], needs, why };
 }
 
 const NO_NEEDS: PollNeeds = {};
 
-/** Returns the same step with a different memory. */
+/** Returns a copy of a decision's result with `memory` replaced. */
 export function withMemory<Memory>({ orders, needs, why, log, again }: Step<unknown>, memory: Memory): Step<Memory> {
   return { memory, orders, needs, why, log, again };
 }

@@ -6,7 +6,7 @@ export type PasswordProcess = 'server' | 'sentinel';
 
 /**
  * A phase of a password rotation. In `accept`, a process accepts both passwords and authenticates with the old one. In
- * `use`, it authenticates with the new one.
+ * `use`, it still accepts both, but authenticates with the new one.
  */
 export type PasswordStepName = 'accept' | 'use';
 
@@ -18,13 +18,12 @@ export interface PasswordSurvey {
   readonly rejectedBy: readonly string[];
   /** The peers that did not reply. */
   readonly unanswered: readonly string[];
-  /** Whether the master accepts this password and rejects the one in use. */
+  /** Whether the master accepts the tested password and rejects the password that this pod uses. */
   readonly masterAcceptsOnlyNew: boolean;
   /** Whether the local Sentinel considers a peer down. */
   readonly seesDown: boolean;
 }
 
-/** The input of the password rotation decision. */
 export interface PasswordObservation {
   readonly now: number;
   readonly ordinal: number;
@@ -66,7 +65,7 @@ export interface PasswordMemory {
   /** Since when the local Sentinel has considered a peer down although all peers accept the password. */
   readonly seesDownSince?: number;
   readonly polls: number;
-  /** The start time of the last password test (`PasswordSurvey`) that was evaluated. */
+  /** The start time of the last evaluated attempt to log in to all servers and Sentinels. */
   readonly surveyedAt: number;
 }
 
@@ -84,7 +83,10 @@ export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder> & {
   readonly isStable?: boolean;
 };
 
-/** How long beyond down-after a rotation waits for a peer that does not reply. The peer is considered down by then. */
+/**
+ * How much longer than `down-after-milliseconds` a password rotation waits for a peer that does not reply. By then the
+ * Sentinels consider that peer down.
+ */
 const SILENT_PEER_GRACE_MS = 10_000;
 /** The interval at which the Secret is read. */
 const SECRET_POLL_MS = 1000;
@@ -93,7 +95,7 @@ const SURVEY_EVERY_POLLS = 10;
 const FIRST_SURVEY_POLL = 5;
 /**
  * How long the local Sentinel may consider a reachable peer down before the agent resets the Sentinel's connections.
- * While pods start, a wrong report is normal for a second or two.
+ * While pods start, it is normal for a Sentinel to be wrong about a peer for a second or two.
  */
 const RECONNECT_AFTER_MS = 5000;
 
@@ -105,7 +107,7 @@ export function newPasswordMemory(): PasswordMemory {
  * Rotates the password without downtime. The kubelets update the mounted Secret in each pod at different times, so a
  * pod goes through three steps:
  * 1. Its Secret changes. Its server and Sentinel accept both passwords, and keep using the old one.
- * 2. All peers accept the new password. The pod uses it, and keeps accepting the old one.
+ * 2. All peers accept the new password. The pod uses the new password, and keeps accepting the old one.
  * 3. The pod is replaced, whenever the operator chooses. The new pod has only the new password.
  *
  * Clients may use either password from step 1 until step 3. The passwords are saved before they are applied, so that a
@@ -124,8 +126,8 @@ export function newPasswordMemory(): PasswordMemory {
  * could cause a failover. The function is called once per second with `isPollDue` set, and whenever a survey finishes.
  * A survey tries one password on all servers and Sentinels.
  *
- * A Sentinel keeps a connection on which authentication failed, so the agent also surveys the peers with the password
- * in use:
+ * A Sentinel does not reopen a connection on which authentication failed, so the agent also surveys the peers with the
+ * password in use:
  *
  * | Survey result | Action |
  * |---|---|
@@ -210,9 +212,11 @@ function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: b
 }
 
 /**
- * Resets the local Sentinel's connections when peers start to accept its password. A Sentinel keeps a connection on
- * which authentication failed, and considers that peer down forever. The agent therefore tests the password on all
- * peers for a while after the pod starts and after each change, and for as long as a peer rejects it.
+ * Resets the local Sentinel's connections when peers start to accept its password. A Sentinel never reopens a
+ * connection on which authentication failed, so it would consider that peer down forever.
+ *
+ * To detect this, the agent tests the password on all peers. The tests run for a while after the pod starts and after
+ * each password change, and continue while any peer rejects the password.
  */
 function reconnectSentinel(
   observed: PasswordObservation,
@@ -257,9 +261,9 @@ function reconnectSentinel(
 }
 
 /**
- * Orders the pod's server and Sentinel to apply the rotation step, unless they already have. Logs once when all have
- * applied it. The order is repeated even for a process that is not running, because it may be starting with the
- * previous passwords.
+ * Orders the pod's server and Sentinel to apply the rotation step, unless they already have. Logs once when both have
+ * applied the step. The order is repeated even for a process that is not running, because that process may be starting
+ * with the previous passwords.
  */
 function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];

@@ -12,7 +12,6 @@ export function comparePositions(one: DataPosition, other: DataPosition): number
   return one.epoch - other.epoch || one.offset - other.offset || one.bytes - other.bytes;
 }
 
-/** Formats a position for the log. */
 export function positionText({ epoch, offset, bytes }: DataPosition): string {
   return `${epoch}/${offset}/${bytes}`;
 }
@@ -22,7 +21,7 @@ export function hasData({ data }: Pick<ObservedState, 'data'>): boolean {
   return data.there && data.fault === undefined;
 }
 
-/** Whether a running server has been part of a replication stream. Otherwise it reports the offset 0 or 1. */
+/** Whether a running server has been part of a replication stream. A server that never was reports offset 0 or 1. */
 export function hasReplicated({ offset }: ServerInfo): boolean {
   return offset > 1;
 }

@@ -1,7 +1,6 @@
 import { type AgentEvent, event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
-/** The certificate and health of one Sentinel. */
 export interface SentinelCertificate {
   /** The Sentinel's address, for messages. */
   readonly address: string;
@@ -23,7 +22,6 @@ export interface SentinelCertificate {
   readonly away?: boolean;
 }
 
-/** The input of the certificate renewal decision. */
 export interface RenewalObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
@@ -34,7 +32,6 @@ export interface RenewalObservation {
   /** The ID of the certificate that the local server runs with. Undefined if it is not running or the ID is unknown. */
   readonly server?: string;
   readonly hasServer: boolean;
-  /** All Sentinels, by ordinal. */
   readonly sentinels: readonly SentinelCertificate[];
   /** The index of this pod's Sentinel in `sentinels`. Undefined if the pod has none. */
   readonly own?: number;
@@ -71,16 +68,16 @@ export type RenewalStep = BaseStep<RenewalMemory, RenewalOrder>;
 /** The interval at which the certificate is checked. */
 export const CERTIFICATE_POLL_MS = 5000;
 /**
- * How long all Sentinels must be healthy before the next one restarts, because a Sentinel that has just started may
- * soon need to vote.
+ * How long all Sentinels must be healthy before the next one is restarted with a new certificate. The wait lets the
+ * previously restarted Sentinel get ready to vote.
  */
 const HEALTHY_BEFORE_RESTART_MS = 10_000;
 /**
- * How long to wait before restarting the local Sentinel despite another Sentinel being unhealthy. A restart or a
- * failover has finished by then.
+ * How long to wait before restarting the local Sentinel despite another Sentinel being unhealthy. If the cause was a
+ * restart or a failover, it has finished by then.
  */
 const UNHEALTHY_WAIT_MS = 30_000;
-/** The minimum interval between two restarts of the local Sentinel. Kubernetes may delay its container. */
+/** The minimum interval between restarts of the local Sentinel, whose container Kubernetes may start late. */
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 export function newRenewalMemory(): RenewalMemory {
@@ -93,7 +90,7 @@ export function newRenewalMemory(): RenewalMemory {
  * own connections and for processes that start in its pod. Established connections are unaffected.
  *
  * A server reloads the certificate while running. A Sentinel cannot, so the Sentinels restart one at a time, in ordinal
- * order, and a majority keeps running.
+ * order, which keeps a majority running.
  *
  * | Condition | Action |
  * |---|---|
@@ -105,12 +102,12 @@ export function newRenewalMemory(): RenewalMemory {
  * | The Sentinel's certificate is untrusted, and the reachable lower ordinals have been renewed for 30 s | Restart the Sentinel, whatever the health of the others |
  *
  * After a certificate expires, or a CA is replaced in one step, Sentinels with the old certificate are untrusted. They
- * do not count as unhealthy, because only a restart makes them trusted again. A pod that starts in the meantime finds
- * no trusted Sentinel and waits for them, so they must not wait for that pod.
+ * do not count as unhealthy, because only a restart makes them trusted again. A pod that starts in the meantime waits
+ * for a trusted Sentinel. To avoid a deadlock, the untrusted Sentinels restart without waiting for that pod.
  *
  * A Sentinel that reports IP addresses instead of host names is restarted too. While TLS is being turned on or off,
  * both forms are announced, and a Sentinel keeps the last one that it received. Clients that verify host names cannot
- * use the addresses, and the Sentinel would eventually list a server twice.
+ * use IP addresses, and the Sentinel would eventually list a server twice.
  *
  * | Condition | Action |
  * |---|---|
@@ -175,8 +172,8 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
 }
 
 /**
- * Whether a Sentinel is healthy enough for others to restart. One with an untrusted certificate counts as healthy,
- * because only its own restart can repair it.
+ * Whether a Sentinel is healthy enough that another Sentinel may restart. A Sentinel with an untrusted certificate
+ * counts as healthy, because waiting would not help: it stays untrusted until it restarts itself.
  */
 function isHealthy({ healthy, untrusted }: SentinelCertificate): boolean {
   return healthy || untrusted === true;

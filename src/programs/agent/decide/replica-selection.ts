@@ -6,10 +6,7 @@ import { freshInfo, isSilent } from './views.js';
  * promoted last.
  */
 const SLOW_REPLY_MS = 400;
-/**
- * The maximum age of an INFO that is used to choose a replica. After a failed attempt, a replica may have exited or
- * been promoted.
- */
+/** A replica is chosen only from INFO this recent, because it may since have exited or been promoted. */
 const INFO_MAX_AGE_MS = 2000;
 
 export type ReplicaSelection =
@@ -25,15 +22,16 @@ export interface SelectionCriteria {
   /** Only replies to requests sent at or after this time count. */
   readonly since: number;
   /**
-   * Whether a replica may be chosen while its link to the old master is up. Use false after a crash: the link closes
-   * once the last byte is read, and only then is the offset final. Use true after a node loss, because the link stays
-   * up.
+   * Whether a replica may be chosen while its link to the old master is up. Use false after a crash, because a
+   * replica's offset is final only once it has read the last byte and the link has closed. Use true after a node loss,
+   * because the link then does not close.
    */
   readonly linked: boolean;
   readonly slow: readonly MemberAddress[];
   /**
    * How long to wait for a silent replica that the nearest Sentinel considers down, in milliseconds from `since`. The
-   * wait is needed after this pod was isolated, because its Sentinel briefly still reports all others as down.
+   * wait is needed after this pod was isolated, because for a moment its Sentinel still reports all other servers as
+   * down.
    * @default 0
    */
   readonly downAfterMs?: number;

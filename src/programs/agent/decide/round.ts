@@ -7,17 +7,16 @@ export interface Decision {
   readonly memory: Memory;
   readonly orders: readonly Order[];
   readonly needs: PollNeeds;
-  /** The events to log. */
   readonly log: readonly AgentEvent[];
   /** Each decision's explanation, by decision name. */
   readonly why: Readonly<Record<string, string>>;
   /** Why and since when the pod has been waiting to start or for a master. Undefined if it is not waiting. */
   readonly waiting?: { readonly reason: string; readonly since: number };
-  /** The longest time until the next decision, in ms. */
+  /** The longest time until the decisions must run again, in milliseconds. */
   readonly again: number;
 }
 
-/** The longest interval between two decisions. */
+/** The longest interval between two runs of the decision functions. */
 const MAX_DECISION_INTERVAL_MS = 1000;
 /** A reason for waiting is logged only after it has lasted this long. */
 const LOG_WAITING_AFTER_MS = 1000;

@@ -111,7 +111,7 @@ interface PeerSurvey {
   readonly asking?: MemberAddress;
   readonly denied: number;
   readonly untrusted: number;
-  /** True if a Sentinel is silent or rejects this agent. It may be running, and may hold an election. */
+  /** Whether another Sentinel is silent or rejects this agent. That Sentinel may be running and holding an election. */
   readonly someUnreached: boolean;
   readonly seesDown: boolean;
 }

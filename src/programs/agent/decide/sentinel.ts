@@ -10,18 +10,18 @@ import { freshView } from './views.js';
 /** The down-after of a newly started Sentinel until it has reached the master. */
 const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
- * How long a newly started Sentinel keeps `STARTUP_DOWN_AFTER_MS` if the master is unreachable and the topology has had
- * data. After that a failover must be possible, because a replica may be up while the master is not.
+ * How long a newly started Sentinel keeps `STARTUP_DOWN_AFTER_MS` while the master is unreachable. The limit applies
+ * only if the topology has had data. It allows a failover if a replica has come up but the master has not.
  */
 export const STARTUP_GRACE_MS = 10_000;
 /**
- * The lowest epoch that a failover produces. It proves that the topology had data, even if this pod's volume has no
- * record of it.
+ * The lowest epoch that a failover produces. An epoch this high proves that the topology has had data, even if this
+ * pod's volume does not record that.
  */
 const FIRST_FAILOVER_EPOCH = 2;
 /**
- * If the master replies to the agent for this long but not to the local Sentinel, the Sentinel is stuck on a dead
- * connection.
+ * The local Sentinel counts as stuck on a dead connection if, for this long, the master replies to the agent but not to
+ * the Sentinel.
  */
 const STUCK_LINK_MS = 3000;
 
@@ -29,8 +29,8 @@ const STUCK_LINK_MS = 3000;
  * Starts and supervises the local Sentinel. The Sentinel always starts with all its peers configured, and with the
  * epochs that it has saved.
  *
- * Its configuration file is generated again at each start. The file that Sentinel wrote may contain stale addresses, or
- * duplicates that keep it from starting. Only the master and the epochs are carried over.
+ * The agent generates a new configuration file at each start, because the file that Sentinel last wrote may contain
+ * stale addresses, or duplicates that keep it from starting. Only the master and the epochs are carried over.
  *
  * | Saved master | Other Sentinels | Action |
  * |---|---|---|
@@ -41,9 +41,9 @@ const STUCK_LINK_MS = 3000;
  * | No | They reply, and none considers the master down | Adopt the newest configuration and start |
  * | No | None is running | Start with server 0 as master, in epoch 0 |
  *
- * Epoch 0 means that the topology has never stored data. It lets server 0 start empty, which raises the epoch to 1. A
- * Sentinel that has seen a replica in sync never starts in epoch 0. Elections start at epoch 2, because two
- * configurations with the same epoch cannot be ranked.
+ * Epoch 0 means that the topology has never stored data. In that epoch server 0 may start empty, and its start raises
+ * the epoch to 1. A Sentinel that has seen a replica in sync never starts in epoch 0. Elections start at epoch 2,
+ * because two configurations with the same epoch cannot be ranked.
  *
  * | Running Sentinel | Action |
  * |---|---|
@@ -176,7 +176,6 @@ function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: n
   }
 }
 
-/** Returns when the master last replied to this Sentinel. */
 function lastMasterReplyAt(seen: ObservedSentinel | undefined): number {
   return seen?.view ? seen.viewAt - seen.view.heardMs : Number.NEGATIVE_INFINITY;
 }

@@ -35,7 +35,7 @@ export function expectedServerSettings(
   return expected;
 }
 
-/** The values that `SENTINEL MASTER` must report. */
+/** Returns the settings that `SENTINEL MASTER` must report, according to `sentinelConf` and `quorum`. */
 export function expectedSentinelSettings(sentinelConf: string, quorum: number): SettingValues {
   const expected = new Map([['quorum', String(quorum)]]);
   const lines = /^sentinel (down-after-milliseconds|failover-timeout|parallel-syncs) \S+ (\d+)$/gm;

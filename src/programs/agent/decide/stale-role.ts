@@ -3,8 +3,8 @@ import { type ObservedState, REPORTED_MASTER } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 
 /**
- * How often a fenced master's agent polls its Sentinel's list of replicas. It is much shorter than the time that the
- * other members need to promote a replica.
+ * How often the agent polls its Sentinel's list of replicas while the local master is fenced (isolated, with writes
+ * paused). The interval is much shorter than the time that the other members need to promote a replica.
  */
 const FENCED_POLL_MS = 200;
 
@@ -14,13 +14,13 @@ export interface StaleRoleMemory {
 }
 
 /**
- * Restarts the Sentinel in a fenced master's pod if that Sentinel last saw a now unreachable replica in the master
- * role.
+ * Restarts the local Sentinel if it could wrongly demote a new master after a partition. The risk exists while the
+ * local master is fenced, if the Sentinel lists an unreachable replica that it last saw in the master role.
  *
  * A Sentinel demotes a server that has wrongly reported the master role for 8 s. The delay is meant to let news of a
- * failover arrive first, but it keeps running while the server is unreachable. Suppose the Sentinel last saw a server
- * as master before a switchover, and the other side of a partition promotes that same server. The Sentinel then demotes
- * it on first contact, and confirmed writes are lost. A restarted Sentinel waits the full 8 s.
+ * failover arrive first, but the time also counts while the server is unreachable. Suppose the Sentinel last saw a
+ * server as master before a switchover, and the other side of a partition promotes that same server. The Sentinel then
+ * demotes it on first contact, and confirmed writes are lost. A restarted Sentinel waits the full 8 s.
  *
  * | Condition | Action |
  * |---|---|

@@ -1,7 +1,6 @@
 import { event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
-/** The input of `decideStaleVotes`, which detects a Sentinel that still counts old `master_down` votes. */
 export interface StaleVotesObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
@@ -36,14 +35,14 @@ const STALE_VOTE_TIMEOUT_MS = 30_000;
  * time.
  */
 const RESTART_STAGGER_MS = 30_000;
-/** The minimum interval between two restarts of the local Sentinel. Kubernetes may delay its container. */
+/** The minimum interval between restarts of the local Sentinel, whose container Kubernetes may start late. */
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 /**
  * Restarts a Sentinel that still counts stale `master_down` votes. A Sentinel that considers the master down asks the
  * others and records which agree. Redis and Valkey 8 discard those votes after 5 s, but Valkey 9.1.2 keeps them forever
- * after a failover. The next time that only this Sentinel loses the master, it assumes a quorum and replaces a master
- * that all others reach.
+ * after a failover. If this Sentinel later loses contact with the master, the old votes make up a quorum. It then
+ * replaces a master that all other Sentinels can still reach.
  *
  * The first matching row applies.
  *

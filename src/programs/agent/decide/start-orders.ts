@@ -17,7 +17,7 @@ export interface StartContext {
   readonly memory: StartMemory;
   readonly reported: ReportedMaster;
   readonly peers: ClassifiedPeers;
-  /** Only observations from this time on count. */
+  /** Observations from before this time are ignored. */
   readonly since: number;
   readonly nextNumber: () => number;
 }
@@ -43,8 +43,8 @@ export function startMaster(
 }
 
 /**
- * Returns the order that creates a new data set ID if the master starts empty. Its backups then cannot be mistaken for
- * backups of the lost data.
+ * Returns the order that creates a new data set ID if the master starts empty. With a new ID, the master's backups
+ * cannot be mistaken for backups of the lost data.
  */
 function newIncarnation(observed: ObservedState): Order[] {
   const { incarnation } = observed;

@@ -16,11 +16,11 @@ import {
 import { freshInfo, majority, reportedMaster } from './views.js';
 
 /**
- * How long a former master delays its start for a server that does not reply, because that server may be promotable.
- * Even a busy server replies within this time.
+ * How long a former master delays its own start while another server does not reply, because that server may be a
+ * promotable replica. Even a busy server replies within this time.
  */
 const SILENT_PEER_WAIT_MS = 5000;
-/** The time that the other servers get to elect a master after a full outage, once `whenAbandonedAfter` has passed. */
+/** How long after `whenAbandonedAfter` the other servers get to elect a master, following a full outage. */
 const PEER_ELECTION_MS = 20_000;
 /** If the server has not started this long after the order, the decision is made again. */
 const START_TIMEOUT_MS = 5000;
@@ -34,9 +34,9 @@ export interface StartState {
  * Decides whether the local server may start, and in which role. This check (the guard) prevents the worst failure: a
  * master restarts empty, and its replicas sync the empty data set.
  *
- * If the Sentinels report this server as master, it stays down until they report another master, or until it is clear
- * that no other server can take its place. While it is down, a replica with the data is promoted. In doubt the server
- * waits, and the decision is made again with each reply.
+ * If the Sentinels report this server as master, the server stays down until they report another master, or until it is
+ * clear that no other server can take its place. While it is down, a replica with the data is promoted. In doubt the
+ * server waits, and the decision is made again with each reply.
  *
  * The first matching row applies.
  *
@@ -114,7 +114,6 @@ const OPAQUE_MESSAGES: Partial<Record<Contact, string>> = {
   busy: 'these servers are up, but too busy to report their role:',
 };
 
-/** Explains why these servers do not report their role. */
 function describeOpaquePeers(observed: ObservedState, addresses: readonly MemberAddress[]): string {
   const contact = observed.servers.get(addresses[0] as MemberAddress)?.contact ?? 'busy';
   return `${OPAQUE_MESSAGES[contact]} ${addresses.join(' ')}`;
@@ -172,8 +171,8 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
 }
 
 /**
- * Handles a master whose data file predates its last full sync. Its former replicas may have writes that the file
- * lacks.
+ * Decides whether a master may start although its data file predates its last full sync. Its former replicas may have
+ * writes that the file lacks.
  */
 function asOutdatedMaster(context: StartContext, memory: StartMemory, waited: number): Step<StartMemory> {
   const { plan } = context.observed;

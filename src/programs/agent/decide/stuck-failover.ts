@@ -9,10 +9,10 @@ import { freshView, runningInfo } from './views.js';
 /**
  * Unblocks a failover that keeps failing although the local replica is promotable.
  *
- * A Sentinel measures how long it has seen the master down, and adds ten times down-after. It skips any replica whose
- * link has been down for longer than that. If the Sentinel noticed the outage late, because it stalled or restarted, it
- * logs `-failover-abort-no-good-slave` forever. Raising down-after above a tenth of the link's downtime makes the
- * replica eligible again.
+ * A Sentinel does not promote a replica whose link has been down for too long. The limit is the time for which the
+ * Sentinel has seen the master down, plus ten times down-after. If the Sentinel noticed the outage late, because it
+ * stalled or restarted, it logs `-failover-abort-no-good-slave` forever. Raising down-after above a tenth of the link's
+ * downtime makes the replica eligible again.
  *
  * | Condition | Action |
  * |---|---|

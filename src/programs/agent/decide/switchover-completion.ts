@@ -152,13 +152,13 @@ export function awaitSentinelFailover(
 }
 
 /**
- * Whether the agent may still announce the replica that it promoted before it stalled. It may if no other failover can
- * have happened:
+ * Whether the agent may still announce the replica that it promoted before it stalled. This is allowed if no other
+ * failover can have happened:
  * - Writes are still paused.
  * - A majority of the Sentinels replies, all with an older epoch, and none runs a failover.
  * - No third server is master.
  *
- * Falling back to a Sentinel failover would then only prolong the pause.
+ * In that case, falling back to a Sentinel failover would only prolong the pause.
  */
 function mayStillAnnounce(
   observed: ObservedState,
@@ -202,8 +202,8 @@ function isLocalDemotion(order: Order, me: MemberAddress): boolean {
 }
 
 /**
- * Reorders `orders` so that the local server is demoted before the other servers are reconfigured. Its clients then
- * start to look for the new master sooner.
+ * Reorders `orders` so that the local server is demoted before the other servers are reconfigured. The local server's
+ * clients then start to look for the new master sooner.
  */
 function demoteFirst(orders: readonly Order[], me: MemberAddress): Order[] {
   const [announcement, ...rest] = orders.filter((order) => !isLocalDemotion(order, me));

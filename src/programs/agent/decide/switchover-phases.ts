@@ -82,7 +82,8 @@ export interface SwitchoverAgreeing extends PauseProgress {
   readonly epoch: number;
   readonly promoted?: CompletedPromotion;
   /**
-   * When to demote the old master, if that is delayed for the proxies. Until then it stays a master with paused writes.
+   * When the old master is due to become a replica. Set only if that step is delayed so that proxies can find the new
+   * master first. Until then the old master keeps its role, with writes paused.
    */
   readonly demoteAt?: number;
 }

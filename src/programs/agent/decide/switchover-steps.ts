@@ -25,11 +25,10 @@ const CATCH_UP_TIMEOUT_MS = 5000;
 const PREFERRED_REPLICA_WAIT_MS = 150;
 /** A replica that does not reply within this time is skipped. */
 const REPLICA_REPLY_TIMEOUT_MS = 500;
-/** The timeout for a reply from the local server. */
 const LOCAL_REPLY_TIMEOUT_MS = 2000;
 /**
- * The part of the termination grace period that is reserved for the server's shutdown. It is also the minimum timeout
- * of a switchover's CLIENT PAUSE.
+ * The part of the termination grace period that is reserved for the server's shutdown. The same value is the minimum
+ * timeout of a switchover's CLIENT PAUSE.
  */
 const SHUTDOWN_RESERVE_MS = 10_000;
 /** A switchover promotes no replica if its pause of writes expires within this time. */
@@ -37,8 +36,8 @@ const MIN_REMAINING_PAUSE_MS = 3000;
 
 /**
  * Performs a switchover before the master's pod stops, without losing an acknowledged write. SENTINEL FAILOVER by
- * itself lets the old master accept writes until it is demoted, and those are lost. It also notices the promotion up to
- * a second late.
+ * itself lets the old master accept writes until it is demoted, and those writes are lost. Sentinel also notices the
+ * promotion up to a second late.
  *
  * Clients are unaffected until the pause. No data changes until the promotion, and by then the chosen replica has every
  * write. Every phase has a timeout. If the switchover fails after the pause, writes stay paused and the SIGTERM that
@@ -57,8 +56,8 @@ const MIN_REMAINING_PAUSE_MS = 3000;
  * If the server dies before the promotion, `decideCrash` takes over. If it dies later, the switchover continues.
  *
  * Proxies find the new master slightly later than clients that ask the Sentinels, and a demoted server would reject
- * their writes with READONLY. Behind a proxy, the old master therefore keeps its role and its pause until the proxies
- * have switched, and then disconnects its clients again.
+ * their writes with READONLY. If a proxy is in use, the old master therefore stays a master with paused writes until
+ * the proxies have switched. It then disconnects its clients a second time.
  */
 export function decidePlannedStop(
   observed: ObservedState,
@@ -111,7 +110,7 @@ export function stepSwitchover(
   }
 }
 
-/** Whether a switchover is past its initial checks or has ended. Other decisions then leave the master unchanged. */
+/** Whether a switchover is past its initial checks or has ended. If so, no other decision changes the master. */
 export function isSwitchingOver({ phase }: SwitchoverPhase): boolean {
   return phase !== undefined && phase !== 'begin';
 }
@@ -158,8 +157,8 @@ function begin(observed: ObservedState, memory: SwitchoverBegun): Step<Switchove
 }
 
 /**
- * Starts the election in which the Sentinels authorize the switchover. It runs before writes are paused, because an
- * unreachable Sentinel delays it.
+ * Starts the election in which the Sentinels authorize the switchover. The election comes before the pause of writes,
+ * so that an unreachable Sentinel cannot lengthen the pause.
  */
 export function startElection(
   observed: ObservedState,
@@ -184,7 +183,7 @@ function isPromotableReplica(info: ServerInfo, master: MemberAddress): boolean {
 
 /**
  * Whether a replica can be skipped because it is silent, refuses connections or rejects the agent. Only requests made
- * for this switchover count, because an earlier failure may be an hour old.
+ * for this switchover count, because an earlier failure may be long out of date.
  */
 function isSkippable(seen: ObservedServer | undefined, now: number, since: number): boolean {
   if (now - since >= REPLICA_REPLY_TIMEOUT_MS && isSilent(seen, now, REPLICA_REPLY_TIMEOUT_MS)) return true;

@@ -15,7 +15,7 @@ import {
 } from './views.js';
 
 const MAX_OBSERVATION_AGE_MS = 1000;
-/** The delay before the agent retries a failover. If a Sentinel is running a failover, that finishes sooner. */
+/** The delay before the agent retries a failover. A failover that a Sentinel is running finishes within this time. */
 const TAKEOVER_RETRY_MS = 1000;
 /**
  * How long an agent leaves the failover to the agent of the most up-to-date replica, before it leads the failover
@@ -23,8 +23,8 @@ const TAKEOVER_RETRY_MS = 1000;
  */
 const BEST_REPLICA_AGENT_WAIT_MS = 1000;
 /**
- * How long a failover waits for a silent replica that the nearest Sentinel considers down. After a partition, the
- * connections to live servers are back by then.
+ * How long a failover waits for a silent replica that the nearest Sentinel considers down. After a partition heals,
+ * this is enough time to reconnect to every live server.
  */
 const SILENT_REPLICA_WAIT_MS = 3000;
 
@@ -81,7 +81,10 @@ export function decideTakeover(
   return replaceMaster(observed, memory, old, needs, nextNumber);
 }
 
-/** Chooses the replica to promote and starts the election. A majority of the Sentinels considers `old` down. */
+/**
+ * Chooses the replica to promote and starts the election. Call it only once a majority of the Sentinels considers the
+ * master `old` down.
+ */
 function replaceMaster(
   observed: ObservedState,
   memory: TakeoverMemory,

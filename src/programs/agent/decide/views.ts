@@ -14,7 +14,6 @@ export function majority(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** The master according to the Sentinels. */
 export interface ReportedMaster {
   /** The number of Sentinels that have recently replied to SENTINEL MASTER. */
   readonly answered: number;
@@ -31,9 +30,9 @@ export interface ReportedMaster {
  * Returns the master that the Sentinels have reported since the time `since`, ignoring the Sentinel `except`. The
  * highest epoch wins. If two masters are reported in that epoch, `master` is undefined.
  *
- * A Sentinel that runs a failover reports the new epoch while it still reports the old master. This lasts long if the
- * promoted replica is gone. The master that it reports is therefore ignored if another Sentinel has the same epoch and
- * runs no failover.
+ * A Sentinel that runs a failover already reports the new epoch, but still with the old master. That state can last a
+ * long time if the promoted replica is gone. Such a report is therefore ignored if another Sentinel has the same epoch
+ * and runs no failover.
  */
 export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
   let answered = 0;
@@ -80,16 +79,16 @@ export function isSentinelElected(observed: ObservedState, since: number): boole
 }
 
 /**
- * Returns the server's INFO if it was requested at or after `since`. Returns undefined if it is older, or if the server
- * now refuses connections.
+ * Returns the server's INFO if it was requested at or after `since`. Returns undefined if the INFO is older, or if the
+ * server now refuses connections.
  */
 export function freshInfo(seen: ObservedServer | undefined, since: number): ServerInfo | undefined {
   return seen?.info && seen.infoAt >= since && seen.contact !== 'refused' ? seen.info : undefined;
 }
 
 /**
- * A replica counts as connected only if it received data this recently. A link to a hung or isolated master stays up
- * until `repl-timeout`.
+ * A replica counts as connected only if it has received data from its master within this time. The link status is not
+ * enough, because a link to a hung or isolated master stays up until `repl-timeout`.
  */
 const MAX_LINK_IDLE_MS = 2000;
 
@@ -99,7 +98,7 @@ export function receivesFromMaster(info: ServerInfo): boolean {
 
 /**
  * Whether the last request to a server or Sentinel timed out, or a request has been pending for `timeoutMs`
- * milliseconds. The result stays true while the peer is polled again. It never proves that the peer is down.
+ * milliseconds. The result stays true while the peer is polled again. Silence never proves that the peer is down.
  */
 export function isSilent(
   seen: ObservedServer | ObservedSentinel | undefined,

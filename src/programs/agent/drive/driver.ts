@@ -39,13 +39,12 @@ export interface DriverHost {
   sleep(ms: number, run: () => void): void;
   /**
    * Updates the state that does not come from polls: containers, the volume, and requests from operators and hooks.
-   * Returns when to call it again.
+   * Returns the time at which to call this method again.
    */
   observe(observed: MutableObservedState, now: number): number;
   execute(order: HostOrder): void;
   /** Saves the state that must survive a restart of the agent. */
   persist(durable: DurableMemory, observed: ObservedState): void;
-  /** Logs an event. */
   log(event: AgentEvent): void;
   /** Called each time the decision functions have run and their orders have been issued. */
   decided(): void;
@@ -57,7 +56,7 @@ export interface DriverProps<Query> {
   readonly transport: Transport<Query>;
   /** The initial values of the observed fields that `host` keeps up to date. */
   readonly observed: Omit<ObservedState, DriverFields>;
-  /** The durable state that the previous agent process saved. */
+  /** The state that the previous agent process saved before it exited. */
   readonly savedMemory: Partial<DurableMemory>;
   /**
    * Stores the topology's phase and data set (incarnation) ID, and fetches those of the other members.
@@ -85,9 +84,7 @@ export class Driver<Query> {
   private readonly scheduler = new Scheduler();
   private readonly leases = new LeaseTracker();
   private isDue = false;
-  /** When the next poll is due. */
   private pollAt = Number.POSITIVE_INFINITY;
-  /** When the current timer fires. */
   private wakesAt?: number;
 
   constructor(private readonly props: DriverProps<Query>) {
@@ -113,7 +110,7 @@ export class Driver<Query> {
     this.memory = newMemory(savedMemory);
   }
 
-  /** Schedules a run of the decision functions. Several calls in a row cause only one run. */
+  /** Schedules a run of the decision functions. Several calls before that run cause no additional runs. */
   changed(): void {
     if (this.isDue) return;
     this.isDue = true;
@@ -126,7 +123,10 @@ export class Driver<Query> {
     else if (!this.isDue) this.sleep(this.props.host.clock.now());
   }
 
-  /** Records a renewal of the master's lease. The decisions run again only if the renewal was late or unexpected. */
+  /**
+   * Records that this replica has received a renewal of the master's write lease. The decisions run again only if the
+   * renewal was late or unexpected.
+   */
   leaseRenewed(): void {
     const now = this.props.host.clock.now();
     const isOnTime = this.leases.isAwaited(now);

@@ -10,12 +10,15 @@ import { isAttached } from '../decide/receiving/chain.js';
 import { otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
-/** The delay before the next request to another agent, if the last one failed or returned no nonce for long polling. */
+/**
+ * The delay before the next request to another agent, if the last request failed or its reply does not allow long
+ * polling (it has no nonce).
+ */
 const REQUEST_RETRY_MS = 250;
 
 /**
- * The access to the volume, the network and random IDs that `IncarnationDriver` needs. It is real in a pod, and modeled
- * in the simulator.
+ * Gives `IncarnationDriver` access to the volume, the network and random IDs. The pod provides the real ones, and the
+ * simulator provides a model.
  */
 export interface IncarnationHost {
   readonly mayReceive: boolean;
@@ -27,8 +30,8 @@ export interface IncarnationHost {
   readonly stored?: IncarnationRecord;
   randomId(): string;
   /**
-   * Writes the record to the volume, and calls `done` once it is on disk or writing has failed. Records are written in
-   * order.
+   * Writes the record to the volume, and calls `done` once the record is on disk or writing has failed. Records are
+   * written in order.
    */
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void;
   /**
@@ -46,8 +49,8 @@ interface Watch {
 }
 
 /**
- * Tracks the phase and data set (incarnation) ID of this pod and of its peers. It also holds the pending order from the
- * process that imports data.
+ * Tracks the phase and data set (incarnation) ID of this pod and of its peers. It also holds the pending request
+ * (order) from the process that imports data.
  */
 export class IncarnationDriver {
   readonly observed: { -readonly [K in keyof ObservedIncarnation]: ObservedIncarnation[K] };
@@ -78,8 +81,8 @@ export class IncarnationDriver {
   }
 
   /**
-   * The status that `GET /incarnation` returns. It contains only a record that is already on disk, and is undefined
-   * until the volume has one.
+   * The status that `GET /incarnation` returns. It reflects only what is already on disk, and is undefined until the
+   * volume has a record of the pod's phase.
    */
   get status(): IncarnationStatus | undefined {
     const { record } = this.observed;
@@ -91,8 +94,8 @@ export class IncarnationDriver {
   }
 
   /**
-   * Queues an order for the decision loop. The caller must have verified its signature, and checked that `status` is
-   * defined.
+   * Queues an order from the process that imports data, for the decision loop to execute. The caller must have verified
+   * the order's signature, and checked that `status` is defined.
    */
   submit(order: ReceiveOrder, reply: (reply: OrderReply) => void): void {
     if (this.observed.pending) {
@@ -134,7 +137,7 @@ export class IncarnationDriver {
    * Long-polls the status of each other member's agent. Only one request per member is open at a time, so that replies
    * cannot arrive out of order.
    * @param isNeeded if false, polling stops and the stored replies are dropped, because they would become stale
-   * @returns when to call this again
+   * @returns the time at which to call this method again
    */
   watchPeers(isNeeded: boolean, now: number): number {
     let next = Number.POSITIVE_INFINITY;

@@ -6,7 +6,7 @@ import type { ObservedState } from '../decide/observed-state.js';
  */
 const MAX_RENEWAL_GAP_MS = 600;
 
-/** Tracks the master's lease renewals as a replica receives them. */
+/** Tracks when a replica receives the master's renewals of its lease (a time-limited permission to write). */
 export class LeaseTracker {
   lease: ObservedState['lease'];
   private within?: number;

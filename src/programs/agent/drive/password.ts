@@ -13,15 +13,15 @@ import {
 import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
-/** The interval at which the password decision runs. */
+/** The interval at which the agent checks whether a password rotation must start or advance. */
 const DECISION_INTERVAL_MS = 1000;
 /**
- * The maximum number of times that the password decision runs in a row. One rotation step can lead directly to the
- * next, such as from `accept` to `use`.
+ * The maximum number of times that `decidePassword` runs in a row. It may run more than once, because one rotation step
+ * can lead directly to the next, such as from `accept` to `use`.
  */
 const MAX_STEPS = 4;
 
-/** One peer's response to a password. */
+/** The result of trying to log in to one server or Sentinel with a password. */
 export interface PasswordReply {
   /** The peer's name, for messages. */
   readonly who: string;
@@ -44,18 +44,15 @@ export interface PasswordHost {
   activate(used: string, accepted: string): boolean;
   /** Applies a rotation step to the pod's server or Sentinel. */
   apply(part: PasswordProcess, step: PasswordStepName, done: (isApplied: boolean) => void): void;
-  /** Makes the local Sentinel open new connections. */
   reconnectSentinel(): void;
   /** Tries the password on all servers and Sentinels, each on a separate connection. */
   askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void;
-  /** Tries the password on the master. */
   askMaster(password: string, done: (kind: OutcomeKind) => void): void;
-  /** Checks whether the local Sentinel considers a peer down. */
   askSeesPeerDown(done: (seesDown: boolean) => void): void;
   log(event: AgentEvent): void;
 }
 
-/** Runs the password decision at a fixed interval and executes its orders. */
+/** Runs `decidePassword` at a fixed interval, and executes the resulting steps of the password rotation. */
 export class PasswordDriver {
   status: PasswordStatus = { state: 'rotating', text: 'not checked yet' };
   private memory = newPasswordMemory();

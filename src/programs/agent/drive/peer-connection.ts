@@ -1,7 +1,8 @@
 import type { Contact } from '../decide/observed-state.js';
 
 /**
- * The outcome of a request to a server or Sentinel. It is a value of `Contact`, or one of these:
+ * The outcome of a request to a server or Sentinel. Most values have the same meaning as in `Contact`. The exceptions
+ * are:
  * - `answered`: the reply reports a change.
  * - `same`: the reply reports no change.
  * - `again`: another request is needed before the reply can be interpreted.
@@ -23,7 +24,6 @@ export interface PeerConnection<Query> {
   abort(): void;
 }
 
-/** The events of a connection. */
 export interface PeerConnectionEvents {
   /** Called when the peer has accepted the connection. */
   onReady(): void;

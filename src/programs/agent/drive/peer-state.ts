@@ -2,9 +2,7 @@ import type { ObservedSentinel, ObservedServer } from '../decide/observed-state.
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The observed state of a server, in writable form. */
 export type MutableServerState = Mutable<ObservedServer>;
-/** The observed state of a Sentinel, in writable form. */
 export type MutableSentinelState = Mutable<ObservedSentinel>;
 
 const NEVER = Number.NEGATIVE_INFINITY;

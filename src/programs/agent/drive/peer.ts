@@ -37,18 +37,17 @@ export interface PeerPollerProps<Query> {
   readonly queries: Readonly<Record<string, Query>>;
   /** The agent's clock, in milliseconds. */
   now(): number;
-  /** Called when the observed state has changed. */
   changed(): void;
   /** Called when a reply reports no change. */
   unchanged(): void;
   /**
-   * If true, the peer counts as unresponsive only on an established connection, or after connecting has failed for
-   * `REQUEST_TIMEOUT_MS`. Otherwise the time spent connecting counts as waiting for a reply.
+   * Whether the time spent connecting is excluded from the time for which the peer has not replied. If true, a failure
+   * to connect counts as unresponsiveness only after `REQUEST_TIMEOUT_MS`.
    */
   readonly connectedOnly?: boolean;
   /**
-   * Whether the peer is in another pod. If so, a closed connection counts as no reply instead of a sign of life. A
-   * service mesh's proxy accepts and closes connections even while the peer is down or unreachable.
+   * Whether the peer is in another pod. If so, a connection that is accepted and then closed does not count as a sign
+   * of life. A service mesh's proxy does that even while the peer is down or unreachable.
    */
   readonly isRemote?: boolean;
   /**
@@ -74,7 +73,7 @@ export class PeerPoller<Query> {
   private readonly polls = new Map<string, PollEntry<Query>>();
   /** The send times of the pending requests, oldest first. */
   private readonly open: number[] = [];
-  /** Since when the peer has not replied. A new connection does not reset it, only a response does. */
+  /** Since when the peer has not replied. Only a reply resets this time; a new connection does not. */
   private silentSince?: number;
   private connectingSince?: number;
 
@@ -95,7 +94,6 @@ export class PeerPoller<Query> {
     return this.props.seen;
   }
 
-  /** Whether the connection is established. */
   get isConnected(): boolean {
     return this.connection.connectedSince !== undefined;
   }
@@ -127,7 +125,7 @@ export class PeerPoller<Query> {
     if (entry) entry.attemptAt = -Infinity;
   }
 
-  /** Updates `pendingSince` and closes a connection that has timed out. Returns when to call it again. */
+  /** Updates `pendingSince` and closes the connection if it has timed out. Returns when the next call is due. */
   tick(now: number): number {
     const [oldest] = this.open;
     const { seen, connectedOnly } = this.props;

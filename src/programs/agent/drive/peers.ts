@@ -18,7 +18,6 @@ export interface PeerPollersProps<Query> {
   readonly transport: Transport<Query>;
   /** The agent's clock, in milliseconds. */
   now(): number;
-  /** Called when the observed state has changed. */
   changed(): void;
   /** Called when a reply reports no change. */
   unchanged(): void;
@@ -30,7 +29,6 @@ export class PeerPollers<Query> {
   readonly sentinels = new Map<MemberAddress, MutableSentinelState>();
   /** The result of the latest WAIT, which checks how many replicas confirm the local master's writes. */
   confirmed?: ConfirmationResult;
-  /** All polled connections. */
   readonly all: readonly PeerPoller<Query>[];
   private readonly serverPollers: readonly PeerPoller<Query>[];
   private readonly sentinelPollers: readonly PeerPoller<Query>[];
@@ -64,7 +62,8 @@ export class PeerPollers<Query> {
 
   /**
    * Since when the local server has been running a script, or undefined if it is not. The agent polls the server on two
-   * connections. The more recent request decides whether the script still runs, and the earlier start time is returned.
+   * connections. The script counts as running if the more recent request got BUSY. The result is the earlier of the two
+   * connections' first BUSY times.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;
@@ -79,7 +78,6 @@ export class PeerPollers<Query> {
     return this.own?.seen.pendingSince !== undefined || this.confirmSeen.pendingSince !== undefined;
   }
 
-  /** Whether the connection to the local server is established. */
   get isLocalConnected(): boolean {
     return this.own?.isConnected === true;
   }
@@ -102,12 +100,12 @@ export class PeerPollers<Query> {
     this.props.changed();
   }
 
-  /** Sends the polls that are due, and returns when the next one is. */
+  /** Sends the polls that are due, and returns the time of the next poll. */
   want(needs: PollNeeds, now: number): number {
     return Math.min(this.scheduleServers(needs, now), this.scheduleSentinels(needs, now));
   }
 
-  /** Handles the timeouts of all connections, and returns when to call it again. */
+  /** Handles the timeouts of all connections. Returns the time at which to call this method again. */
   tick(now: number): number {
     const contact = this.own?.seen.contact;
     if (contact !== 'refused') this.goneSince = undefined;

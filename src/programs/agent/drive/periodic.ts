@@ -3,18 +3,21 @@
  * therefore run together with those that are due now, so all tasks that run once per second end up sharing one wake-up.
  */
 
-/** The most by which a task may run early. A master's agent wakes up at this interval anyway. */
+/**
+ * How much earlier than scheduled a periodic task may run, to share a wake-up with other tasks. A master's agent wakes
+ * up at this interval anyway.
+ */
 const MAX_EARLY_MS = 250;
 /**
- * The largest fraction of its period by which a task may run early, so that frequent polls do not become much more
- * frequent.
+ * The largest fraction of its period by which a task may run early. This limit keeps tasks with a short period from
+ * running much more often than requested.
  */
 const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
  * The longest time that the agent sleeps while a reply from the local server is pending. Waking up lets the agent
- * detect its own stall, so that it does not blame the delay on the server. A shorter value than a master's polling
- * interval would cost CPU time, because even a timer that is reset before it fires wakes the process.
+ * detect its own stall, so that it does not blame the delay on the server. The value equals a master's polling
+ * interval. A shorter one would cost CPU time, because a timer wakes the process even if it is reset before it fires.
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
 
@@ -26,14 +29,12 @@ export function isDue(due: number, period: number, now: number): boolean {
   return due - now <= Math.min(MAX_EARLY_MS, period * MAX_EARLY_FRACTION);
 }
 
-/** The schedule of a periodic task. */
 export class Periodic {
   private doneAt = Number.NEGATIVE_INFINITY;
 
   /** @param period the interval in milliseconds */
   constructor(private readonly period: number) {}
 
-  /** When the task is next due. */
   get due(): number {
     return this.doneAt + this.period;
   }
@@ -45,7 +46,6 @@ export class Periodic {
     return true;
   }
 
-  /** Makes the task due at once. */
   makeDue(): void {
     this.doneAt = Number.NEGATIVE_INFINITY;
   }

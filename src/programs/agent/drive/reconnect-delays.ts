@@ -1,12 +1,13 @@
 import type { EngineProcess } from '../decide/observed-state.js';
 
 /**
- * The minimum interval between polls of the local server. It gives the other servers, which are polled next, time to
- * reply.
+ * The minimum interval between polls of the local server. The other servers are polled right after the local one, and
+ * this interval gives them time to reply.
  */
 export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 /**
- * The interval between attempts to connect to the local Sentinel. Attempts are cheap, and a starting pod waits for it.
+ * The interval between attempts to connect to the local Sentinel. It is short because attempts are cheap, and a
+ * starting pod waits for this connection.
  */
 export const LOCAL_SENTINEL_DELAY_MS = 50;
 
@@ -25,7 +26,7 @@ const RECENT_EXIT_MS = 1000;
 /**
  * Returns the interval between attempts to connect to the local server, in milliseconds.
  *
- * @param goneSince since when the server has refused connections, or undefined if it does not
+ * @param goneSince since when the server has refused connections, or undefined if it is not refusing them
  */
 export function localServerDelay({ state, since }: EngineProcess, goneSince: number | undefined, now: number): number {
   if (state === 'waiting') return DELAY_WHILE_WAITING_MS;

@@ -22,7 +22,6 @@ export interface RenewalHost {
    * certificate.
    */
   refresh(now: number): string;
-  /** Makes the local server reload its certificate files. */
   loadCertificate(): void;
   /** Polls which certificates the local server and the Sentinels use. The Sentinels are listed by ordinal. */
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void;
@@ -30,7 +29,9 @@ export interface RenewalHost {
   log(event: AgentEvent): void;
 }
 
-/** Runs the certificate renewal decision at a fixed interval and executes its orders. */
+/**
+ * Runs `decideRenewal` at a fixed interval, and executes the resulting steps that put a renewed certificate into use.
+ */
 export class RenewalDriver {
   why = 'not checked yet';
   private memory = newRenewalMemory();

@@ -1,10 +1,8 @@
 import type { OrderResult } from '../decide/observed-state.js';
 
-/** How long a result is kept. */
 const RESULT_TTL_MS = 30_000;
 const MAX_RESULTS = 200;
 
-/** The results of recently finished orders, by order number. */
 export class OrderResults {
   readonly map = new Map<number, OrderResult>();
   private readonly at = new Map<number, number>();

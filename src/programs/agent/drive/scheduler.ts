@@ -14,8 +14,8 @@ export class Scheduler {
   private decideAt = Number.NEGATIVE_INFINITY;
 
   /**
-   * Records that the decisions have run. `due` is the time of the next periodic task or connection timeout, at which
-   * they must run again.
+   * Records that the decisions have run. `due` is the time of the next periodic task or connection timeout. The
+   * decisions run again by then at the latest.
    */
   decided({ needs, again }: Pick<Decision, 'needs' | 'again'>, now: number, due: number): void {
     this.needs = needs;
@@ -28,7 +28,7 @@ export class Scheduler {
     return this.steady;
   }
 
-  /** Whether a wake-up only needs to send polls. */
+  /** Whether the agent, on waking up, only needs to send polls and can skip the decisions. */
   onlyPolls(now: number, awaitsLocalReply: boolean): boolean {
     return this.steady && !awaitsLocalReply && !isDue(this.decideAt, FILE_CHECK_INTERVAL_MS, now);
   }

@@ -8,7 +8,8 @@ export type ConfirmationResult = NonNullable<ObservedState['confirmed']>;
  * What a connection to a server is used for.
  * - `watch` polls the local server.
  * - `peer` polls another server.
- * - `confirm` checks with WAIT that replicas confirm writes. It is separate because a pause of writes blocks it.
+ * - `confirm` checks with WAIT that replicas confirm writes. This check has its own connection, because a pause of
+ *   writes blocks it.
  */
 export type ConnectionPurpose = 'watch' | 'confirm' | 'peer';
 
@@ -21,7 +22,7 @@ export interface Transport<Query> {
   toSentinel(address: MemberAddress, events: PeerConnectionEvents): PeerConnection<Query>;
   /**
    * Returns the queries for a server, which store their replies in `seen`. Only the local server has the `clients`
-   * query, which counts the clients that it has disconnected.
+   * query, which counts the clients that the server has disconnected.
    */
   serverQueries(
     address: MemberAddress,
@@ -32,9 +33,7 @@ export interface Transport<Query> {
    * receives each result, and must return true if nothing has changed.
    */
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query;
-  /**
-   * Returns the requests for a Sentinel, which store their replies in `seen`. `cpu` exists only for the local Sentinel.
-   */
+  /** Returns the queries for a Sentinel, which store their replies in `seen`. Only the local one has `cpu`. */
   sentinelQueries(
     address: MemberAddress,
     seen: MutableSentinelState,

@@ -21,8 +21,8 @@ const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
  */
 const MAX_TERM = 100_000_000;
 /**
- * The size limit of a JSON message. The largest message is a status, which holds the contents of two orders and a few
- * short fields.
+ * The size limit of a JSON message on `/incarnation`. The largest message is the agent's status, which can repeat the
+ * contents of two `POST` requests (orders) and adds a few short fields.
  */
 const MAX_MESSAGE_BYTES = 2 * MAX_ORDER_BYTES + 1024;
 

@@ -9,10 +9,9 @@ import type { ActivePasswords } from '../render/auth-directives.js';
 import { parseOrder, readJson } from './incarnation-messages.js';
 import type { LongPolls } from './long-polls.js';
 
-/** A long poll gets its reply after this time even if nothing has changed, so that a dead agent is noticed. */
+/** A long poll is answered after this time even without a change, so that the client can notice a dead agent. */
 const LONG_POLL_MS = 2000;
 
-/** The parts of the running agent that the `/incarnation` HTTP handler needs. */
 export interface IncarnationEndpoint {
   readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
   readonly passwords: ActivePasswords;

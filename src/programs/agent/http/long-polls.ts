@@ -16,8 +16,9 @@ export type ProxyState =
 export const HOLD_MS = 250;
 
 /**
- * The longest time that the agent delays its reply to a health check with `unsure=404`, whose proxy tolerates an
- * unresponsive agent. A longer delay means fewer requests. It must stay below the HTTP server's idle timeout of 5 s.
+ * The longest time that the agent delays its reply to a health check that has the parameter `unsure=404`. Proxies that
+ * send this parameter tolerate an unresponsive agent, so a long delay is safe and saves requests. The value must stay
+ * below the HTTP server's idle timeout of 5 s.
  */
 export const LONG_HOLD_MS = 4000;
 
@@ -61,7 +62,7 @@ export function statusFor(proxyState: ProxyState, why: NotReady | undefined): nu
 }
 
 interface HeldRequest {
-  /** Replies if possible, and returns whether it did. */
+  /** Replies to the request if its result has changed. Returns whether a reply was sent. */
   readonly attempt: () => boolean;
   readonly timer: NodeJS.Timeout;
 }
@@ -70,7 +71,6 @@ interface HeldRequest {
 export class LongPolls {
   private readonly waiting = new Set<HeldRequest>();
 
-  /** The number of held requests. */
   get size(): number {
     return this.waiting.size;
   }
@@ -90,7 +90,6 @@ export class LongPolls {
     return () => this.end(one);
   }
 
-  /** Re-evaluates all held requests. */
   recheck(): void {
     for (const one of this.waiting) if (one.attempt()) this.end(one);
   }

@@ -33,7 +33,6 @@ const MAX_OBSERVATION_AGE_MS = 5000;
 /** The lag up to which a replica counts as in sync if `maxLag` is not set. This is the default of Redis. */
 const DEFAULT_LAG_MS = 10_000;
 
-/** Renders the agent's Prometheus metrics. */
 export function metrics(input: MetricsInput): string {
   const { observed, memory, counters, clock, certificate, now } = input;
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);

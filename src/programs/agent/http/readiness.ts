@@ -11,7 +11,7 @@ export type ReadinessKind = (typeof READINESS)[number];
 
 export interface NotReady {
   readonly reason: string;
-  /** The server definitely does not have this role. False if the agent merely cannot confirm the role. */
+  /** True if the server definitely lacks the requested role, false if the agent merely cannot confirm it. */
   readonly certain: boolean;
 }
 
@@ -35,9 +35,9 @@ export function whyNotReady(
 }
 
 /**
- * Returns why the pod is not ready while the topology imports data, or undefined if it is ready. The pods count as
- * ready, so that their Services have endpoints before the cutover. Proxies get no master, and may route reads only to a
- * standby site.
+ * Returns why the pod is not ready while the topology imports data, or undefined if it is ready. The kubelet's probes
+ * succeed, so that the Services have endpoints before the cutover. The proxies' checks for a master fail, and their
+ * checks for a replica succeed only on a standby site.
  */
 function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
   const { plan, servers } = observed;
@@ -76,7 +76,7 @@ function redis({ plan, servers }: ObservedState, now: number): string | undefine
 
 /**
  * Returns why the Sentinel is not ready, or undefined if it is. A ready Sentinel reports a master. `CKQUORUM` is not
- * used, because it would take the remaining Sentinels away from clients during an outage.
+ * used, because during an outage it would make the remaining Sentinels unready, and clients could not reach them.
  */
 function sentinel({ plan, sentinels }: ObservedState, now: number): string | undefined {
   if (!plan.hasSentinel) return 'there is no Sentinel in this pod';

@@ -13,7 +13,10 @@ import { type IncarnationEndpoint, serveIncarnation } from './incarnation.js';
 import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
 import { type NotReady, READINESS, type ReadinessKind } from './readiness.js';
 
-/** The agent's HTTP endpoints. None returns a secret, and only signed orders to `/incarnation` change anything. */
+/**
+ * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to
+ * `/incarnation`.
+ */
 export interface AgentEndpoints {
   /** Returns why the agent should be restarted, or undefined if it is healthy. */
   livez(): string | undefined;
@@ -21,7 +24,6 @@ export interface AgentEndpoints {
   startedz(): string | undefined;
   /** Returns why the pod is not ready in the given role, or undefined if it is ready. */
   readyz(of: ReadinessKind): NotReady | undefined;
-  /** Called for each health check from a proxy. */
   onProxyCheck(of: ReadinessKind): void;
   /** Returns what the `/incarnation` handler needs, or undefined until the agent has started. */
   incarnation(): IncarnationEndpoint | undefined;
@@ -34,7 +36,6 @@ export interface HttpProps {
   /** The value of the `bind` directive. Only the first address is used, and `*` means all addresses. */
   readonly bind: string;
   readonly endpoints: AgentEndpoints;
-  /** The requests that are held for long polling. */
   readonly longPolls: LongPolls;
 }
 

@@ -6,8 +6,8 @@ import { readText, remove, replaceFile, writePrivate } from '../files.js';
 import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
 
 /**
- * How often the members' names are resolved to detect a new ClusterIP. A change is confirmed after two lookups. If DNS
- * caches for 30 s, that leaves 20 s to finish the repair within a minute.
+ * How often the members' names are resolved to detect a new ClusterIP. The goal is to repair a change within a minute.
+ * DNS may cache for 30 s, and confirming the change takes two lookups, which leaves 20 s for the repair.
  */
 const LOOKUP_INTERVAL_MS = 5000;
 
@@ -35,8 +35,8 @@ export function markSentinelCurrent(runDir: string): void {
 }
 
 /**
- * Resolves the members' names until a Service has a new ClusterIP. Saves the new addresses for the next start of the
- * agent.
+ * Keeps looking up the members' DNS names until a Service has a new ClusterIP. Saves the new addresses for the next
+ * start of the agent.
  * @returns the new addresses, by DNS name
  */
 export async function awaitAddressChange(

@@ -4,7 +4,6 @@ import { basename, join } from 'node:path';
 /** The files of a multi-part AOF, as listed in its manifest. */
 export interface AppendOnlyFiles {
   readonly manifest: string;
-  /** The name of the base file. */
   readonly base?: string;
   /** The names of the incremental files, oldest first. Two are in use during a rewrite. */
   readonly increments: readonly string[];
@@ -30,7 +29,7 @@ export async function readManifest(folder: string, names: readonly string[]): Pr
 /** The name of the AOF directory inside the server's data directory. */
 export const AOF_DIR = 'appendonlydir';
 
-/** The name of the current AOF base file, or an empty string if there is none. Every rewrite changes it. */
+/** The name of the current AOF base file, or an empty string if there is none. Every AOF rewrite changes the name. */
 export async function baseOf(dataDir: string): Promise<string> {
   const folder = join(dataDir, 'redis', AOF_DIR);
   const names = await readdir(folder).catch(() => []);

@@ -2,8 +2,8 @@ import { parseInfo } from '../../../redis/info.js';
 import type { ClientLimit, ClientsDisconnected } from '../decide/observed-state.js';
 
 /**
- * Maps each client limit to the `INFO stats` field that counts the clients that it has disconnected or rejected. Redis
- * reports `client_output_buffer_limit_disconnections` since 7.4.
+ * Maps each client limit to the `INFO stats` field that counts the clients disconnected or rejected because of that
+ * limit. Redis reports `client_output_buffer_limit_disconnections` since 7.4.
  */
 const COUNTERS: Readonly<Record<ClientLimit, string>> = {
   'maxmemory-clients': 'evicted_clients',

@@ -12,8 +12,8 @@ const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
 const MAX_ROUND_TRIP_MS = 500;
 /**
- * Clock skew of at least this much is logged. It is four times the largest measurement error, and NTP keeps clocks
- * within milliseconds.
+ * Clock skew of at least this much is logged. The threshold is four times the largest measurement error, and far above
+ * the few milliseconds that NTP allows.
  */
 const SKEW_THRESHOLD_MS = 1000;
 
@@ -78,8 +78,8 @@ export class ClockSkewMonitor {
 }
 
 /**
- * The difference between `own` and the median of all clocks. With an even number of clocks, the middle value that is
- * further away is used.
+ * Returns the difference between `own` and the median of all clocks, including `own`. With an even number of clocks
+ * there are two middle values, and the one further from `own` is used.
  */
 export function skewFromMedian(own: number | undefined, others: readonly (number | undefined)[]): number | undefined {
   const measured = others.filter((one) => one !== undefined);

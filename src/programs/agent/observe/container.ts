@@ -20,8 +20,8 @@ export interface ContainerExit {
 
 /**
  * The agent's interface to the server or Sentinel container. The container's script, `launch.sh`, reports its state in
- * files on the pod's memory volume, and reads orders from a named pipe. The container counts as waiting to start only
- * after the `prepare` callback has inspected its volume.
+ * files on the pod's memory volume, and reads orders from a named pipe. After each start of the container, the
+ * `prepare` callback inspects the volume. Only then does the state become `waiting`.
  */
 export class EngineContainer {
   readonly process: { -readonly [K in keyof EngineProcess]: EngineProcess[K] };
@@ -29,8 +29,8 @@ export class EngineContainer {
   private waiting?: ContainerRun;
   private running?: string;
   /**
-   * The token of the container run for which `prepare` was last called. `prepared` gets the same token when that call
-   * has finished.
+   * The unique ID (token) of the container run for which `prepare` was last called. `prepared` is set to the same ID
+   * when that call has finished.
    */
   private preparing?: string;
   private prepared?: string;

@@ -17,7 +17,10 @@ export class DiskUsageGauge {
 
   constructor(private readonly folder: string) {}
 
-  /** Starts a measurement and returns the previous one. Undefined if there is none yet, or if it failed. */
+  /**
+   * Starts a new measurement, and returns the result of the previous one. Returns undefined if there is no result yet,
+   * or if the previous measurement failed.
+   */
   read(): DiskUsage | undefined {
     if (!this.isMeasuring) void this.measure();
     return this.last;

@@ -33,7 +33,7 @@ export interface DnsProps {
 
 /**
  * Waits until all names resolve, and saves the addresses in the pod's memory volume. A restarted agent uses the saved
- * addresses, so it does not depend on DNS. `awaitAddressChange` keeps them up to date.
+ * addresses, so it does not depend on DNS. `awaitAddressChange` keeps the saved addresses up to date.
  */
 export async function resolveMembers(props: DnsProps): Promise<MemberAddresses> {
   const { settings, resolve = resolveName, everyMs = LOOKUP_RETRY_MS } = props;
@@ -78,7 +78,8 @@ export async function resolveName(name: string): Promise<string> {
 
 /**
  * Writes the file that the engine containers mount as `/etc/hosts`. With TLS, members are addressed by hostname, and
- * the engines must never block on DNS. The file is written in place, because the containers mount the file itself.
+ * this file keeps Redis and Sentinel from blocking on DNS. The file is overwritten instead of replaced, because the
+ * containers mount the file itself, and would not see a replacement.
  */
 export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'], found: MemberAddresses): void {
   const all = new Map([...pairs(servers, found.servers), ...pairs(sentinels, found.sentinels)]);

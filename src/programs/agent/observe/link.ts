@@ -26,7 +26,7 @@ export interface LinkProps {
   readonly endpointOf?: EndpointResolver;
   /** The agent's clock, in milliseconds. */
   now(): number;
-  /** Commands that are sent first on each new connection. A function is called again for each connection. */
+  /** The commands to send first on each new connection, or a function that returns them each time. */
   readonly setup?: LinkSetup | (() => LinkSetup);
   onReady?(): void;
   /** Called when the connection closes. `wasEstablished` is true if it had been established. */
@@ -36,12 +36,11 @@ export interface LinkProps {
 
 export type LinkSetup = readonly (readonly string[])[];
 
-/** Receives the outcome of a command. */
 export type OutcomeCallback = (outcome: Outcome) => void;
 
 /**
- * The timeout for TCP, TLS and `AUTH` together. A lost packet costs one second, so a new attempt is as fast as waiting
- * longer.
+ * The timeout for the TCP connection, the TLS handshake and `AUTH` together. A lost packet is resent only after one
+ * second, so waiting longer is no faster than a new attempt.
  */
 const CONNECT_TIMEOUT_MS = 1000;
 
@@ -65,8 +64,8 @@ interface LinkSession {
 }
 
 /**
- * A connection to a server or Sentinel that is opened on demand and reopened by the next command after it closes. If a
- * password is rejected during a rotation, the link tries the other one.
+ * A connection to a server or Sentinel that is opened on demand. If it closes, the next command reopens it. If one
+ * password is rejected during a rotation, the other password is tried.
  */
 export class Link {
   private session?: LinkSession;

@@ -22,14 +22,14 @@ const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 const [ARRAY, BULK, ANNOTATION, CR, ZERO] = [0x2a, 0x24, 0x23, 0x0d, 0x30];
 const CHUNK_BYTES = 2 ** 20;
 /**
- * How far two consecutive chunks of the AOF overlap. It exceeds the length of a `Mark` command and of any RESP header
- * line, so that neither is ever split between two chunks.
+ * How many bytes two consecutive chunks overlap when the AOF is scanned. The overlap is longer than the command that
+ * stores a `Mark` and than any RESP header line, so each of these appears whole in one chunk.
  */
 const LOOKAHEAD_BYTES = 256;
 
 /**
- * Returns the transaction that writes the master's epoch and offset into the AOFs. It sets a key and deletes it again,
- * so the values are in the files but never in the data set.
+ * Returns the transaction that writes the master's epoch and offset into the AOFs. The transaction sets a key and
+ * deletes it again, so the values are in the files but never in the data set.
  */
 export function markCommands({ epoch, offset, id }: Mark): readonly (readonly string[])[] {
   const text = id === undefined ? `${epoch}/${offset}` : `${epoch}/${offset}/${id}`;
@@ -37,8 +37,8 @@ export function markCommands({ epoch, offset, id }: Mark): readonly (readonly st
 }
 
 /**
- * Returns how up to date a server's AOF is. It finds the last mark (the epoch and offset that an agent wrote) with the
- * data set ID `id`, and counts the bytes after it.
+ * Returns how up to date a server's AOF is. The master's agent regularly writes a mark (its epoch, offset and data set
+ * ID) into the AOF. This function finds the last mark with the ID `id`, and counts the bytes after it.
  *
  * The files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside
  * a value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
@@ -62,7 +62,7 @@ export async function readPosition(
 
 /**
  * Scans an AOF for the last `Mark`, which records the master's epoch and offset. The server's start waits for the scan,
- * so it skips values and allocates nothing per command.
+ * so the scan skips values and allocates nothing per command.
  */
 class MarkScanner {
   mark?: Mark;

@@ -4,7 +4,6 @@ import type { PodConfig } from '../decide/observed-state.js';
 import { identity } from '../render/sentinel-conf.js';
 import type { MemberAddresses } from './dns.js';
 
-/** Builds the static input of the decision loop from the settings and the members' addresses. */
 export function podConfigOf(settings: AgentSettings, { servers, sentinels }: MemberAddresses): PodConfig {
   const { namespace, topology, ordinal, hasServer, hasSentinel } = settings;
   return {

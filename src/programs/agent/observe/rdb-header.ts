@@ -1,6 +1,5 @@
 import type { EngineProgram } from '../config/agent-settings.js';
 
-/** The format information at the start of an RDB file. */
 export interface RdbHeader {
   readonly magic: 'REDIS' | 'VALKEY';
   readonly version: number;
@@ -43,7 +42,6 @@ function shortString(bytes: Buffer, at: number): { text: string; end: number } |
   return width === undefined ? undefined : { text: '', end: at + 1 + width };
 }
 
-/** The name and version of an engine binary. */
 export interface EngineVersion {
   readonly engine: EngineProgram;
   readonly major: number;
@@ -68,7 +66,7 @@ export function parseEngineVersion(line: string): EngineVersion | undefined {
 const VALKEY_FORMAT = 80;
 
 /**
- * The newest version of the `REDIS` RDB format that an engine can read. It can also read all older versions.
+ * The newest version of the `REDIS` RDB format that an engine can read. The engine can also read all older versions.
  *
  * | engine | format | source |
  * |---|---|---|

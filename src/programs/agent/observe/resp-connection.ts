@@ -15,7 +15,6 @@ export interface RespQuery {
   take(reply: Reply, askedAt: number, earlier: readonly Reply[]): boolean | 'again' | 'same';
 }
 
-/** Implements the driver's `PeerConnection` interface over a real RESP connection. */
 export class RespConnection implements PeerConnection<RespQuery> {
   readonly link: Link;
 

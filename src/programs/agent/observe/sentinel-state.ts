@@ -8,8 +8,9 @@ import { readSentinelConf } from '../render/sentinel-conf.js';
 import { IDENTITY_NAMES, type MemberNames } from '../tls/member-names.js';
 
 /**
- * Reads the state that the Sentinel saved on the volume. The master's address is translated to the current one through
- * its ordinal, because addresses change when Services are recreated, for example in another cluster or after a restore.
+ * Reads the state that the Sentinel saved on the volume. The saved master address is mapped to the current address of
+ * the server with the same ordinal. Addresses change when Services are recreated, for example in another cluster or
+ * after a restore.
  */
 export function readSentinelState(
   dataDir: string,

@@ -18,8 +18,8 @@ import type { Link } from './link.js';
 import { RespConnection, type RespQuery } from './resp-connection.js';
 
 /**
- * The addresses exactly as a Sentinel reports them to clients, as hostnames or IP addresses depending on how it learned
- * them.
+ * The addresses exactly as a Sentinel reports them to clients. Each is a hostname or an IP address, depending on the
+ * form in which the Sentinel learned it.
  */
 export interface ReportedAddresses {
   master?: string;
@@ -28,9 +28,7 @@ export interface ReportedAddresses {
   replicas?: readonly string[];
 }
 
-/** The agent's connections and queries to all Sentinels. */
 export class SentinelConnections {
-  /** The CPU usage of this pod's Sentinel. */
   cpu?: ObservedState['sentinelCpu'];
   private readonly links = new Map<MemberAddress, Link>();
   private readonly reported = new Map<MemberAddress, ReportedAddresses>();
@@ -59,7 +57,6 @@ export class SentinelConnections {
     return this.links.get(address);
   }
 
-  /** The addresses that a Sentinel last reported. */
   reportedBy(address: MemberAddress): ReportedAddresses {
     let addresses = this.reported.get(address);
     if (!addresses) {
@@ -171,8 +168,8 @@ export class SentinelConnections {
 }
 
 /**
- * The ID of the certificate that this pod's Sentinel was started with. A Sentinel cannot load another one while it
- * runs.
+ * Returns the ID of the certificate that this pod's Sentinel was started with. A Sentinel cannot load another
+ * certificate while it runs.
  */
 export function runningCertificate(dataDir: string): string | undefined {
   const text = readText(join(dataDir, 'sentinel', 'sentinel.conf')) ?? '';
@@ -180,8 +177,9 @@ export function runningCertificate(dataDir: string): string | undefined {
 }
 
 /**
- * Extracts the ID of a Sentinel's certificate from its `CLIENT LIST` reply. The Sentinel's agent publishes the ID in
- * its connection name. Any client can choose such a name, so only connections of the users `agent` and `default` count.
+ * Extracts the ID of a Sentinel's certificate from its `CLIENT LIST` reply. The Sentinel's agent publishes the ID as
+ * the name of its connection to that Sentinel. Any other client could choose such a name too, so only connections of
+ * the users `agent` and `default` count.
  */
 export function announcedCertificate(clientList: string): string | undefined {
   const own = clientList.split('\n').filter((connection) => / user=(agent|default) /.test(connection));

@@ -22,7 +22,6 @@ export const POSITION_SETTING = 'cluster-announce-hostname';
 /** The timeout of each `WAIT`. A healthy replica acknowledges within one or two milliseconds. */
 const WAIT_TIMEOUT_MS = 100;
 
-/** The agent's connections to all servers. */
 export class ServerConnections {
   /** The clients that this pod's server has disconnected because of a limit. */
   disconnected?: ClientsDisconnected;

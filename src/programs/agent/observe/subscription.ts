@@ -20,11 +20,10 @@ const SENTINEL_CHANNELS = [
   '+failover-state-reconf-slaves',
 ];
 
-/** The interval between connection attempts. */
 const RECONNECT_MS = 1000;
 /**
- * The interval between pings that detect a dead connection. Only a connection to another pod's Sentinel can be
- * partitioned.
+ * The interval between pings that detect a dead connection. The pings matter only for a connection to another pod's
+ * Sentinel, which a network partition can break silently.
  */
 const PING_INTERVAL_MS = 10_000;
 
@@ -79,8 +78,8 @@ export function leaseEvents(context: AgentContext, notify: () => void): Subscrip
 }
 
 /**
- * Whether a message is a member's lease renewal. The channel must be checked, because any client can send messages to
- * this connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
+ * Whether a Pub/Sub message is a master's renewal of its write lease. The channel must be checked, because any client
+ * can send messages to this connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
  */
 export function isLeaseRenewal(push: readonly Reply[], servers: readonly MemberAddress[], names: MemberNames): boolean {
   const [, channel, sender] = push;

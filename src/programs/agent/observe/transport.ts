@@ -7,7 +7,6 @@ import type { RespQuery } from './resp-connection.js';
 import { SentinelConnections } from './sentinels.js';
 import { confirmQuery, ServerConnections, serverQueries } from './servers.js';
 
-/** Implements the driver's `Transport` interface over real sockets. */
 export class SocketTransport implements Transport<RespQuery> {
   readonly servers: ServerConnections;
   readonly sentinels: SentinelConnections;

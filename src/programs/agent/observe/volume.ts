@@ -7,16 +7,14 @@ import { AOF_DIR, type AppendOnlyFiles, readAt, readManifest } from './append-on
 import { readPosition } from './marks.js';
 import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
 
-/** The result of inspecting the volume before the server starts. */
 export interface VolumeInspection {
   readonly data: VolumeData;
-  /** Changes whenever a data file changes, so that a load failure is remembered only for the files that caused it. */
+  /** A value that changes whenever a data file changes. It ties a recorded load failure to the files that caused it. */
   readonly fingerprint: string;
   /** The leftover files that were removed, each with its size in bytes. */
   readonly removed: readonly string[];
 }
 
-/** A server's failure to load its data files. */
 export interface LoadFailure {
   readonly status: number;
   /** The fingerprint of the files that failed to load. If undefined, the failure applies to the current files. */
@@ -34,7 +32,7 @@ const SNAPSHOT = 'dump.rdb';
  * engine never removes them.
  */
 const LEFTOVER = /^temp-.*\.(rdb|aof|manifest)$/;
-/** An RDB file ends with this byte, followed by an 8-byte checksum. */
+/** The byte that marks the end of the data in an RDB file. Only an 8-byte checksum follows it. */
 const SNAPSHOT_END = 0xff;
 const SNAPSHOT_TAIL = 9;
 
@@ -45,7 +43,7 @@ export class DataDirectory {
   constructor(
     private readonly dataDir: string,
     private readonly persistent: boolean,
-    /** The data is persisted as RDB snapshots instead of an AOF. */
+    /** Whether the data is persisted as RDB snapshots instead of an AOF. */
     private readonly snapshots = false,
   ) {
     this.dir = join(dataDir, 'redis');
@@ -90,8 +88,8 @@ export class DataDirectory {
   }
 
   /**
-   * Inspects a volume that uses RDB snapshots. The agent cannot tell how up to date a snapshot is, so all snapshots
-   * rank equally, and above an empty volume.
+   * Inspects a volume that uses RDB snapshots. The agent cannot tell how up to date a snapshot is, so the election
+   * after a full outage ranks all snapshots equally, and above an empty volume.
    */
   private async inspectSnapshot(
     version: string,
@@ -114,8 +112,8 @@ export class DataDirectory {
   }
 
   /**
-   * Renames unreadable data to `*.damaged` and returns the new path. It replaces any earlier copy, which limits the
-   * disk space used.
+   * Renames unreadable data to `*.damaged` and returns the new path. Any earlier `*.damaged` copy is deleted first, to
+   * limit the disk space used.
    */
   async setAside(): Promise<string> {
     const data = this.snapshots ? SNAPSHOT : AOF_DIR;
@@ -128,8 +126,8 @@ export class DataDirectory {
 
   /**
    * Moves back the files that `setAside()` has renamed, and returns their path. Returns undefined if there are none, or
-   * if the server has since written new data files. New files from an unfinished first sync do not count, and are
-   * deleted.
+   * if the server has since written new data files. If the new files are only from an unfinished first sync, they are
+   * deleted and the old files are moved back.
    */
   async restoreSetAside(): Promise<string | undefined> {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);

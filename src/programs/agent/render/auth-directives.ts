@@ -1,6 +1,5 @@
 import { quoted } from './quoted.js';
 
-/** The passwords that are currently valid. */
 export interface ActivePasswords {
   /** The password that this pod logs in with. Undefined if authentication is disabled. */
   readonly used?: string;
@@ -9,8 +8,9 @@ export interface ActivePasswords {
 }
 
 /**
- * Returns the configuration lines that set the passwords of the `default` user. With two passwords, the line must grant
- * all permissions. Otherwise the server silently drops transactions from its own AOF at the next start.
+ * Returns the configuration lines that set the passwords of the `default` user. With two passwords, a `user` line is
+ * needed, and it must grant all permissions. Otherwise the server silently drops transactions from its own AOF at the
+ * next start.
  * @param rules ACL rules that remove permissions. They must not remove any that are needed to load an AOF.
  */
 export function authDirectives({ used, accepted }: ActivePasswords, rules: readonly string[] = []): string[] {

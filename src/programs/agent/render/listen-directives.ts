@@ -2,7 +2,6 @@ import { TLS_FILES } from '../tls/certificate.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 import { quoted } from './quoted.js';
 
-/** The values of `tls-auth-clients`. */
 const AUTH_CLIENTS = { none: 'no', optional: 'optional', required: 'yes' } as const;
 
 /**
@@ -23,7 +22,6 @@ export function listenDirectives(part: 'redis' | 'sentinel', port: number, tls: 
   ];
 }
 
-/** The certificate directives and their file paths. */
 export function certificateFiles(dir: string): Record<string, string> {
   return {
     'tls-cert-file': `${dir}/${TLS_FILES.cert}`,

@@ -5,9 +5,9 @@ import { listenDirectives } from './listen-directives.js';
 import { quoted } from './quoted.js';
 
 /**
- * A port on which nothing listens. `REPLICAOF` with the server's own address and this port makes it a replica without a
- * master. Its real port would not work: with TLS, the server would block for 5 s in the replication handshake, waiting
- * for its own reply.
+ * A port on which nothing listens. `REPLICAOF` with the server's own address and this port makes the server a replica
+ * without a master. The server's real port would not work: with TLS, the server would block for 5 s in the replication
+ * handshake, waiting for its own reply.
  */
 export const CLOSED_PORT = 1;
 
@@ -18,13 +18,11 @@ export interface RedisConfInput {
   readonly port: number;
   /** The default for `busy-reply-threshold`, in milliseconds. */
   readonly busyReplyMs: number;
-  /** The data directory. */
   readonly dir: string;
   /** The path of the PID file. See `pidFilePath`. */
   readonly pidFile: string;
   /** The address that the server announces to its master. */
   readonly me: MemberAddress;
-  /** The authentication lines. */
   readonly authLines: readonly string[];
   /** The credentials that the server uses to replicate from a master. */
   readonly login: Login;
@@ -69,7 +67,7 @@ export function redisConf(input: RedisConfInput): string {
 /**
  * Encodes how up to date a server's data is as a value for `cluster-announce-hostname`, where other agents can read it.
  * That setting has no effect outside Redis Cluster, and is one of the few free-text settings that can change at
- * runtime. It allows letters, digits, dots and dashes.
+ * runtime. Its value may contain letters, digits, dots and dashes.
  */
 export function encodePosition({ epoch, offset, bytes }: DataPosition): string {
   return `position.${epoch}.${offset}.${bytes}`;

@@ -20,9 +20,7 @@ export interface SentinelConfInput {
   readonly me: MemberAddress;
   readonly servers: readonly MemberAddress[];
   readonly sentinels: readonly MemberAddress[];
-  /** The Sentinels' IDs, by ordinal. */
   readonly sentinelIds: readonly string[];
-  /** The authentication lines. */
   readonly authLines: readonly string[];
   /** The credentials that the Sentinel uses for the servers. */
   readonly serverLogin: Login;
@@ -37,9 +35,10 @@ export interface SentinelConfInput {
 }
 
 /**
- * Renders a complete `sentinel.conf`, with all replicas and Sentinels, for every start. The file that Sentinel rewrites
- * is not reused, because it can contain stale addresses, and duplicates that prevent a start. The Sentinel keeps its ID
- * and announces its Service's address, so after a restart it does not count as an additional voter.
+ * Renders a complete `sentinel.conf`, with all replicas and Sentinels, for every start. The file that Sentinel last
+ * wrote is not reused, because it can contain stale addresses, or duplicates that keep Sentinel from starting. The
+ * Sentinel keeps its ID and announces its Service's address, so the other Sentinels do not mistake it after a restart
+ * for an additional voter.
  */
 export function sentinelConf(input: SentinelConfInput): string {
   const { masterName: name, port, redisPort, me, master, serverLogin, sentinelLogin } = input;

@@ -18,14 +18,15 @@ import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
  * The agent's existing connections cannot replace this test, because they keep working after a Service or a
  * NetworkPolicy has changed.
  *
- * Only the Sentinels receive a password. For all others, `NOAUTH` is proof enough that a server replied.
+ * The test logs in only to the Sentinels. For the other targets, a `NOAUTH` error is enough to prove that a server
+ * replied.
  * @param services more Services to test, each as `NAME:PORT` in this pod's namespace
  * @throws Error if the mounted certificate is invalid
  */
 export async function testConnections(settings: AgentSettings, services: readonly string[]): Promise<ConnectionTest[]> {
   const { servers, sentinels, redisPort, masterName } = settings;
-  // Use the port that clients use. In the durable profile it belongs to the gateway, and the agent normally uses
-  // another.
+  // Use the port that clients use. In the durable profile, that port belongs to the gateway, and the agent normally
+  // uses a different one.
   const sentinelPort = SENTINEL_PORT;
   const tls = tlsOptions(settings);
   const send = (endpoint: Endpoint, ...command: string[]) =>
@@ -60,8 +61,8 @@ function sentinelPassword({ passwordsDir, sentinelPassword: source }: AgentSetti
 }
 
 /**
- * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a user's
- * certificate need not include the full name of every Service.
+ * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a certificate
+ * that the user supplies need not include the full name of every Service.
  */
 function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
   if (!settings.tls || !dialsTls(settings)) return undefined;

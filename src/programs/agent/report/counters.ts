@@ -13,7 +13,6 @@ const UNRESPONSIVE_MS = 500;
  */
 const FAILOVERS: readonly EventName[] = ['failover-completed', 'promotion-announced'];
 
-/** Counters for the agent's metrics. */
 export class Counters {
   readonly decisions = new Map<EventName, number>();
   /** How often this pod's server has left a command unanswered for at least `UNRESPONSIVE_MS`. */
@@ -22,10 +21,7 @@ export class Counters {
   failovers = 0;
   /** The reason for the last failover, and its Unix time in milliseconds. */
   lastFailover?: { readonly at: number; readonly reason: string };
-  /**
-   * When this agent first saw its server as the master, as Unix time in milliseconds. Undefined if it is not the
-   * master.
-   */
+  /** When this agent first saw its server as master, in Unix milliseconds. Undefined if it is not master now. */
   masterSince?: number;
   private counted = false;
 

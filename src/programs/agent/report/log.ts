@@ -55,8 +55,9 @@ export class WaitTracker {
   }
 
   /**
-   * Returns all reasons by component.
-   * @param server the decision loop's reason for not starting the server. A reason recorded here takes precedence.
+   * Returns the reason why each component is waiting, by component name.
+   * @param server the decision loop's reason for not starting the server. It is used only if this tracker has no reason
+   *   of its own for `server`.
    */
   all(server?: WaitingFor): Record<string, WaitingFor> {
     return { ...(server && { server }), ...Object.fromEntries(this.reasons) };

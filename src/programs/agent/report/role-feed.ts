@@ -2,8 +2,8 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { NotReady, ReadinessKind } from '../http/readiness.js';
 
 /**
- * The role for which clients may be routed to this pod's server. `none`: do not route to it. `unsure`: there is no
- * evidence that the previous role has changed.
+ * The role in which the proxies may route clients to this pod's server. With `none`, they must not route to the server.
+ * With `unsure`, the agent cannot confirm a role, but has no evidence that the previous role has changed.
  */
 export type RoutingRole = 'master' | 'replica' | 'none' | 'unsure';
 
@@ -15,15 +15,18 @@ export function roleOf(readyz: (of: ReadinessKind) => NotReady | undefined): Rou
   return master.certain ? 'none' : 'unsure';
 }
 
-/** The interval at which an unchanged role is sent again, so that clients can detect an unresponsive node. */
+/** The interval at which an unchanged role is sent again, so that the proxies can detect an unresponsive node. */
 const HEARTBEAT_INTERVAL_MS = 5000;
-/** The maximum number of clients. A thousand clients use 7 MiB of the agent's memory and 0.7% of a CPU. */
+/**
+ * The maximum number of proxies that may be connected to receive the server's role. A thousand connections use 7 MiB of
+ * the agent's memory and 0.7% of a CPU.
+ */
 const MAX_LISTENERS = 2000;
-/** A client is disconnected if more than this many bytes are waiting to be sent to it. */
+/** A proxy is disconnected if more than this many bytes are waiting to be sent to it. */
 const MAX_UNREAD_BYTES = 1024;
 /**
- * Matches the only input that a client may send: newlines. A client sends one on connect, for service meshes, and one
- * for each role that it receives. Several can arrive together.
+ * Matches the only input that a proxy may send on the role connection: newlines. A proxy sends one when it connects,
+ * which service meshes need, and one for each role that it receives. Several can arrive together.
  */
 const KEEPALIVE = /^\n{1,64}$/;
 
@@ -58,7 +61,6 @@ export class RoleFeed {
     this.server = server;
   }
 
-  /** Sends the role if it has changed. */
   update(): void {
     if (this.listeners.size > 0 && this.role() !== this.lastSent) this.send();
   }

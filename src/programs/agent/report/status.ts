@@ -6,8 +6,8 @@ import type { AgentSettings } from '../config/agent-settings.js';
 const STATUS_TIMEOUT_MS = 3000;
 
 /**
- * Fetches `/status` from this pod's agent. It is called through `kubectl exec`, because a NetworkPolicy may block the
- * agent's port from outside the pod.
+ * Fetches `/status` from this pod's agent. Callers run this inside the pod with `kubectl exec`, because a NetworkPolicy
+ * may block the agent's port from outside the pod.
  */
 export async function status({ local: host, agentPort: port }: AgentSettings): Promise<string> {
   return text(await sendRequest(request({ host, port, path: '/status', timeout: STATUS_TIMEOUT_MS })));

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 
-/** The names of the files in the mounted TLS directory. */
 export const TLS_FILES = { cert: 'tls.crt', key: 'tls.key', ca: 'ca.crt' } as const;
 
 /** A validated certificate with its private key and CA bundle, all in PEM format. */
@@ -21,14 +20,14 @@ export interface ValidatedCertificate {
 export interface MountedCertificate {
   readonly value?: ValidatedCertificate;
   readonly fault?: string;
-  /** One of the files does not exist. */
+  /** Whether one of the certificate's files does not exist. */
   readonly missing?: boolean;
 }
 
 export interface CertificateRequirements {
   /** The hostname of this pod, which the certificate must cover. */
   readonly host: string;
-  /** The certificate must also be valid for client authentication. */
+  /** Whether the certificate must also be valid for client authentication. */
   readonly asClient: boolean;
   /** The current Unix time, in milliseconds. */
   readonly now: number;
@@ -142,7 +141,6 @@ function checkTime({ validFrom, validTo, subject }: X509Certificate, now: number
   }
 }
 
-/** Whether the certificate is valid for a hostname or IP address. */
 export function isValidFor({ cert }: ValidatedCertificate, host: string): boolean {
   return coversHost(new X509Certificate(cert), host);
 }

@@ -21,7 +21,7 @@ export interface DualModeListenerProps {
   readonly staleMs: number;
   /** Called when the agent has stalled for longer than `staleMs`, before any more data is forwarded. */
   stalled(): void;
-  /** Whether clients may be connected to the engine now. */
+  /** Whether clients may be connected to the server or Sentinel now. */
   mayOpen(): boolean;
   log(event: AgentEvent): void;
   /**
@@ -37,7 +37,10 @@ export interface ListenerLimits {
    * heap.
    */
   readonly connections: number;
-  /** How long a client may take to send its first byte, in milliseconds. Redis clients always send first. */
+  /**
+   * How long a client may take to send its first byte, in milliseconds. In the Redis protocol, the client always sends
+   * before the server does.
+   */
   readonly firstByteMs: number;
   /** The maximum number of bytes buffered across all connections. The connection that exceeds it is closed. */
   readonly bufferedBytes: number;
@@ -72,12 +75,12 @@ const BACKLOG = 511;
  * connection to the engine (the server or the Sentinel), which has one loopback port for plaintext and one for TLS. The
  * first byte of a connection selects the port. Nothing is decrypted.
  *
- * Other members use this port to assess the engine's health, so it must behave like the engine:
+ * Other members use this port to assess the engine's health, so the listener must behave like the engine:
  * - It listens only while the engine does. If the engine closes a connection and is no longer listening, the port is
  *   closed before the connections, so a client that reconnects is refused.
  * - If the engine hangs, connections are accepted and get no reply.
  * - After a long stall of the agent, all connections are closed, because buffered writes may be meant for a former
- *   master. The port opens again once the server may be reached.
+ *   master. The port opens again once clients may use the server.
  *
  * The connections do not survive a restart of the agent.
  */
@@ -99,7 +102,7 @@ export class DualModeListener {
     this.heartbeat = setInterval(() => this.closeIfStalled(), props.staleMs / STALL_CHECKS);
   }
 
-  /** Opens the listener as soon as the engine may be reached. */
+  /** Opens the listener as soon as the server or Sentinel is listening and may accept clients. */
   start(): void {
     void this.tryToOpen();
   }
@@ -124,8 +127,8 @@ export class DualModeListener {
   }
 
   /**
-   * Closes all connections if the agent has stalled, and returns whether it has. Both the timer and incoming data call
-   * this, because either can run first after a stall.
+   * Closes all connections if the agent has stalled, and returns whether it has stalled. It is called both by the timer
+   * and for incoming data, because either can come first after a stall.
    */
   private closeIfStalled(): boolean {
     const now = performance.now();
@@ -168,7 +171,6 @@ export class DualModeListener {
     });
   }
 
-  /** Logs an error unless it repeats the previous one. */
   private logError(fault: string): void {
     if (fault !== this.fault) this.props.log(event('error', {}, `${this.props.of} listener: ${fault}`));
     this.fault = fault;
@@ -242,11 +244,9 @@ interface ConnectionPairEvents {
   engineEnded(): Promise<void>;
   /** Adds to the total of buffered bytes. A negative number subtracts from it. */
   addBuffered(bytes: number): void;
-  /** Whether the total of buffered bytes exceeds the limit. */
   isFull(): boolean;
 }
 
-/** A client connection and its corresponding connection to the engine. */
 class ConnectionPair {
   private inner?: Socket;
   private readonly timer: NodeJS.Timeout;
@@ -315,7 +315,10 @@ class ConnectionPair {
     });
   }
 
-  /** Closes the client connection after sending the remaining data, unless the engine is down. */
+  /**
+   * Closes the client's connection after the engine has closed its own. Remaining data is sent to the client first,
+   * unless the engine is down.
+   */
   private onEngineClosed(): void {
     if (this.isDestroyed || this.isClosing) return;
     this.isClosing = true;

@@ -14,7 +14,7 @@ export interface MemberNames {
    * returned unchanged.
    */
   canonical(reported: MemberAddress): MemberAddress;
-  /** Returns the hostname of `member` if `reported` is a hostname. Otherwise returns `member` unchanged. */
+  /** Returns the hostname of `member` if the address `reported` is a hostname. Otherwise returns `member`. */
   like(reported: string | undefined, member: MemberAddress): MemberAddress;
   /**
    * Whether `address` belonged to a member before its Service got a new ClusterIP. `canonical` translates such an
@@ -23,7 +23,6 @@ export interface MemberNames {
   isFormer(address: MemberAddress): boolean;
 }
 
-/** A `MemberNames` that leaves all addresses unchanged. */
 export const IDENTITY_NAMES: MemberNames = {
   canonical: (reported) => reported,
   like: (_reported, member) => member,

@@ -19,12 +19,12 @@ import { certificateIdIn, certificateRequirements, type TlsStore } from './tls-s
 
 const REQUEST_TIMEOUT_MS = 1000;
 const DAY_MS = 86_400_000;
-/** A daily warning is logged once the certificate expires within this time. */
+/** Once the certificate has less than this time left before it expires, a warning is logged every day. */
 const EXPIRY_WARNING_MS = 14 * DAY_MS;
 
 /**
- * Applies a renewed certificate. `RenewalDriver` decides the steps, and this class runs them against the real files,
- * server and Sentinels.
+ * Applies a renewed certificate. `RenewalDriver` decides the steps, and this class runs those steps against the real
+ * files, server and Sentinels.
  */
 export class CertificateRenewal implements RenewalHost {
   private readonly driver = new RenewalDriver(this);
@@ -32,7 +32,6 @@ export class CertificateRenewal implements RenewalHost {
   private stamp = '';
   private warnedAt = -Infinity;
 
-  /** @param isSentinelRunning whether this pod's Sentinel is running */
   constructor(
     private readonly context: AgentContext,
     private readonly tlsStore: TlsStore,
@@ -125,8 +124,8 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   /**
-   * Makes the server load the current certificate. All three files are set in one command, so the server takes all or
-   * none.
+   * Makes the server load the current certificate. All three files are set in one command, so the server loads either
+   * all of them or none.
    */
   loadCertificate(): void {
     const { plan, log } = this.context;
@@ -160,8 +159,8 @@ export class CertificateRenewal implements RenewalHost {
   }
 
   /**
-   * Whether other members accept the certificate of this pod's Sentinel. It tests a new connection, because the agent's
-   * usual connection to that Sentinel skips verification (see `tls-store.ts`).
+   * Whether other members accept the certificate of this pod's Sentinel. The check opens a new connection, because the
+   * agent's usual connection to that Sentinel skips verification (see `tls-store.ts`).
    */
   private async isOwnAccepted(): Promise<boolean> {
     const { plan, settings, endpointOf } = this.context;

@@ -13,11 +13,10 @@ import type { TlsTransitionSettings } from './transition.js';
 /** Maps a member's address and port to the endpoint to connect to, including TLS options. */
 export type EndpointResolver = (address: string, port: number) => Pick<Endpoint, 'host' | 'port' | 'tls'>;
 
-/** The TLS settings for an engine's configuration file. */
 export interface TlsConfig {
   /**
-   * The directory with the certificate's three files. Its content never changes, so the certificate and the key always
-   * match.
+   * The directory with the certificate's three files. The files in this directory never change, so the certificate and
+   * the key always match.
    */
   readonly dir: string;
   readonly clients: 'none' | 'optional' | 'required';
@@ -47,7 +46,6 @@ export class TlsStore {
     return this.certificate;
   }
 
-  /** The TLS settings for the engines' configuration files. */
   get config(): TlsConfig {
     const { clients, transition } = this.settings.tls;
     return { dir: this.folder(this.certificate.id), clients, transition };
@@ -106,7 +104,7 @@ export class TlsStore {
   }
 
   /**
-   * Removes the stored copies of all certificates except `ids`. The caller keeps the previous certificate too, because
+   * Removes the stored copies of all certificates except `ids`. `ids` should include the previous certificate, because
    * a running server or Sentinel may still use it.
    */
   private removeAllExcept(...ids: readonly string[]): void {
@@ -138,7 +136,6 @@ export function announcedAddresses(
   return { servers: settings.servers.map(withoutTrailingDot), sentinels: settings.sentinels.map(withoutTrailingDot) };
 }
 
-/** Maps each member's hostname to its IP address. */
 export function addressesByName(
   settings: Pick<AgentSettings, 'servers' | 'sentinels'>,
   resolved: MemberAddresses,
@@ -148,7 +145,6 @@ export function addressesByName(
   return new Map([...pairs(settings.servers, resolved.servers), ...pairs(settings.sentinels, resolved.sentinels)]);
 }
 
-/** The requirements that this pod's certificate must meet. */
 export function certificateRequirements(
   settings: AgentSettings,
   { clients }: NonNullable<AgentSettings['tls']>,

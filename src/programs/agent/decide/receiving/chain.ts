@@ -9,8 +9,8 @@ import { headOf, isHead, type ReceivingState, unconfirmedMembers } from './state
 /** The minimum interval between two attempts to start the server or to send it REPLICAOF. */
 const REPEAT_ORDER_MS = 5000;
 /**
- * How long server 0 keeps trying to reconnect to the process that imports data. It must give up eventually, because
- * Kubernetes gives the address of a deleted pod to other pods.
+ * How long server 0 keeps trying to reconnect to the process that imports data. The limit is needed because Kubernetes
+ * may give that process's address to another pod.
  */
 const FEEDER_TIMEOUT_MS = 30_000;
 /** How often the agent repeats REPLICAOF on the master of a site that must become read-only. */
@@ -29,8 +29,8 @@ export interface ChainMemory {
 
 /**
  * Keeps the local server a replica while the topology receives data from a feeder (the mover, the restore Job or the
- * bridge). The servers form a chain: server 0, the head, replicates from the feeder, and the other servers replicate
- * from the head. While no feeder is attached, the head is a replica of a closed port.
+ * bridge). Server 0 (the head) replicates from the feeder, and the other servers replicate from server 0. While no
+ * feeder is attached, server 0 is configured to replicate from a closed port, which keeps it read-only.
  *
  * | server                                   | condition                                  | result                    |
  * |------------------------------------------|--------------------------------------------|---------------------------|
@@ -73,8 +73,8 @@ export function decideChain(observed: ReceivingState, memory: ChainMemory): Step
 }
 
 /**
- * Stops the writes on a demoted or fenced site by making its master a replica of a closed port. Its own replicas stay
- * connected, so they still receive its last writes.
+ * Stops the writes on a disaster recovery site that was demoted or fenced, by making its master a replica of a closed
+ * port. The master's replicas stay connected, so they still receive its last writes.
  */
 function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: string): Step<ChainMemory> {
   const { stoppedAt = Number.NEGATIVE_INFINITY } = memory;
@@ -89,9 +89,10 @@ function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: st
 }
 
 /**
- * Whether a server must wait after its site's demotion before it replicates from server 0. It first needs all writes of
- * its old master. Server 0 must also have stopped replicating from other members, or it could overwrite one of them
- * with a full sync.
+ * Whether a server must wait before it replicates from server 0, after its disaster recovery site was demoted. There
+ * are two reasons to wait:
+ * - The server has not yet received all writes of its old master.
+ * - Server 0 still replicates from another member, and could overwrite that member's data with a full sync.
  */
 function isDraining(observed: ReceivingState, info: ServerInfo, since: number): boolean {
   const { plan, servers } = observed;
@@ -104,7 +105,7 @@ function isDraining(observed: ReceivingState, info: ServerInfo, since: number): 
 
 /**
  * Whether the local server is server 0 and is a replica of the process that imports data. Without such a process,
- * server 0 is a replica of its own address.
+ * server 0 is configured as a replica of itself.
  */
 export function isAttached({ plan }: Pick<ReceivingState, 'plan'>, info: ServerInfo | undefined): boolean {
   return isHead(plan) && info?.role === 'replica' && !plan.servers.includes(info.master);

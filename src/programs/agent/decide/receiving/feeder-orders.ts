@@ -27,8 +27,9 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the mover, the restore Job or
- * the bridge. In the table, the head is server 0, the load is the imported data, and the incarnation is the topology's
- * data set. For the orders that only a bridge sends, see `executeSiteOrder`.
+ * the bridge. In the table, the head is server 0, the load is the imported data, the incarnation is the topology's data
+ * set, and the nonce is a single-use token that prevents replays. For the orders that only a bridge sends, see
+ * `executeSiteOrder`.
  *
  * | order     | condition                                                        | result                            |
  * |-----------|------------------------------------------------------------------|-----------------------------------|

@@ -3,7 +3,7 @@ import { event } from '../../events.js';
 import type { Order, PollNeeds, Step } from '../orders.js';
 import type { ReceivingState } from './state.js';
 
-/** How long an order waits for its preconditions to be met before it is refused. */
+/** How long an order from the process that imports data waits for its preconditions before it is refused. */
 const PRECONDITION_TIMEOUT_MS = 2000;
 const POLL_NEEDS: PollNeeds = { own: 0, servers: 0 };
 

@@ -41,9 +41,11 @@ export function decidePhase(observed: ReceivingState): Step<undefined> {
 }
 
 /**
- * Whether the topology may be waiting for imported data. A pod with an empty volume must then learn the phase from its
- * peers before it starts anything. The peers' phases count as well as the pod's settings, so that removing
- * `migrateFrom` or `restore` from the topology file does not end the import.
+ * Whether the topology may be waiting for imported data. If so, a pod with an empty volume must ask its peers for their
+ * phase before it starts its server or Sentinel.
+ *
+ * The result is true if the pod's settings or any member's phase indicate an import. Removing `migrateFrom` or
+ * `restore` from the topology file therefore does not end a running import.
  */
 export function expectsToReceive({ incarnation }: ReceivingState): boolean {
   const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];
@@ -86,7 +88,7 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   const { plan, incarnation } = observed;
   const promoted = [...incarnation.peers.values()].map((report) => report.record).filter(isPastReceiving);
   // A peer's promotion counts only if the peer has the same ID, because its volume may be left over from another data
-  // set. But the ID may have changed since the promotion, so it also counts if all other members are promoted.
+  // set. The exception is when all other members are promoted, because the ID may have changed since the promotion.
   const isUnanimous = promoted.length === otherMembers(plan).length;
   const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
   if (promotedPeer) {
@@ -116,7 +118,7 @@ function wait(why: string): Step<undefined> {
   return idle(undefined, why, WATCH_PEERS);
 }
 
-/** Returns a step that writes `record` to the volume and logs the reason. */
+/** Returns a decision that writes `record` to the volume and logs the reason. */
 export function save(record: IncarnationRecord, reason: string): Step<undefined> {
   return {
     memory: undefined,

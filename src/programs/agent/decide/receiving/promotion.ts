@@ -10,13 +10,14 @@ import { asPromoting } from './site-orders.js';
 import { headOf, isHead, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /**
- * The Sentinels' epoch when a topology becomes writable after a data import. It equals the epoch of a first failover,
- * because epochs 0 and 1 would allow server 0 to start empty.
+ * The Sentinels' epoch when a topology becomes writable after a data import. Epochs 0 and 1 cannot be used, because
+ * they identify a new topology, whose server 0 may start empty.
  */
 const PROMOTION_EPOCH = 2;
 /**
- * The number of Sentinel epochs that are reserved for each term. The term increases with each promotion of a disaster
- * recovery site, so a promotion gets a higher epoch than every failover before it.
+ * The number of Sentinel epochs that are reserved for each term. The term is a counter that increases with each
+ * promotion of a disaster recovery site. Reserving a range gives each promotion a higher epoch than every failover
+ * before it.
  */
 const EPOCHS_PER_TERM = 1_000_000;
 /**
@@ -35,9 +36,9 @@ export interface PromotionMemory {
 }
 
 /**
- * Makes server 0 (the head) the master after a data import, once it has recorded the promotion on its volume. The other
- * members become `active` and start their Sentinels as soon as they see that record. If server 0 has exited, it is not
- * restarted in this phase, because it may have lost data.
+ * Makes server 0 (the head) the master after a data import, once the promotion is recorded on its volume. The other
+ * members become `active` and start their Sentinels as soon as they see that record. If server 0 exits during the
+ * promotion, this function does not restart it, because it may have lost data.
  *
  * | members that recorded it | the head's server              | the Sentinels                          | result            |
  * |--------------------------|--------------------------------|----------------------------------------|-------------------|
@@ -91,7 +92,10 @@ export function decidePromotion(
   return issue({ do: 'follow', server: plan.me }, 'promoting');
 }
 
-/** Whether server 0 holds the newest data. Used only if it has not been in sync since it started or was last master. */
+/**
+ * Whether server 0 holds the newest data. This check is needed only if server 0 has not been in sync since it started
+ * or was last master.
+ */
 function holdsNewestData(observed: ReceivingState, info: ServerInfo): boolean {
   if (observed.incarnation.record?.site) {
     if (isBehindReplica(observed, info)) return false;
@@ -107,8 +111,8 @@ function isBehindReplica(observed: ReceivingState, head: ServerInfo): boolean {
 
 /**
  * Whether a majority of the servers, or a majority of all members, has recorded that the data import is over. The
- * calling pod counts as having recorded it. Members include Sentinels in separate pods, so that one of two servers can
- * finish a promotion without the other.
+ * calling pod counts as having recorded it. "All members" includes pods that run only a Sentinel. In a topology with
+ * two servers, those pods allow one server to finish a promotion while the other is down.
  */
 export function isRecordedByMajority(observed: ReceivingState): boolean {
   const isActive = (address: MemberAddress) => observed.incarnation.peers.get(address)?.record.phase === 'active';
@@ -145,8 +149,8 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
 }
 
 /**
- * Sets the master and epoch for a Sentinel that has not run since the topology was promoted. Such a Sentinel cannot
- * have voted, so it can start without waiting for the others.
+ * Sets the master and epoch that the local Sentinel starts with, if it has not run since the topology became writable
+ * after a data import. Such a Sentinel cannot have voted yet, so it can start without waiting for the other Sentinels.
  */
 export function withPromotedSentinel(observed: ObservedState): ObservedState {
   const { sentinelState, incarnation, plan } = observed;

@@ -18,7 +18,7 @@ import type { ReceivingState } from './state.js';
 /**
  * Runs the agent's decisions while the topology is not writable yet, because it waits for data from a migration, a
  * restore or another site.
- * @returns undefined if the normal decisions apply. This function may still have added orders to `round`.
+ * @returns undefined if the normal decisions apply. Even then, this function may have added orders to `round`.
  */
 export function decideReceiving(input: ObservedState, before: Memory, round: Round): Decision | undefined {
   if (!input.incarnation) return undefined;
@@ -58,8 +58,8 @@ export function decideReceiving(input: ObservedState, before: Memory, round: Rou
 }
 
 /**
- * Resets the agent's memory after its site was demoted, so that old failovers and fences do not resume after the next
- * promotion.
+ * Resets the decisions' state after this disaster recovery site was demoted. Otherwise an unfinished failover or pause
+ * of writes would resume after the site's next promotion.
  */
 function afterDemotion({ durable, maintenance, lease }: Memory): Memory {
   return { ...newMemory({ seenAsMaster: durable.seenAsMaster, linked: durable.linked }), maintenance, lease };
@@ -86,8 +86,8 @@ function whileReceiving(observed: ReceivingState, memory: Memory, round: Round):
 }
 
 /**
- * Runs the decisions that need no Sentinel: routine maintenance, hang detection and the preStop hook. They keep each
- * replica's priority and volume ready for a failover.
+ * Runs the decisions that need no Sentinel: routine maintenance, hang detection and the preStop hook. These decisions
+ * keep each replica's priority and volume ready for a failover.
  */
 function superviseServer(observed: ObservedState, memory: Memory, round: Round): Memory {
   const maintained = round.add(

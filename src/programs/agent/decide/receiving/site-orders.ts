@@ -76,16 +76,17 @@ function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep
 }
 
 /**
- * Returns the record to store when this pod's site stops accepting writes. It drops the state of any earlier data
- * import or migration.
+ * Returns the record to store when this disaster recovery site stops accepting writes. The record omits the state of
+ * any earlier data import or migration.
  */
 export function asReadOnly({ id }: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   return { phase: 'receiving', id, hasReceived: true, site };
 }
 
 /**
- * Returns the record that server 0 stores when its site is promoted. If the site has held data, the record gets a
- * complete `load`, which keeps an empty server 0 from becoming master.
+ * Returns the record that server 0 stores when its site is promoted. If the site has held data, the record's `load` is
+ * set to `complete`. The promotion then checks that server 0 still has that data, so an empty server 0 cannot become
+ * master.
  */
 export function asPromoting(record: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   const hasData = record.site?.syncedAt !== undefined || record.site?.role === 'fenced';

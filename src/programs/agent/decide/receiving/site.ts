@@ -6,15 +6,18 @@ import { save } from './phase.js';
 import { asReadOnly } from './site-orders.js';
 import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
 
-/** How long a server's start waits after a full outage for the bridge pod to start and to check the other site. */
+/**
+ * After a full outage, the longest time that a server delays its start. In this time the bridge pod can start and check
+ * whether the other disaster recovery site was promoted.
+ */
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =
   "this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
 
 /**
- * Adopts the newest site record of any other member, and changes this pod's phase to match it. The record holds the
- * topology's role in a pair of disaster recovery sites. In the table, the head is server 0.
+ * Copies the site record from another member that has a newer one, and changes this pod's phase to match. The site
+ * record holds the topology's role in a pair of disaster recovery sites. In the table, the head is server 0.
  *
  * | a peer has a newer record | own phase                | result                                          |
  * |---------------------------|--------------------------|-------------------------------------------------|
@@ -44,8 +47,8 @@ function relatedPeers({ incarnation }: ReceivingState, { id, site }: Incarnation
 }
 
 /**
- * Returns `observed` without the peers that have missed the site's demotion. They still report that the site is active,
- * which could otherwise undo the demotion.
+ * Returns `observed` without the peers that have missed the site's demotion. Those peers still report that the site is
+ * active, and following them would undo the demotion.
  */
 export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
   const { record, peers } = observed.incarnation;
@@ -57,7 +60,7 @@ export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
 }
 
 /**
- * Keeps the server of an active site from starting while the other site may have been promoted.
+ * Keeps the server of an active disaster recovery site from starting while the other site may have been promoted.
  * @returns undefined if the usual start decision applies
  */
 export function holdStart<Memory>(observed: ObservedState, memory: Memory): Step<Memory> | undefined {

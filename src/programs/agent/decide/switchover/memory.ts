@@ -3,7 +3,6 @@ import type { CompletedPromotion, Election } from '../memory.js';
 import type { ReceivedSwitchover } from '../observed-state.js';
 
 export interface SwitchoverMemory {
-  /** The request that is in progress. */
   readonly request?: ReceivedSwitchover;
   /** The progress of the preflight checks. Undefined once they have passed. */
   readonly preflight?: Preflight;

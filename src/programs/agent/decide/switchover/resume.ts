@@ -15,8 +15,8 @@ export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
  * Resumes writes after a manually requested switchover has paused them, even if the agent has restarted since.
  *
  * An aborted switchover may already have promoted a replica, whose agent could still announce that promotion. The old
- * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. They then ignore the
- * older announcement.
+ * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. From then on, the
+ * Sentinels ignore any announcement of the aborted promotion.
  *
  * | the server that paused writes | then |
  * |---|---|

@@ -11,7 +11,7 @@ import { stepPreflight } from './preflight.js';
 
 /**
  * How long a requested switchover waits for the replica to catch up while writes are paused. The replica was in sync
- * during the preflight checks, so a longer delay means that it has failed.
+ * during the preflight checks, so if it takes longer, the replica is assumed to have failed.
  */
 const CATCH_UP_TIMEOUT_MS = 1000;
 const MAX_RESULTS = 4;
@@ -20,8 +20,8 @@ export type SwitchoverState = Pick<Memory, 'switchover' | 'switchoverPhase' | 'd
 
 /**
  * Runs a switchover that was requested with `cdkrs switchover`. It takes the same steps as the switchover before a pod
- * stops. But the server keeps running, so any problem ends the switchover instead of causing a Sentinel failover.
- * `decideResume` then resumes writes.
+ * stops. Because the old master keeps running here, any problem aborts the switchover instead of causing a Sentinel
+ * failover. `decideResume` then resumes writes.
  *
  * | the request | the topology | then |
  * |---|---|---|
@@ -106,7 +106,7 @@ function proceed(
 }
 
 /**
- * Returns the result of a successful switchover, or undefined unless a majority of the Sentinels reports the promoted
+ * Returns the result of a successful switchover. Returns undefined if no majority of the Sentinels reports the promoted
  * replica as master.
  */
 function resultOf(observed: ObservedState, id: string, last: SwitchoverPhase): SwitchoverResult | undefined {
