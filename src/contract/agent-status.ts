@@ -91,10 +91,10 @@ export interface MemoryLimitStatus {
 export interface CertificateStatus {
   /** A human-readable description of the state of the certificate's renewal. */
   readonly why: string;
-  /** When the certificate in use expires, in UTC. */
+  /** The time at which the certificate in use expires, in UTC. */
   readonly expires: string;
   readonly days: number;
-  /** Why the mounted certificate was rejected. */
+  /** The reason why the mounted certificate was rejected. */
   readonly ignored?: string;
 }
 

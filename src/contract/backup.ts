@@ -8,7 +8,7 @@ export const SELECTOR_VARIABLE = 'RESTORE_SELECTOR';
 export interface ArchiveStatus {
   /** The period in which any second can be restored. The archiver is still extending this period. */
   readonly window?: RecoveryWindow;
-  /** Why recent writes cannot be restored. Undefined if the archive is up to date. */
+  /** The reason why recent writes cannot be restored. Undefined if the archive is up to date. */
   readonly problem?: string;
 }
 

@@ -6,7 +6,7 @@ export interface ConnectionTest {
    * The master's address. Only set if the test got the address from a Sentinel behind `service` and connected to it.
    */
   readonly master?: string;
-  /** Why the connection failed. Undefined if a server or Sentinel replied. */
+  /** The reason why the connection failed. Undefined if a server or Sentinel replied. */
   readonly problem?: string;
 }
 

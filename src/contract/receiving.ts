@@ -56,7 +56,7 @@ export interface LoadRecord {
    * `attach` order with `discard`.
    */
   readonly state: 'loading' | 'complete' | 'failed';
-  /** Why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
+  /** The reason why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
   readonly problem?: string;
 }
 
@@ -65,7 +65,7 @@ export interface MigrationRecord {
   readonly version: number;
 }
 
-/** The ID and state of a topology's current data set (its incarnation). Each agent keeps this record on its volume. */
+/** The ID and state of a topology's current data set. Each agent keeps this record on its volume. */
 export interface IncarnationRecord {
   readonly phase: Phase;
   /**
@@ -113,7 +113,7 @@ export interface IncarnationStatus extends IncarnationRecord {
 
 /** An agent's reply to a `ReceiveOrder`: its status after the order. */
 export interface OrderReply extends IncarnationStatus {
-  /** Why the order was not executed, as a full sentence. */
+  /** The reason why the order was not executed, as a full sentence. */
   readonly refusal?: string;
 }
 

@@ -33,7 +33,7 @@ export interface SiteRecord {
    * An ID that two sites share once one has replicated from the other. Sites with different IDs do not compare `term`.
    */
   readonly pair?: string;
-  /** The ID of the other site's data (its incarnation ID). Only data with that ID may replace this site's data. */
+  /** The ID of the other site's data set. Only data with that ID may replace this site's data. */
   readonly follows?: string;
   /**
    * The time up to which this site has received all of the active site's writes, in milliseconds since 1970. Saved
@@ -80,7 +80,7 @@ export const SITE_COMMAND = 'SITE';
 /** The state of a site, as observed by its bridge, the pod that connects it to the other site. */
 export interface SiteStatus {
   readonly version: typeof SITE_STATUS_VERSION;
-  /** The ID of the site's data (its incarnation ID). */
+  /** The ID of the site's data set. */
   readonly id: string;
   readonly record: SiteRecord;
   /** The number of servers that reply. */

@@ -15,7 +15,7 @@ export interface CheckReport {
   readonly found: string;
   /** The result that the check expected. Set only if the verdict is `unhealthy`. */
   readonly expected?: string;
-  /** How to fix the problem. Set only if the verdict is `unhealthy`. */
+  /** The suggested fix for the problem. Set only if the verdict is `unhealthy`. */
   readonly fix?: string;
   /** The measurements of a failover drill. Set only if the drill wrote data. */
   readonly figures?: DrillMeasurements;
@@ -57,7 +57,7 @@ export interface VerificationReport {
   readonly mode: string;
   readonly verdict: Verdict;
   readonly exitCode: 0 | 1 | 2;
-  /** When the verification started, in ISO 8601 format and UTC. */
+  /** The time at which the verification started, in ISO 8601 format and UTC. */
   readonly startedAt: string;
   readonly milliseconds: number;
   /** The `host:port` of the master that the Sentinels reported when the topology was ready, or null. */

@@ -4,8 +4,8 @@ import { describe, type Failure, isList, type Outcome } from './outcome.js';
 import { reportedAddress } from './sentinel.js';
 
 /**
- * How to reach the Sentinels and servers. The methods are called for each connection, so they can return new
- * credentials.
+ * The settings for connecting to the Sentinels and servers. The methods are called for each connection, so they can
+ * return new credentials.
  */
 export interface Discovery {
   readonly masterName: string;

@@ -32,7 +32,7 @@ export interface ReconnectOptions {
 export class ReconnectingConnection {
   /** The current connection. Undefined while reconnecting. */
   current?: Connection;
-  /** Why the last connection was lost or the last attempt failed. */
+  /** The reason why the last connection was lost or the last attempt failed. */
   lastFailure = 'none';
   private ended = false;
   private waiting: ((connection: Connection | undefined) => void)[] = [];

@@ -4,10 +4,10 @@ import { IN_CLUSTER } from '../shared/in-cluster.js';
 
 export const backups: Command = {
   name: 'backups',
-  summary: 'Lists the backups, recovery windows and flushes of each dataset (incarnation)',
+  summary: 'Lists the backups, recovery windows and flushes of each data set',
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT]',
   notes: [
-    "The topology must have 'backup'. A temporary Job reads the bucket, because the credentials are in the cluster. The list includes earlier incarnations (datasets from before a restore or a reinstallation), and topologies of the same name that share the bucket.",
+    "The topology must have 'backup'. A temporary Job reads the bucket, because the credentials are in the cluster. The list includes earlier data sets (from before a restore or a reinstallation), and topologies of the same name that share the bucket.",
     'Uses your kubectl (or KUBECTL) and needs permission to get cronjobs, statefulsets, pods and pods/log, to create pods/exec, and to create, list and delete jobs.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

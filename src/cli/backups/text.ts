@@ -9,9 +9,9 @@ import { alignColumns } from '../shared/print.js';
 const MAX_FLUSHES = 10;
 
 /**
- * Formats the list of backups, grouped by incarnation (one lifetime of a topology's data). The incarnation with the
+ * Formats the list of backups, grouped by data set. The data set with the
  * newest backup comes first.
- * @param running the running topology's incarnation ID, whose heading is labeled "(running)"
+ * @param running the ID of the running data set, whose heading is labeled "(running)"
  */
 export function catalogText({ namespace, incarnations }: Catalog, running: string | undefined, now: number): string {
   if (incarnations.length === 0) return 'There are no backups yet.';
@@ -19,13 +19,13 @@ export function catalogText({ namespace, incarnations }: Catalog, running: strin
   const newest = ({ backups }: CatalogEntry) => backups[0]?.time ?? '';
   const sorted = incarnations.toSorted((a, b) => newest(b).localeCompare(newest(a)));
   const blocks = sorted.map((entry) => {
-    const heading = `Incarnation ${entry.id} in namespace ${entry.namespace}${isRunning(entry) ? ' (running)' : ''}`;
+    const heading = `Data set ${entry.id} in namespace ${entry.namespace}${isRunning(entry) ? ' (running)' : ''}`;
     return [heading, ...incarnationLines(entry, now).map((line) => `  ${line}`)].join('\n');
   });
-  // Always show the running incarnation, because `restore --replace` needs its ID. It is missing from the bucket if the
+  // Always show the running data set, because `restore --replace` needs its ID. It is missing from the bucket if the
   // topology was just recreated.
   if (running !== undefined && !incarnations.some(isRunning)) {
-    blocks.unshift(`Incarnation ${running} in namespace ${namespace} (running)\n  No backup yet.`);
+    blocks.unshift(`Data set ${running} in namespace ${namespace} (running)\n  No backup yet.`);
   }
   return blocks.join('\n\n');
 }

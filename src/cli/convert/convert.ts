@@ -13,7 +13,7 @@ import { walk } from './walk.js';
 /** Keys of the source file that were not converted, all for the same reason. */
 export interface UnconvertedKeys {
   readonly keys: readonly string[];
-  /** Why the keys were not converted, and what to do instead. */
+  /** The reason why the keys were not converted, and the recommended alternative. */
   readonly reason: string;
 }
 
@@ -22,7 +22,7 @@ export interface ServiceReplacement {
   readonly old: string;
   /** The new address. Undefined if the topology has no equivalent Service. */
   readonly now?: string;
-  /** What to do if there is no new address. */
+  /** The advice to show if there is no new address. */
   readonly hint?: string;
 }
 

@@ -69,7 +69,7 @@ export const CLIENTS: readonly DiffRule[] = [
     describe: (to, from) => {
       if (to === undefined) return `Clients outside the cluster can no longer connect to ${from}`;
       if (from === undefined) return `Clients outside the cluster can connect to the Sentinels, starting at ${to}`;
-      return `The external addresses start at ${to} instead of ${from}. Reconfigure the clients outside the cluster`;
+      return `The external host and first port change from ${from} to ${to}. Reconfigure the clients outside the cluster`;
     },
   },
   ...(['master', 'read'] as const).map(

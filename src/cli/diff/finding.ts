@@ -18,7 +18,7 @@ export interface DiffFinding {
   readonly field: string;
   /** A description of the effect. */
   readonly message: string;
-  /** What to do instead of, or before, applying the change. @default - no advice beyond `commands` */
+  /** The action to take instead of, or before, applying the change. @default - no advice beyond `commands` */
   readonly advice?: string;
   /** The shell commands that carry out the advice. @default - none */
   readonly commands?: readonly string[];

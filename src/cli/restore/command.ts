@@ -18,8 +18,7 @@ export const restore: Command = {
       name: '--incarnation',
       value: 'ID',
       example: '3f9a1c2e',
-      meaning:
-        "the dataset (incarnation) to restore from, as listed by 'backups'; only needed if the choice is ambiguous",
+      meaning: "the ID of the data set to restore from, as listed by 'backups'; only needed if the choice is ambiguous",
     },
     {
       name: '--backup',
@@ -43,7 +42,7 @@ export const restore: Command = {
       name: '--replace',
       value: 'ID',
       example: '7be04d11c95a20f6',
-      meaning: 'discard the current data; ID must be that of the running dataset (incarnation)',
+      meaning: 'discard the current data; ID must be that of the running data set',
     },
     { name: '--skip-test', meaning: 'do not test the restore first, for example if no node has enough free memory' },
     { name: '--skip-backup', meaning: 'do not back up the current data first, for example if there is no master' },

@@ -4,8 +4,8 @@ import type { Target } from '../shared/target.js';
 
 /**
  * Returns the `restore` prop for a new topology that starts from a backup of `source`. Used if `source` has no topology
- * file to copy. The manifests cannot replace that file, because they do not record every prop: modules, users or TLS
- * could silently be lost.
+ * file to copy. The user then copies the other props by hand. They cannot be rebuilt from the manifests, which do not
+ * record every prop (such as modules, users or TLS).
  * @param select returns the backup or time to restore. It is called only after `source` has been validated.
  * @throws Error if the source has no `backup`
  */

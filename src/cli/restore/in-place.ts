@@ -10,7 +10,7 @@ import { removeRecoveryConfigMap, replacedByRecovery, wipe } from './wipe.js';
 export interface InPlaceOptions {
   readonly selector: RestoreSelector;
   /**
-   * The value of `--replace`: the ID of the running data set (its incarnation). By giving this ID, the user confirms
+   * The value of `--replace`: the ID of the running data set. By giving this ID, the user confirms
    * that the data may be discarded. Without it, the restore is only previewed.
    */
   readonly replace?: string;
@@ -37,8 +37,8 @@ const NEEDED_PERMISSIONS = [
  * Replaces a topology's data with a backup, under the same name, addresses and password.
  *
  * A backup can only be loaded into a topology that has never accepted writes. So the pods and volumes are deleted, and
- * the backup is loaded as a new data set (incarnation). Nothing is deleted until:
- * - the user has given the running incarnation's ID with `--replace`,
+ * the backup is loaded as a new data set. Nothing is deleted until:
+ * - the user has given the running data set's ID with `--replace`,
  * - the backup has passed a test restore, and
  * - the current data is backed up.
  *
@@ -64,7 +64,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   const previousData = running === undefined ? undefined : await prepare(jobs, running, env, options);
   try {
     if (running !== undefined) {
-      jobs.report(`Deleting the pods and volumes of incarnation ${running}.`);
+      jobs.report(`Deleting the pods and volumes of data set ${running}.`);
       await wipe(jobs, running);
     }
     const { message } = await jobs.run('restored', { cronJob: jobs.names.recovery, env, spec: { backoffLimit: 2 } });
@@ -84,14 +84,14 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 }
 
 /**
- * Throws an error because `--replace` does not match the ID of the running data set (incarnation).
+ * Throws an error because `--replace` does not match the ID of the running data set.
  *
  * An earlier `restore` command may have been killed while its Job went on to replace the data. That command left its
  * temporary ConfigMap behind, which this function deletes first. The ConfigMap would otherwise make the topology
  * read-only whenever it starts without data.
  */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
-  const mismatch = `The running incarnation is ${running}, not ${replace}.`;
+  const mismatch = `The running data set is ${running}, not ${replace}.`;
   if ((await replacedByRecovery(jobs)) !== replace) {
     throw new Error(`${mismatch} Nothing was changed. An earlier run of this command may have replaced it already.`);
   }
@@ -130,13 +130,13 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
   const { id, isActive } = await currentIncarnation(jobs);
   if (!isActive || id !== running)
     throw new Error(
-      'The incarnation has changed, so the topology no longer holds the data that you chose to replace. Nothing was deleted.',
+      'The ID of the data set has changed, so the topology no longer holds the data that you chose to replace. Nothing was deleted.',
     );
   return backup;
 }
 
 /**
- * Returns the ID of the running data set (incarnation), and whether that data set is active. An inactive one is still
+ * Returns the ID of the running data set, and whether that data set is active. An inactive one is still
  * waiting to be loaded, and has accepted no writes. Throws if the topology is not ready for a restore.
  */
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
@@ -165,9 +165,7 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   // A topology that is waiting for data may have no common ID yet, so any value of --replace confirms its restore.
   if (incarnations.every(({ phase }) => phase === 'receiving')) return { id: id ?? 'receiving', isActive: false };
   if (id !== undefined && incarnations.some(({ phase }) => phase === 'active')) return { id, isActive: true };
-  throw new Error(
-    'The servers have not agreed on the ID of their data (the incarnation) yet. Try again in a few seconds.',
-  );
+  throw new Error('The servers have not agreed on the ID of their data set yet. Try again in a few seconds.');
 }
 
 /** Takes the first backup after a restore. A failure is only a warning, because the data is already restored. */

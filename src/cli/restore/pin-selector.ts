@@ -7,7 +7,7 @@ import {
 } from '../../contract/backups/selection.js';
 
 /**
- * A choice of what to restore that also names the backup folder (incarnation). It therefore selects the same data in
+ * A choice of what to restore that also names the backup folder of one data set. It therefore selects the same data in
  * every Job, and each time the command is repeated.
  */
 export interface PinnedSelector {
@@ -17,7 +17,7 @@ export interface PinnedSelector {
 
 /**
  * Checks the user's choice of a backup or time against the list of backups, and resolves it to an exact restore point.
- * @param running the ID of the data set (incarnation) that is running, or that was running when the restore started
+ * @param running the ID of the data set that is running, or that was running when the restore started
  * @throws Error if the choice is not available. The message lists the alternatives.
  */
 export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?: string): PinnedSelector {
@@ -28,7 +28,7 @@ export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?:
   const { selector, description } = pinPoint(entry, wanted, entry.id === running);
   return {
     selector: { incarnation: entry.folder, ...selector },
-    description: `incarnation ${entry.id} of the namespace ${entry.namespace}, ${description}`,
+    description: `data set ${entry.id} of the namespace ${entry.namespace}, ${description}`,
   };
 }
 
@@ -62,12 +62,12 @@ function pinLatest(entry: CatalogEntry, isRunning: boolean): PinnedSelector {
   const end = entry.windows.at(-1)?.to;
   if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
     checkIsLatest(entry, chosen.time);
-    // An incarnation that no longer runs may have archived writes after its last backup, but too few to form a recovery
+    // A data set that no longer runs may have archived writes after its last backup, but too few to form a recovery
     // window. The empty selector restores those writes too.
     return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
   }
   checkIsLatest(entry, end);
-  // Pin a running incarnation to a fixed time. Its latest state keeps changing, so the test and the restore would
+  // Pin a running data set to a fixed time. Its latest state keeps changing, so the test and the restore would
   // otherwise load different data.
   return { selector: isRunning ? { time: end } : {}, description: `${dumpText(chosen)} and the archive until ${end}` };
 }

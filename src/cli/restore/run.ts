@@ -96,7 +96,7 @@ function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: C
   const switches = [...IN_PLACE_SWITCHES, '--allow-functions' as const].filter(has);
   const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running].join(' ');
   const effect = result.isActive
-    ? `It would delete the pods and volumes of the running incarnation ${result.running}.`
+    ? `It would delete the pods and volumes of the running data set ${result.running}.`
     : 'It would discard any data that the topology has received, and make it accept writes.';
   return [
     `This would restore ${result.description}.`,

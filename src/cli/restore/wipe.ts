@@ -14,7 +14,7 @@ const START_TIMEOUT_MS = 15 * 60_000;
  * The StatefulSets recreate the pods with empty volumes. A temporary ConfigMap makes the new pods wait for data instead
  * of accepting writes. The objects in the manifests stay unchanged, so a GitOps tool has nothing to revert, and the
  * Services keep their addresses.
- * @param replaces the ID of the data set (incarnation) that is deleted
+ * @param replaces the ID of the data set that is deleted
  */
 export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
   const { kubectl, names } = jobs;
@@ -39,7 +39,7 @@ export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): P
 }
 
 /**
- * Returns the ID of the data set (incarnation) that an unfinished in-place restore is replacing. Returns an empty
+ * Returns the ID of the data set that an unfinished in-place restore is replacing. Returns an empty
  * string if there is no such restore.
  */
 export async function replacedByRecovery({ kubectl, names, signal }: BackupJobs): Promise<string> {

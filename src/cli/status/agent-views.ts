@@ -6,7 +6,9 @@ const MAX_REPORT_AGE_MS = 5000;
 
 export type AgentView = { readonly pod: ObservedPod; readonly known: TopologyStatus };
 
-/** One server's state, combined from all agents' reports. It is unknown if `info` is absent and `down` is false. */
+/**
+ * One server's state, combined from all agents' reports. If `info` is absent and `down` is false, the state is unknown.
+ */
 export interface CombinedInfo {
   readonly info?: ServerInfo;
   /** Whether an agent reports the server as stopped or unreachable. */

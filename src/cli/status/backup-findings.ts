@@ -25,7 +25,7 @@ function testText(test: ObservedSchedule | undefined): string {
 
 /**
  * Reports problems with a topology's backups, restore tests and continuous archiving.
- * @param running the ID of the running data set (incarnation). A last backup with another ID causes a warning.
+ * @param running the ID of the running data set. A last backup with another ID causes a warning.
  */
 export function* backupFindings(
   topology: string,
@@ -77,7 +77,7 @@ export function* backupFindings(
   if (running !== undefined && incarnation !== running) {
     yield {
       kind: 'warning',
-      message: `the last good backup belongs to the earlier incarnation ${incarnation}, not to the current data`,
+      message: `the last good backup belongs to the earlier data set ${incarnation}, not to the current data`,
       fix: backUp,
     };
   }

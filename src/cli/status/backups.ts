@@ -26,7 +26,7 @@ export interface ObservedSchedule {
   /** The last log event of the most recent successful Job, if its pod still exists. */
   readonly success?: BackupEvent;
   readonly isOverdue: boolean;
-  /** Why the latest run failed or is stuck. */
+  /** The reason why the latest run failed or is stuck. */
   readonly problem?: string;
 }
 

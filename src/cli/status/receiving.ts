@@ -3,7 +3,7 @@ import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
 /**
- * Returns the state of the topology's data set (incarnation), from the agent that reports the most advanced phase. If
+ * Returns the state of the topology's data set, from the agent that reports the most advanced phase. If
  * one pod is `active`, so is the topology. Within a phase the lowest ordinal wins, because server 0 has the newest
  * state while data is loading.
  */

@@ -15,7 +15,7 @@ import {
 import { dirname, join } from 'node:path';
 import { isGenerated } from '../shared/dist.js';
 
-/** How a run of `synth` affected a file or folder. */
+/** The effect of a run of `synth` on a file or folder. */
 export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';

@@ -24,7 +24,7 @@ export interface ClientSettings
     AuthSettings,
     TlsSettings {
   /**
-   * Which of the optional Services for the master and for the replicas exist.
+   * Whether each of the optional Services (for the master and for the replicas) exists.
    * @default - neither Service exists
    */
   readonly access?: AccessPresence;

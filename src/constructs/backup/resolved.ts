@@ -49,8 +49,7 @@ export interface ResolvedBackup extends BackupLocation {
 /** The restore settings, with defaults filled in. */
 export interface ResolvedRestore extends BackupLocation {
   /**
-   * Selects the backup or point in time to restore, and which installation of the topology (incarnation) to take it
-   * from.
+   * Selects the backup or point in time to restore, and the data set to take it from.
    */
   readonly selector: RestoreSelector;
   /** Whether the restore accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes. */

@@ -100,9 +100,9 @@ export class RedisConfig {
 
   /**
    * Returns the directives that make the server free memory in a background thread. Otherwise, freeing a key with ten
-   * million members would block the server for 3 s. In the strict profile, the agent would treat that as a hang, and a
-   * failover would not help, because the next master has the same key. Redis counts the memory as used until the thread
-   * has freed it.
+   * million members would block the server for 3 s. In the strict and durable profiles, the agent would treat that as a
+   * hang, and a failover would not help, because the next master has the same key. Redis counts the memory as used
+   * until the thread has freed it.
    */
   private lazyFree(): Directive[] {
     return [

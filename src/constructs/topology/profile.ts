@@ -11,7 +11,7 @@ export interface Recovery {
   /** The time for which the master searches for data before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
   /**
-   * What happens if all servers were stopped and the last master never returns. With `promote`, the most up-to-date
+   * The behavior if all servers were stopped and the last master never returns. With `promote`, the most up-to-date
    * server is promoted once a majority of the servers is back. With `promote-if-certain`, that server is promoted only
    * if it is certain to have every write that `WAIT` confirmed.
    */

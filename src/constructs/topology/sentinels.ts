@@ -34,7 +34,7 @@ export class Sentinels {
 
   /**
    * Runs the Sentinels in their own StatefulSet. Use this if the number of servers is even, or if there are more zones
-   * than servers.
+   * than servers. The `strict` and `durable` profiles do not allow this.
    */
   static separate(props: SeparateSentinelsOptions): Sentinels {
     return new Sentinels(props);

@@ -5,14 +5,14 @@ export interface BackupManifest {
   readonly name: string;
   readonly topology: string;
   readonly namespace: string;
-  /** The ID of the data set that was backed up (its incarnation ID). A topology that starts empty gets a new ID. */
+  /** The ID of the data set that was backed up. A topology that starts empty gets a new ID. */
   readonly incarnation: string;
   /**
-   * A counter that orders backups with the same `incarnation` without relying on clocks. Concurrent backups may share a
+   * A counter that orders the backups of one data set without relying on clocks. Concurrent backups may share a
    * number.
    */
   readonly sequence: number;
-  /** When the dump started, in UTC. */
+  /** The time at which the dump started, in UTC. */
   readonly time: string;
   /**
    * True if the backup was taken as a starting point for point-in-time recovery. Such backups do not count towards
@@ -41,11 +41,11 @@ export interface BackupManifest {
 
 /** The result of a restore test, stored next to the backup. */
 export interface RestoreTestResult {
-  /** When the test finished, in UTC. */
+  /** The time at which the test finished, in UTC. */
   readonly time: string;
   /** How long the restore took. */
   readonly seconds: number;
-  /** Why the backup could not be restored. Undefined if the test passed. */
+  /** The reason why the backup could not be restored. Undefined if the test passed. */
   readonly problem?: string;
 }
 
@@ -69,7 +69,7 @@ export interface Flush {
 }
 
 /**
- * The backups in one folder of the bucket. Each folder belongs to one incarnation: a topology's data from one empty
+ * The backups in one folder of the bucket. Each folder belongs to one data set: a topology's data from one empty
  * start until the next.
  */
 export interface IncarnationBackups {

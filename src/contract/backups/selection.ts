@@ -3,8 +3,8 @@ import type { Backup, IncarnationBackups } from './catalog.js';
 /** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, everything that was saved is restored. */
 export interface RestoreSelector {
   /**
-   * The data set (incarnation) to restore from: its ID, a prefix of its ID, or the name of its folder in the bucket. A
-   * topology begins a new incarnation whenever it starts empty.
+   * The data set to restore from: its ID, a prefix of its ID, or the name of its folder in the bucket. A
+   * topology begins a new data set whenever it starts empty.
    */
   readonly incarnation?: string;
   /** The backup to restore: its name, a prefix of its name, or the name of an `.rdb` file that another tool created. */
@@ -13,14 +13,14 @@ export interface RestoreSelector {
   readonly time?: string;
   /** The time of a `FLUSHALL` or `FLUSHDB`, in UTC. The restore stops just before that command. */
   readonly beforeFlush?: string;
-  /** Restores even if the target topology has newer backups of a different data set (incarnation). */
+  /** Restores even if the target topology has newer backups of a different data set. */
   readonly ignoreNewerBackups?: boolean;
 }
 
 /** The topology that asks for a restore. */
 export interface RestoreRequester {
   readonly namespace: string;
-  /** The ID of the data that the topology currently holds (its incarnation ID), if known. */
+  /** The ID of the data set that the topology currently holds, if known. */
   readonly running?: string;
 }
 
@@ -31,11 +31,11 @@ export function isUtcSecond(text: string): boolean {
 }
 
 /**
- * Chooses the data set (incarnation) to restore from. A topology begins a new incarnation whenever it starts empty.
+ * Chooses the data set to restore from. A topology begins a new data set whenever it starts empty.
  *
  * This function never guesses between several candidates, because a candidate could belong to a topology with the same
- * name in another cluster. Other namespaces are considered only if the selector names an incarnation.
- * @throws Error that lists the incarnations, if there is not exactly one candidate
+ * name in another cluster. Other namespaces are considered only if the selector names a data set.
+ * @throws Error that lists the data sets, if there is not exactly one candidate
  */
 export function chooseIncarnation<T extends IncarnationBackups>(
   incarnations: readonly T[],
@@ -47,7 +47,7 @@ export function chooseIncarnation<T extends IncarnationBackups>(
   const [chosen, ...others] = candidates(usable, selector, requester);
   if (chosen && others.length === 0) return chosen;
   const wanted = selector.incarnation ?? `the namespace ${requester.namespace}`;
-  const problem = chosen ? `Several incarnations match ${wanted}.` : `No incarnation matches ${wanted}.`;
+  const problem = chosen ? `Several data sets match ${wanted}.` : `No data set matches ${wanted}.`;
   const lines = usable.map(({ folder, backups: [newest] }) => {
     return `  ${folder}: newest backup ${newest?.time}, ${newest?.keys} keys`;
   });

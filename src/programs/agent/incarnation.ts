@@ -35,7 +35,7 @@ function recordPath(dataDir: string): string {
 }
 
 /**
- * Stores the topology's phase and data set (incarnation) ID on the pod's volume, and fetches those of the other agents
+ * Stores the topology's phase and data set ID on the pod's volume, and fetches those of the other agents
  * over HTTP.
  */
 export class PodIncarnation implements IncarnationHost {

@@ -9,7 +9,7 @@ import { type DumpSource, type TakeBackupOptions, takeBackup } from './take.js';
 
 export interface BackupJobOptions extends TakeBackupOptions {
   /**
-   * Which backups to keep.
+   * The rules that select the backups to keep.
    * @default - nothing is deleted
    */
   readonly retention?: RetentionPolicy;

@@ -11,13 +11,13 @@ import { type Store, textOf } from './store.js';
 const MAX_JSON_BYTES = 64 * 1024;
 
 /**
- * Matches the name of a backup folder: `<namespace>_<incarnation ID>`. The incarnation ID changes when a topology is
+ * Matches the name of a backup folder: `<namespace>_<data set ID>`. The data set ID changes when a topology is
  * recreated. The namespace is needed too, because a clone of the volumes in another namespace has the same ID.
  */
 const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
 
 /**
- * Identifies the topology that owns a backup folder, by its namespace and incarnation ID (an ID that changes when the
+ * Identifies the topology that owns a backup folder, by its namespace and data set ID (which changes when the
  * topology is recreated).
  */
 export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
@@ -25,7 +25,7 @@ export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
 export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`;
 
 /**
- * Reads all backups of a topology, grouped by incarnation. A new incarnation, with its own folder, starts each time the
+ * Reads all backups of a topology, grouped by data set. A new data set, with its own folder, starts each time the
  * topology is recreated.
  * @param root the bucket folder for all topologies with this name
  */
@@ -76,7 +76,7 @@ function validateManifest(
 ): BackupManifest | string {
   if (typeof manifest === 'string') return manifest;
   if (manifest.incarnation !== owner.id || manifest.namespace !== owner.namespace) {
-    return 'it belongs to another incarnation';
+    return 'it belongs to another data set';
   }
   if (manifest.name !== name || !name.startsWith(nameAt(new Date(manifest.time)))) {
     return 'it describes another backup';

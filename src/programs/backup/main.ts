@@ -1,7 +1,7 @@
 // The backup program. An rclone sidecar gives it access to the bucket.
 //
 //   node backup.cjs take             Takes a backup, and applies the retention policy.
-//   node backup.cjs list             Logs the backups of all incarnations.
+//   node backup.cjs list             Logs the backups of all data sets.
 //   node backup.cjs test             Restores a backup into the disposable server in this pod.
 //   node backup.cjs restore          Restores a backup into the receiving topology, and promotes it.
 //   node backup.cjs archive          Uploads all writes until the pod is terminated.
@@ -30,8 +30,8 @@ const TERMINATION_LOG = '/dev/termination-log';
  */
 const MAX_TERMINATION_TEXT = 900;
 /**
- * How to retry while the topology is unavailable. A failover takes seconds, and the kubelet needs up to two minutes to
- * mount the backup user's new Secret.
+ * The retry policy for use while the topology is unavailable. A failover takes seconds, and the kubelet needs up to two
+ * minutes to mount the backup user's new Secret.
  */
 const SOURCE_RETRY = { delayMs: 1000, timeoutMs: 150_000 };
 
@@ -54,7 +54,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
   async list() {
     const { root, namespace } = await openBucket();
     const catalog = await readCatalog(root, namespace);
-    return { event: 'listed', catalog, message: `Found ${catalog.incarnations.length} incarnations.` };
+    return { event: 'listed', catalog, message: `Found ${catalog.incarnations.length} data sets.` };
   },
 
   async test() {

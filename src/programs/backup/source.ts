@@ -17,7 +17,7 @@ const MAX_STATUS_BYTES = 64 * 1024;
 
 export interface BackupSource {
   /**
-   * Returns the topology's incarnation ID, which changes when the topology is recreated.
+   * Returns the ID of the topology's data set, which changes when the topology is recreated.
    * @throws Error unless the topology is active or a standby
    */
   incarnation(): Promise<string>;
@@ -43,8 +43,8 @@ export class SentinelSource implements BackupSource {
   constructor(private readonly options: SentinelSourceOptions) {}
 
   /**
-   * Returns the topology's incarnation ID. The ID is read from the master's agent, because the replicas' agents adopt a
-   * new ID slightly later.
+   * Returns the ID of the topology's data set. The ID is read from the master's agent, because the replicas' agents
+   * adopt a new ID slightly later.
    */
   async incarnation(): Promise<string> {
     const { host } = await this.master();
@@ -91,8 +91,8 @@ export class SentinelSource implements BackupSource {
 }
 
 /**
- * Returns the topology's incarnation ID, which changes when the topology is recreated. All `agents` are asked, and the
- * first valid reply is used.
+ * Returns the ID of the topology's data set, which changes when the topology is recreated. All `agents` are asked, and
+ * the first valid reply is used.
  */
 export function activeIncarnation(agents: readonly Address[]): Promise<string> {
   return Promise.any(agents.map(incarnationAt)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
@@ -101,7 +101,7 @@ export function activeIncarnation(agents: readonly Address[]): Promise<string> {
 async function incarnationAt(agent: Address): Promise<string> {
   const status = await statusAt(agent);
   if ((status?.phase === 'active' || isSyncedStandby(status)) && status?.id !== undefined) return status.id;
-  throw new Error(`The agent at ${agent.host} does not report an active incarnation (a dataset that is in use) yet.`);
+  throw new Error(`The agent at ${agent.host} does not report an active data set yet.`);
 }
 
 async function statusAt({ host, port }: Address): Promise<IncarnationStatus | undefined> {

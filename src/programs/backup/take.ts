@@ -17,7 +17,7 @@ export interface Dump {
 
 export interface DumpSource {
   /**
-   * Returns the topology's incarnation ID, which changes when the topology is recreated.
+   * Returns the ID of the topology's data set, which changes when the topology is recreated.
    * @throws Error unless the topology is active or a standby
    */
   incarnation(): Promise<string>;

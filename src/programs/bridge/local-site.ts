@@ -69,7 +69,7 @@ export class LocalSite {
       servers.map(({ heartbeats }) => heartbeats),
     );
     this.master = status?.record.role === 'active' ? masterIn(infos) : -1;
-    if (!status) throw new Error("This site's agents have not reported the ID of its data (the incarnation ID) yet.");
+    if (!status) throw new Error("This site's agents have not reported the ID of its data set yet.");
     return { agents, infos, status };
   }
 

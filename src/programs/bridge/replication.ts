@@ -14,7 +14,7 @@ const MAX_RETRY_MS = 60_000;
 /** Manages the standby's replication link to the other site, and tracks its state from one attempt to the next. */
 export class Replication {
   phase: 'idle' | 'connecting' | 'full-sync' | 'streaming' = 'idle';
-  /** Why the last attempt to replicate has ended. Cleared when writes flow again. */
+  /** The reason why the last attempt to replicate has ended. Cleared when writes flow again. */
   private failure?: string;
   private task?: Task;
   private retryAt = 0;

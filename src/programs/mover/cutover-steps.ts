@@ -15,7 +15,7 @@ import { type Task, withTimeout } from './task.js';
 import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
 
 export interface CutoverContext {
-  /** Which side accepts writes and which holds the copy, before the cutover. */
+  /** The side that accepts writes and the side that holds the copy, before the cutover. */
   readonly roles: Roles;
   readonly ledger: Ledger;
   readonly request?: CutoverRequest;

@@ -32,7 +32,7 @@ export class Fence {
   private readonly owner: string;
 
   /**
-   * @param id the topology's unique (incarnation) ID. It is part of the ACL users' names, so that migrations share no
+   * @param id the ID of the topology's data set. It is part of the ACL users' names, so that migrations share no
    * users.
    */
   constructor(id: string) {

@@ -11,7 +11,7 @@ export const MARKER_KEY = 'cdk8s-redis-sentinel:checkpoint';
 
 /** The migration and the side for which a stored checkpoint is valid. */
 export interface MarkerScope extends Migration {
-  /** The topology's incarnation ID, which changes when the topology is recreated. */
+  /** The ID of the topology's data set, which changes when the topology is recreated. */
   readonly topology: string;
   readonly follower: Party;
   readonly epoch: number;

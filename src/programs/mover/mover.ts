@@ -32,7 +32,7 @@ export class Mover {
   private attempt = new Attempt(false);
   private nextAttempt = new Attempt(false);
   private failure?: Error;
-  /** Which side accepts writes and which holds the copy, as the agents last reported it. */
+  /** The side that accepts writes and the side that holds the copy, as last reported by the agents. */
   private roles?: Roles;
   /**
    * The current background operation that may change either side, such as starting a sync. A cutover waits until this

@@ -6,7 +6,7 @@ import { keyCounts, queryInfo, totalKeys } from './query.js';
 import { LinkClosed } from './replica-link.js';
 import type { ReplicationPosition } from './source-link.js';
 
-/** What the servers of a receiving topology must hold. */
+/** The data that the servers of a receiving topology must hold. */
 export interface ExpectedCopy {
   /** The position in the replication stream up to which every server must have applied the commands. */
   readonly position: ReplicationPosition;

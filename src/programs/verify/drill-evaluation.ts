@@ -9,14 +9,14 @@ export interface DrillTimeline {
   readonly from: string;
   /** The new master. Undefined if the master did not change. */
   readonly to?: string;
-  /** When the drill's clients started writing. */
+  /** The time at which the drill's clients started writing. */
   readonly began: number;
-  /** When the switchover began. Undefined if the drill only observes a failover. */
+  /** The time at which the switchover began. Undefined if the drill only observes a failover. */
   readonly orderedAt?: number;
   readonly pausedMs?: number;
-  /** When the topology was healthy again. Undefined if it did not recover in time. */
+  /** The time at which the topology was healthy again. Undefined if it did not recover in time. */
   readonly healthyAt?: number;
-  /** When the drill's clients stopped writing. */
+  /** The time at which the drill's clients stopped writing. */
   readonly ended: number;
 }
 

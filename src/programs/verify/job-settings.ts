@@ -65,8 +65,8 @@ export interface ProgramSettings {
   readonly externalHost?: string;
   readonly readyTimeoutSeconds: number;
   /**
-   * How to check a topology that starts by receiving data, for example from a migration or a restore. Undefined for
-   * other topologies.
+   * The settings for checking a topology that starts by receiving data, for example from a migration or a restore.
+   * Undefined for other topologies.
    */
   readonly receiving?: {
     /** The agent of server 0. */

@@ -8,7 +8,7 @@ import type { TestKeys } from './keys.js';
 export interface DrillAck {
   readonly key: string;
   readonly value: string;
-  /** When the reply arrived, by `performance.now()`. */
+  /** The time at which the reply arrived, by `performance.now()`. */
   readonly at: number;
   /** Whether `WAIT` confirmed that the required number of replicas received the write. */
   readonly confirmed: boolean;

@@ -18,7 +18,7 @@ import { Participants } from './switchover-participants.js';
 
 export interface DrillSwitchover {
   readonly to: string;
-  /** When writes were paused, by `performance.now()`. */
+  /** The time at which writes were paused, by `performance.now()`. */
   readonly orderedAt: number;
   readonly pausedMs: number;
 }

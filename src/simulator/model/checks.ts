@@ -57,10 +57,10 @@ export class Checks {
   private newest = 0;
   private readonly masters = new Map<number, SimulatedServer>();
   private readonly currentTerms: MasterTerm[] = [];
-  /** When each pod's last fault ended, by pod index. */
+  /** The time at which each pod's last fault ended, by pod index. */
   private readonly disturbedAt: number[];
   private readonly disturbances: number[];
-  /** When each frozen pod last resumed, by pod index. */
+  /** The time at which each frozen pod last resumed, by pod index. */
   private readonly thawedAt = new Map<number, number>();
   /** Writes accepted up to this time may be lost without a violation. */
   excusedUntil = Number.NEGATIVE_INFINITY;

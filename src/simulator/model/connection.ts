@@ -22,7 +22,7 @@ export type SimulatedQuery = (respond: Respond, askedAt: number) => void;
 interface TcpSession {
   /** The start count (`life`) of the process when it accepted the connection. 0 until the connection is accepted. */
   process: number;
-  /** When the first reply arrived, on the agent's clock. */
+  /** The time at which the first reply arrived, on the agent's clock. */
   readyAt?: number;
   since: number;
   ended: boolean;

@@ -25,7 +25,7 @@ export interface RestartOptions {
 
 /** Injects faults into processes, pods, links and disks. It is the base class for both random and predefined faults. */
 export class FaultInjector {
-  /** When the last fault ended, in milliseconds. Infinity while a fault is active. */
+  /** The time at which the last fault ended, in milliseconds. Infinity while a fault is active. */
   overAt = 0;
   /** The time for which the last of the actions scheduled with `after()` is due, in milliseconds. */
   scheduledUntil = 0;

@@ -41,7 +41,7 @@ export class Feed {
   fullSyncs = 0;
   continued = 0;
   private waits: Wait[] = [];
-  /** When the timer for `WAIT` timeouts fires next. */
+  /** The time at which the timer for `WAIT` timeouts fires next. */
   private checksAt = Number.POSITIVE_INFINITY;
   private copying = false;
   /** Whether there is stream data to send at the end of this event loop iteration. */

@@ -28,7 +28,7 @@ export class WriteLedger {
   acknowledged = 0;
   confirmed = 0;
   refused = 0;
-  /** When a write was last acknowledged to a client outside the pods. */
+  /** The time at which a write was last acknowledged to a client outside the pods. */
   lastAcknowledgedAt = 0;
 
   constructor(private readonly world: World) {}

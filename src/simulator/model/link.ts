@@ -10,9 +10,9 @@ import type { SimulatedServer } from './server.js';
 export class MasterLink {
   state: 'none' | 'idle' | 'connecting' | 'copying' | 'loading' | 'up' = 'none';
   master?: SimulatedServer;
-  /** When data last arrived from the master. */
+  /** The time at which data last arrived from the master. */
   lastIoAt = 0;
-  /** When the link went down. Undefined while it is up, or if it has never been up. */
+  /** The time at which the link went down. Undefined while it is up, or if it has never been up. */
   downSince?: number;
   /** Whether the replica has a replication ID and offset with which to request a partial resync. */
   private resumable = false;

@@ -144,7 +144,7 @@ export class SimulatedPod {
     this.agent?.changed();
   }
 
-  /** When the agent last started or resumed after a stall. */
+  /** The time at which the agent last started or resumed after a stall. */
   agentBackAt = 0;
 
   private startAgent(): void {

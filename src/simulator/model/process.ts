@@ -33,7 +33,7 @@ export abstract class Process {
   /** The number of times that the process has started. It identifies the current run of the process. */
   life = 0;
   startedAt = 0;
-  /** When the current stall began. Undefined if the process is not stalled. */
+  /** The time at which the current stall began. Undefined if the process is not stalled. */
   stoppedAt?: number;
   /** The start and end of the last completed stall. */
   stalled?: { readonly since: number; readonly until: number };

@@ -9,7 +9,10 @@ import type { World } from './world.js';
  * servers, never the agents' decisions.
  */
 export class ReceivingChecks {
-  /** When a server first became master, in milliseconds. Reset to undefined when a majority of the volumes is lost. */
+  /**
+   * The time at which a server first became master, in milliseconds. Reset to undefined when a majority of the volumes
+   * is lost.
+   */
   promotedAt?: number;
   /** Whether the simulated migration has ordered the topology to become writable (`promote`). */
   isOrdered = false;

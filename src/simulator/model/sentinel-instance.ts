@@ -4,7 +4,10 @@ import type { SimulatedServer } from './server.js';
 
 const MIN_LINK_RECONNECT = 15_000;
 
-/** What a Sentinel tracks about one server or other Sentinel, including the connection (`sentinelRedisInstance`). */
+/**
+ * The state that a Sentinel tracks for one server or other Sentinel, including the connection
+ * (`sentinelRedisInstance`).
+ */
 export class Instance {
   subjectivelyDown = false;
   subjectivelyDownSince = 0;
@@ -38,7 +41,7 @@ export class Instance {
   /** The target process's start count (`life`) when it accepted the connection. 0 until the connection is accepted. */
   life = 0;
   triedAt = 0;
-  /** When the oldest PING without a valid reply was sent. 0 if no PING is pending. */
+  /** The time at which the oldest PING without a valid reply was sent. 0 if no PING is pending. */
   pingPendingAt: number;
   pingedAt = 0;
   availableAt: number;

@@ -5,7 +5,7 @@ import { Random } from './random.js';
 
 export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
 /**
- * How severe a run's faults are.
+ * The severity of a run's faults.
  *
  * - `few`: one or two faults in sequence. All guarantees must hold.
  * - `many`: several faults at once, affecting a minority of the pods.

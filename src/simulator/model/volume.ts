@@ -42,7 +42,7 @@ export class SimulatedVolume {
   }
 
   /**
-   * What has happened to the append-only file since the agent flagged it as outdated: it is unchanged (`outdated`), or
+   * The state of the append-only file since the agent flagged it as outdated: it is unchanged (`outdated`), or
    * has been rewritten (`written`). Undefined if the file is not flagged.
    */
   get copied(): 'outdated' | 'written' | undefined {

@@ -86,7 +86,7 @@ export class World {
   readonly relayConfirmations: number;
   /** Whether no fault is active. If so, clients write less often to speed up the simulation. */
   isQuiet = true;
-  /** When a server or Sentinel container last started. */
+  /** The time at which a server or Sentinel container last started. */
   lastContainerAt = 0;
   /**
    * The multiplier for the durations of full syncs, loading and rewrites. A higher value simulates a larger dataset.

@@ -27,7 +27,7 @@ export class SimulatedWriter {
   private since = 0;
   private attempt = 0;
   private next = 0;
-  /** When the pending write was sent. Undefined if no write is pending. */
+  /** The time at which the pending write was sent. Undefined if no write is pending. */
   private openSince?: number = undefined;
   private isWatched = false;
   private readonly random: Random;

@@ -48,7 +48,7 @@ export function isChange(kind: FaultKind): kind is SecretChange {
 }
 
 export interface Fault {
-  /** When the fault is injected, in milliseconds. */
+  /** The time at which the fault is injected, in milliseconds. */
   readonly at: number;
   readonly kind: FaultKind;
   readonly victim: Victim;

@@ -19,7 +19,7 @@ export function findHealthProblem(world: World, victims: Victims): string {
     if (server && server !== master && server.link.master !== master)
       return `${server.name} replicates from ${server.link.master?.name}`;
     if (server && pod.volume.incarnation?.id !== master.volume.incarnation?.id)
-      return `pod-${pod.name} has a different incarnation ID`;
+      return `pod-${pod.name} holds a different data set than the master (the IDs on their volumes differ)`;
     if (sentinel?.life === 0) return `${sentinel.name} has not started`;
     if (sentinel && sentinel.master.target !== master)
       return `${sentinel.name} reports ${sentinel.master.address} as master`;

@@ -18,7 +18,7 @@ export interface ScenarioRunProps {
   readonly load: Load;
   readonly acts: readonly TimedAction[];
   /**
-   * When the clients raise their write rate from 25 % to 100 %, in milliseconds.
+   * The time at which the clients raise their write rate from 25 % to 100 %, in milliseconds.
    * @default - 1 s before the first entry of `acts`
    */
   readonly fullRateAt?: number;

@@ -14,7 +14,7 @@ export interface UrlState {
   readonly zones?: number;
   readonly acts: readonly TimedAction[];
   /**
-   * When the clients start writing at the full rate, in milliseconds.
+   * The time at which the clients start writing at the full rate, in milliseconds.
    * @default - before the first moment that the page shows
    */
   readonly awake?: number;

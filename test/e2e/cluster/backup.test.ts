@@ -71,7 +71,7 @@ async function keysAtMasterService(): Promise<true | Pending> {
   return reply.includes(':2000') ? true : new Pending(reply);
 }
 
-const runningIn = (listing: string) => /Incarnation (\w+) .*\(running\)/.exec(listing)?.[1] ?? '';
+const runningIn = (listing: string) => /Data set (\w+) .*\(running\)/.exec(listing)?.[1] ?? '';
 const addresses = async () => (await deployment.kubectl.list<Service>('services')).map(({ spec }) => spec.clusterIP);
 
 it('backups are set up as documented', () =>
@@ -133,8 +133,8 @@ it(
       expect((await production()).map(({ backups }) => backups)).toEqual(before);
       const { running, incarnations } = await catalog(other);
       expect(incarnations.find(({ id }) => id === running)?.backups).toHaveLength(1);
-      expect((await shell.run('cdkrs restore cache')).text).toContain('Several incarnations');
-      expect((await other.run('cdkrs restore cache')).text).toContain(`restore incarnation ${running}`);
+      expect((await shell.run('cdkrs restore cache')).text).toContain('Several data sets');
+      expect((await other.run('cdkrs restore cache')).text).toContain(`restore data set ${running}`);
 
       // Row 35: a Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
       const patch = (op: string, path: string, value: string) =>
@@ -177,9 +177,9 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
 
     await shell.must(createSecret);
     const listing = await shell.must(list);
-    expect(listing).toContain(`Incarnation ${lost} `);
+    expect(listing).toContain(`Data set ${lost} `);
     const values = { [EXAMPLE.lost]: lost, [EXAMPLE.running]: runningIn(listing) };
-    expect((await shell.run(preview, values)).text).toContain(`restore incarnation ${lost}`);
+    expect((await shell.run(preview, values)).text).toContain(`restore data set ${lost}`);
     await shell.must(restore, values);
     expect(await application('DBSIZE')).toBe('3000');
     await kubectl.run(['delete', 'pod', '-l', 'app.kubernetes.io/component=archive']);

@@ -69,10 +69,10 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     for (const number of [2, 3, 4]) await job(staging, store, day(number), { namespace: 'staging' });
     expect(await days()).toEqual([1]);
     expect(await (await restored(store)).ask('DBSIZE')).toBe(100);
-    await expect(restored(store, {}, 'third')).rejects.toThrow('No incarnation matches the namespace third');
+    await expect(restored(store, {}, 'third')).rejects.toThrow('No data set matches the namespace third');
     // A namesake in another cluster can have the same namespace too.
     for (const number of [2, 3, 4]) await job(staging, store, day(number), { id: 'bbbb2222' });
-    await expect(restored(store)).rejects.toThrow(/Several incarnations.*shop_aaaa1111.*100 keys.*shop_bbbb2222/s);
+    await expect(restored(store)).rejects.toThrow(/Several data sets.*shop_aaaa1111.*100 keys.*shop_bbbb2222/s);
     expect(await (await restored(store, { incarnation: 'shop_aaaa1111' })).ask('DBSIZE')).toBe(100);
   });
 
@@ -81,7 +81,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     await job(source, store, day(1));
     for (const number of [2, 3, 4]) await job(empty, store, day(number), { id: 'bbbb2222' });
     expect([await days(), await days('bbbb2222')]).toEqual([[1], [4, 3]]);
-    await expect(restored(store)).rejects.toThrow('Several incarnations');
+    await expect(restored(store)).rejects.toThrow('Several data sets');
     expect(await (await restored(store, { incarnation: 'aaaa' })).ask('DBSIZE')).toBe(100);
   });
 

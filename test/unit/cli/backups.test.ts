@@ -33,13 +33,13 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
       .replace(/(\S) +/g, '$1 ')
       .split('\n'),
   ).toEqual([
-    'Incarnation aaaa1111aaaa1111 in namespace shop (running)',
+    'Data set aaaa1111aaaa1111 in namespace shop (running)',
     '  BACKUP AGE SIZE KEYS ENGINE TEST',
     '  2026-12-22T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 -',
     '  Recovery window: 2026-12-22T03:00:04Z to 2026-12-22T14:05:00Z',
     '  FLUSHALL at 2026-12-22T14:03:07Z',
     '',
-    'Incarnation cccc3333 in namespace staging',
+    'Data set cccc3333 in namespace staging',
     '  BACKUP AGE SIZE KEYS ENGINE TEST',
     '  2026-12-21T03-00-00Z-abcd AGE 3.0 MiB 0 Redis 8.2.10 -',
     '  2026-12-20T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 FAILED AGE ago',
@@ -59,7 +59,7 @@ test('backups names the running incarnation before it has a backup', async () =>
   const standIn = new FakeKubectl({ ...jobAnswers(EVENTS.listed(catalogOf(lost))), ...memberAnswers('active') });
   const { stdout } = await standIn.run('backups', 'cache');
   expect(stdout).toMatch(
-    /^Incarnation aaaa1111aaaa1111 in namespace shop \(running\)\n {2}No backup yet\.\n\nIncarnation cccc3333/,
+    /^Data set aaaa1111aaaa1111 in namespace shop \(running\)\n {2}No backup yet\.\n\nData set cccc3333/,
   );
 });
 

@@ -142,7 +142,7 @@ describe('the choice of the incarnation', () => {
     expect(() => pinSelector(catalogOf(lost, recreated(7)), {}, RUNNING)).toThrow(
       /Several.*cccc3333.*1000 keys.*7 keys/s,
     );
-    expect(() => pinSelector(catalogOf(lost, recreated(1000)), {}, 'dddd4444')).toThrow('Several incarnations');
+    expect(() => pinSelector(catalogOf(lost, recreated(1000)), {}, 'dddd4444')).toThrow('Several data sets');
   });
 
   test('finds a flush in the running incarnation, although earlier ones exist', () => {

@@ -88,7 +88,7 @@ function* selectorRules({ selector }: ResolvedRestore): Generator<Violation> {
     yield violation(['restore', 'backup'], rule, backup, 'Use a name such as 2026-12-22T03-00-00Z.');
   }
   if (incarnation !== undefined && !/^[\w-]{4,}$/.test(incarnation)) {
-    const rule = "'restore.incarnation' must be at least the first four characters of an incarnation's ID";
+    const rule = "'restore.incarnation' must be at least the first four characters of a data set's ID";
     yield violation(['restore', 'incarnation'], rule, incarnation, "Copy it from the output of 'cdkrs backups'.");
   }
   for (const [key, value] of Object.entries({ time, beforeFlush })) {

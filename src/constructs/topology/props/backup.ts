@@ -50,7 +50,8 @@ export interface BackupOptions extends BackupStoreOptions {
   readonly schedule: string | Cron;
   /**
    * The destination, as an rclone path such as `s3:bucket/redis`, or as a folder on the PVC if `claim` is set. Each
-   * incarnation (installation) of the topology writes to its own subfolder, `<name>/<namespace>_<ID>`.
+   * data set has its own subfolder, `<name>/<namespace>_<ID>`. A topology gets a new data set, with a new ID, when it
+   * starts empty or is restored.
    */
   readonly to: string;
   /** The number of most recent backups to keep. @default 14 */
@@ -107,8 +108,9 @@ export interface RestoreOptions extends BackupStoreOptions {
   /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
   readonly from: string;
   /**
-   * The ID of the incarnation (installation of the source topology) to restore from, as listed by `cdkrs backups`.
-   * @default - the only incarnation from the same namespace. If there are several, the restore fails and lists them.
+   * The ID of the data set to restore from, as listed by `cdkrs backups`. A topology gets a new data set when it starts
+   * empty or is restored.
+   * @default - the only data set from the same namespace. If there are several, the restore fails and lists them.
    */
   readonly incarnation?: string;
   /**

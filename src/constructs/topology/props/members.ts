@@ -21,7 +21,7 @@ export interface MemberProps {
   /**
    * The number of Sentinels that must agree that the master is down before they start a failover. It must be a
    * majority.
-   * @default - the smallest majority, or all Sentinels with the strict profile
+   * @default - the smallest majority, or all Sentinels with the strict or durable profile
    */
   readonly quorum?: number;
 }
@@ -35,7 +35,7 @@ export interface MemberSettings extends Required<Omit<MemberProps, 'sentinels'>>
 
 /** The keys that represent the class `Sentinels` in a topology file. */
 interface SentinelsFields {
-  /** Runs the Sentinels in their own pods. The `strict` profile does not allow this. */
+  /** Runs the Sentinels in their own pods. The `strict` and `durable` profiles do not allow this. */
   readonly separate?: SeparateSentinelsOptions;
 }
 
@@ -105,7 +105,7 @@ export function* memberRules(settings: MemberSettings & ProfileSettings): Genera
   } else if (!hasSeparateSentinels && !isOddFrom3(servers)) {
     yield {
       path: ['servers'],
-      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers${settings.profile.values.name === 'strict' ? '' : ', or 3 separate Sentinels'}. Each server's pod runs a Sentinel, and a majority of them must survive the loss of one pod.`,
+      message: `'servers' must be an odd number of at least 3, got ${servers}. Use ${servers < 3 ? 3 : servers + 1} servers${settings.profile.values.fence ? '' : ', or 3 separate Sentinels'}. Each server's pod runs a Sentinel, and a majority of them must survive the loss of one pod.`,
     };
   }
   if (hasSeparateSentinels && !isOddFrom3(sentinels)) {

@@ -16,14 +16,14 @@ export interface WriteSafetyOptions {
   /**
    * The number of replicas that must be in sync for the master to accept writes. A value of 0 disables the check. The
    * value can be at most `servers` - 2, so that losing one server does not stop writes.
-   * @default 1 - `0` with the cache profile; half of `servers`, rounded down, with the strict profile
+   * @default 1 - `0` with the cache profile; half of `servers`, rounded down, with the strict or durable profile
    * @see
    * https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#allow-writes-only-with-n-attached-replicas
    */
   readonly minReplicasToWrite?: number;
   /**
    * A replica counts as in sync if it has acknowledged the master's writes within this time, in whole seconds.
-   * @default Duration.seconds(3) - `2s` with the strict profile
+   * @default Duration.seconds(3) - `2s` with the strict profile or the durable profile
    */
   readonly maxLag?: Duration;
 }

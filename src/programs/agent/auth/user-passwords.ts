@@ -7,7 +7,7 @@ export interface SecretReadResult {
   readonly user: string;
   /** Whether the Secret contained a new password, which has now been stored. */
   readonly changed: boolean;
-  /** Why the Secret's value cannot be used. The stored passwords remain valid. */
+  /** The reason why the Secret's value cannot be used. The stored passwords remain valid. */
   readonly fault?: string;
 }
 

@@ -15,7 +15,8 @@ const SENTINEL_RESTART_INTERVAL_MS = 10_000;
 export type AddressMap = Readonly<Record<string, string>>;
 
 /**
- * An address change that is not confirmed yet: the new addresses, and since when every DNS lookup has returned them.
+ * An address change that is not confirmed yet: the new addresses, and the time of the first DNS lookup that returned
+ * them. Every later lookup has returned them too.
  */
 export interface PendingChange {
   readonly changed: AddressMap;
@@ -56,7 +57,9 @@ export function decideAddressChange(
 export interface FormerAddressUse {
   /** The state of this pod's server as a replica. Undefined unless it replicates from another member. */
   readonly replica?: { readonly usesFormerMaster: boolean; readonly isSyncing: boolean };
-  /** Which former addresses appear in the master's list of replicas. The master is queried at its current address. */
+  /**
+   * The former addresses that appear in the master's list of replicas. The master is queried at its current address.
+   */
   readonly master?: { readonly listsThisReplicaAsFormer: boolean; readonly listsFormerReplica: boolean };
   readonly sentinel?: {
     /** The Sentinel was started before the addresses changed, or reports the master under a former address. */

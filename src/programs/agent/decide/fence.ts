@@ -32,8 +32,8 @@ const MAX_REPLICA_LAG_MS = 1000;
  */
 const RECENT_PING_MS = 700;
 /**
- * How long the Sentinels get to reconnect to the master after it has started or a partition has healed. If the replicas
- * have been back for this long, the Sentinels that are still missing are assumed to be gone.
+ * How long the Sentinels get to reconnect to the master after it has started or a partition has healed. Once enough
+ * replicas have been connected for this long, the agent stops waiting for the remaining Sentinels.
  */
 const SENTINEL_RECONNECT_GRACE_MS = 5000;
 

@@ -29,7 +29,7 @@ export interface ForeignMasterMemory {
    * servers.
    */
   readonly newReplicas?: readonly MemberAddress[];
-  /** When the agent first saw the Sentinels report a master that is not a member of the topology. */
+  /** The time at which the agent first saw the Sentinels report a master that is not a member of the topology. */
   readonly since?: number;
   readonly election?: Election;
   readonly notBefore?: number;

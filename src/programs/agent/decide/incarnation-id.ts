@@ -19,7 +19,7 @@ export interface IncarnationIdMemory {
 }
 
 /**
- * Keeps the data set's ID (the incarnation ID) on this pod's volume up to date. The ID is random, and all servers with
+ * Keeps the data set's ID on this pod's volume up to date. The ID is random, and all servers with
  * the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
  *
  * | server                  | condition                                   | result                      |
@@ -33,10 +33,10 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
   const info = runningInfo(observed);
   const record = incarnation?.record;
   if (!incarnation || record?.phase !== 'active' || !info) return idle(EMPTY_MEMORY, 'no active server');
-  if (incarnation.isSaving) return idle(memory, 'writing the ID of the data (the incarnation ID) to the volume');
+  if (incarnation.isSaving) return idle(memory, 'writing the ID of the data set to the volume');
   const idOf = (address: MemberAddress) => incarnation.peers.get(address)?.record.id;
   if (info.role === 'master') {
-    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an ID for its data (the incarnation ID)');
+    if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an ID for its data set');
     const askingSince = memory.askingSince ?? now;
     const id = otherServers(observed).map(idOf).find(Boolean);
     const isAnswered = otherServers(observed).every((address) => incarnation.peers.has(address));
@@ -49,12 +49,12 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
   if (!info.linkUp) return idle(EMPTY_MEMORY, 'no link to a master');
   const { checked } = memory;
   if (checked?.master === info.master && now - checked.at < RECHECK_MS)
-    return idle(memory, 'the incarnation ID is current');
+    return idle(memory, 'the ID of the data set is current');
   const id = idOf(info.master);
   if (id === undefined) return idle(EMPTY_MEMORY, 'querying the master', WATCH_PEERS);
   if (id !== record.id)
     return { ...save({ ...record, id, migration: undefined }, 'id-from-master'), memory: EMPTY_MEMORY };
-  return idle({ checked: { master: info.master, at: now } }, 'the incarnation ID is current');
+  return idle({ checked: { master: info.master, at: now } }, 'the ID of the data set is current');
 }
 
 const EMPTY_MEMORY: IncarnationIdMemory = {};

@@ -72,20 +72,20 @@ export interface BusyMemory {
   readonly order?: number;
   /** Whether all Sentinels have confirmed the raised down-after. */
   readonly isConfirmed?: boolean;
-  /** Which Sentinels have had their normal `down-after-milliseconds` restored: this pod's (`own`) or all. */
+  /** The Sentinels whose normal `down-after-milliseconds` has been restored: this pod's (`own`) or all. */
   readonly leftTo?: 'own' | 'all';
   readonly killedAt?: number;
 }
 
 export interface StartMemory {
-  /** Since when another server, which may be a promotable replica, has not replied. */
+  /** The time at which another server, which may be a promotable replica, stopped replying. */
   readonly silentSince?: number;
   /**
-   * Since when this server has been unable to start because its data is incomplete, although the Sentinels report it as
-   * master and no replica is promotable.
+   * The start of the current period in which this server cannot start because its data is incomplete, although the
+   * Sentinels report it as master and no replica is promotable.
    */
   readonly emptySince?: number;
-  /** Since when the master that the Sentinels report has been down while no replica is promotable. */
+  /** The start of the current period in which the reported master is down and no replica can be promoted. */
   readonly abandonedSince?: number;
   /** The progress of storing epoch 1 in the Sentinels, which a new topology must do before its master starts. */
   readonly firstStartProgress?: {
@@ -93,7 +93,7 @@ export interface StartMemory {
     readonly number: number;
     readonly since: number;
   };
-  /** When the agent ordered the server to start. */
+  /** The time at which the agent ordered the server to start. */
   readonly startedAt?: number;
 }
 
@@ -119,46 +119,48 @@ export interface MaintenanceMemory {
     readonly replicas: readonly MemberAddress[];
     readonly at: number;
   };
-  /** When the agent last raised the replica priority. */
+  /** The time at which the agent last raised the replica priority. */
   readonly raisedAt?: number;
 }
 
 export interface IsolationMemory {
   /**
-   * Since when the replica has been isolated. Either it reaches neither its master nor a majority of the servers or
-   * Sentinels, or its replication link is down although the master replies to the agent.
+   * The time at which the replica became isolated. Either it reaches neither its master nor a majority of the servers
+   * or Sentinels, or its replication link is down although the master replies to the agent.
    */
   readonly isolatedSince?: number;
   /**
-   * Since when the replica has reached a majority of the Sentinels again, without finding a master or a server with a
-   * higher offset.
+   * The start of the current period in which the replica reaches a majority of the Sentinels again, but finds neither a
+   * master nor a server with a higher offset.
    */
   readonly reconnectedSince?: number;
-  /** When the agent last set the replica priority. */
+  /** The time at which the agent last set the replica priority. */
   readonly orderedAt?: number;
 }
 
 export interface FenceMemory {
   /**
-   * Since when too few replicas have confirmed writes. A Sentinel's reply proves that the master is not isolated only
-   * if the request was sent after this time.
+   * The start of the current period in which too few replicas confirm writes. A Sentinel's reply proves that the master
+   * is not isolated only if the request was sent after this time.
    */
   readonly unconfirmedSince?: number;
-  /** When a majority of the Sentinels last replied while too few replicas confirmed. */
+  /** The time at which a majority of the Sentinels last replied while too few replicas confirmed. */
   readonly sentinelsRepliedAt?: number;
-  /** When the agent fenced the master by pausing its writes. `pausedAt` is when the pause was last renewed. */
+  /**
+   * The time at which the agent fenced the master by pausing its writes. `pausedAt` is the time of the last renewal.
+   */
   readonly fencedAt?: number;
   readonly pausedAt?: number;
-  /** Since when enough replicas have been connected to the fenced master again. */
+  /** The time at which enough replicas had reconnected to the fenced master. */
   readonly replicasConnectedSince?: number;
 }
 
 export interface LeaseMemory {
-  /** When the check that allowed the last lease renewal began. The next renewal needs a later check. */
+  /** The time at which the check that allowed the last lease renewal began. The next renewal needs a later check. */
   readonly verifiedAt?: number;
   /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
   readonly stalledMs?: number;
-  /** When the lease expires, on the `realNow` clock. */
+  /** The time at which the lease expires, on the `realNow` clock. */
   readonly endsAt?: number;
   /** The number of the `hold-lease` order that last renewed the lease. */
   readonly number?: number;
@@ -167,7 +169,7 @@ export interface LeaseMemory {
 }
 
 export interface NodeLossMemory {
-  /** The master being watched, and since when. */
+  /** The master being watched. `since` is the time at which the agent began to watch it. */
   readonly master?: MemberAddress;
   readonly since?: number;
   /**
@@ -175,20 +177,20 @@ export interface NodeLossMemory {
    * made. It is cleared when the master next renews its write lease.
    */
   readonly probeResult?: string;
-  /** When the agent last restored the local Sentinel's down-after. */
+  /** The time at which the agent last restored the local Sentinel's down-after. */
   readonly restoredAt?: number;
   /** The connection probes sent to the master's node. */
   readonly probes?: readonly { readonly number: number; readonly at: number }[];
-  /** When the agent declared the node lost. */
+  /** The time at which the agent declared the node lost. */
   readonly declaredLostAt?: number;
 }
 
 export interface ClientRedirectMemory {
   /** Whether this agent has seen enough connected replicas since the server became master. */
   readonly hadReplicas?: boolean;
-  /** When the agent last began to redirect clients to the other side of a partition. */
+  /** The time at which the agent last began to redirect clients to the other side of a partition. */
   readonly sentAt?: number;
-  /** When the agent last disconnected the clients. */
+  /** The time at which the agent last disconnected the clients. */
   readonly droppedAt?: number;
   /** Whether the local Sentinel is being kept down. */
   readonly isSentinelStopped?: boolean;
@@ -196,15 +198,17 @@ export interface ClientRedirectMemory {
 
 export interface HangMemory {
   readonly killedAt?: number;
-  /** Since when the agent has run without a stall, and its total stall time (`realNow - now`) at that moment. */
+  /**
+   * The start of the agent's current period without a stall, and its total stall time (`realNow - now`) at that moment.
+   */
   readonly runs?: { readonly since: number; readonly stalledMs: number };
 }
 
 export interface DemotionMemory {
-  /** Since when a majority of the Sentinels has reported `master`. */
+  /** The time at which a majority of the Sentinels began to report `master`. */
   readonly since?: number;
   readonly master?: MemberAddress;
-  /** When the agent last sent REPLICAOF. */
+  /** The time at which the agent last sent REPLICAOF. */
   readonly orderedAt?: number;
   /** The local server's last promotion: its previous master, the Sentinels' epoch at that time, and the time. */
   readonly lastPromotion?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
@@ -250,7 +254,7 @@ export interface CompletedPromotion {
 }
 
 export interface CrashMemory {
-  /** When the agent first saw the local server refuse connections. */
+  /** The time at which the agent first saw the local server refuse connections. */
   readonly goneAt?: number;
   readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
@@ -258,7 +262,7 @@ export interface CrashMemory {
   readonly ordered?: { readonly chosen: MemberAddress; readonly epoch: number };
   /** The earliest time for the next election. */
   readonly notBefore?: number;
-  /** Why the last attempt failed, so that the reason is logged only once. */
+  /** The reason why the last attempt failed, so that the reason is logged only once. */
   readonly lost?: string;
   /** The replicas that were slow to reply. */
   readonly slow: readonly MemberAddress[];
@@ -267,7 +271,9 @@ export interface CrashMemory {
 }
 
 export interface AnnouncementMemory {
-  /** When the agent noticed that another process had promoted the local server to replace the master `old`. */
+  /**
+   * The time at which the agent noticed that another process had promoted the local server to replace the master `old`.
+   */
   readonly since?: number;
   readonly old?: MemberAddress;
   readonly number?: number;
@@ -275,8 +281,8 @@ export interface AnnouncementMemory {
 
 export interface DisagreementMemory {
   /**
-   * Since when the Sentinels have reported different masters in one epoch. The time is reset when an election fails to
-   * end the disagreement.
+   * The time at which the Sentinels began to report different masters in one epoch. The time is reset when an election
+   * fails to end the disagreement.
    */
   readonly since?: number;
   readonly election?: Election;
@@ -287,9 +293,12 @@ export interface DisagreementMemory {
 }
 
 export interface TakeoverMemory {
-  /** Since when a majority of the Sentinels has considered the master down without electing a leader. */
+  /**
+   * The start of the current period in which a majority of the Sentinels considers the master down but has elected no
+   * leader.
+   */
   readonly downSince?: number;
-  /** Since when this agent has waited for the agent of a more up-to-date replica. */
+  /** The time at which this agent began to wait for the agent of a more up-to-date replica. */
   readonly deferredSince?: number;
   readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
@@ -304,11 +313,11 @@ export interface StuckFailoverMemory {
 }
 
 export interface CandidacyMemory {
-  /** Since when this replica has waited for a master that it never synced with. */
+  /** The time at which this replica began to wait for a master that it never synced with. */
   readonly waitingSince?: number;
-  /** Since when the server has been a candidate for master. */
+  /** The time at which the server became a candidate for master. */
   readonly candidateSince?: number;
-  /** The master that the Sentinels report, and since when. */
+  /** The master that the Sentinels report, and the time at which they began to report it. */
   readonly reported?: { readonly master: MemberAddress; readonly since: number };
   readonly failover?: Failover;
   readonly promoted?: CompletedPromotion;
@@ -317,7 +326,7 @@ export interface CandidacyMemory {
 }
 
 export interface BlockedConnectionsMemory {
-  /** When the Sentinels' blocked connections were last closed, or else when the pause began. */
+  /** The time at which the Sentinels' blocked connections were last closed, or else the start of the pause. */
   readonly closedAt?: number;
   /**
    * Identifies, by its start time, the server process that is shutting down after a switchover. That process may still
@@ -328,8 +337,8 @@ export interface BlockedConnectionsMemory {
 
 export interface SentinelMemory {
   /**
-   * Since when the agent has been asking the other Sentinels for the master, in order to start the local Sentinel. If
-   * an election may be running, the local Sentinel's start is delayed until `heldUntil`.
+   * The time at which the agent began to ask the other Sentinels for the master, in order to start the local Sentinel.
+   * If an election may be running, the local Sentinel's start is delayed until `heldUntil`.
    */
   readonly adoptingSince?: number;
   readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
@@ -337,18 +346,20 @@ export interface SentinelMemory {
   /** Whether another Sentinel has considered the master down or has been running a failover. */
   readonly seesDown?: boolean;
   readonly startedAt?: number;
-  /** When the agent noticed that the local Sentinel's down-after is still raised because of a long script. */
+  /**
+   * The time at which the agent noticed that the local Sentinel's down-after is still raised because of a long script.
+   */
   readonly raisedForScriptSince?: number;
-  /** When the agent raised the down-after of the newly started Sentinel. */
+  /** The time at which the agent raised the down-after of the newly started Sentinel. */
   readonly graceSince?: number;
-  /** Since when the master has replied to the agent but not to the local Sentinel. */
+  /** The start of the current period in which the master replies to the agent but not to the local Sentinel. */
   readonly masterRepliesSince?: number;
   /**
    * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
    * milliseconds. The timeout doubles with each reset.
    */
   readonly reconnectAfter?: number;
-  /** When the agent last killed the Sentinel. */
+  /** The time at which the agent last killed the Sentinel. */
   readonly killedAt?: number;
   readonly hadDataRecorded: boolean;
 }
@@ -360,11 +371,11 @@ export interface BusyLoopMemory {
   readonly seenAt: number;
 }
 
-/** Why the pod is waiting and since when, with the state that limits how often this is logged. */
+/** The reason and start time of the pod's current wait, with the state that limits how often the wait is logged. */
 export interface WaitingMemory {
   readonly reason?: string;
   readonly since: number;
-  /** When the reason last changed. */
+  /** The time at which the reason last changed. */
   readonly changedAt?: number;
   /** The recently logged reasons, newest first. */
   readonly logged?: readonly { readonly reason: string; readonly at: number }[];

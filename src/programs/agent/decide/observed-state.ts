@@ -25,30 +25,33 @@ export type MemberAddress = string;
 
 export interface PollState {
   readonly contact: Contact;
-  /** When the agent sent the request whose outcome is in `contact`. -Infinity before the first outcome. */
+  /** The time at which the agent sent the request whose outcome is in `contact`. -Infinity before the first outcome. */
   readonly askedAt: number;
-  /** When the last reply of any kind arrived. */
+  /** The time at which the last reply of any kind arrived. */
   readonly answeredAt?: number;
   /**
-   * When the oldest unanswered request on the open connection was sent. The field stays set after that request has
-   * timed out and `contact` has become `silent`.
+   * The time at which the oldest unanswered request on the open connection was sent. The field stays set after that
+   * request has timed out and `contact` has become `silent`.
    */
   readonly pendingSince?: number;
 }
 
 export interface ObservedServer extends PollState {
   readonly info?: ServerInfo;
-  /** When the request that returned `info` was sent, or -Infinity if there is none. */
+  /** The time at which the request that returned `info` was sent, or -Infinity if there is none. */
   readonly infoAt: number;
-  /** How up to date the server's data is. Set only while the server is a candidate for master. */
+  /**
+   * The position of the server's data, which shows how up to date it is. Set only while the server is a candidate for
+   * master.
+   */
   readonly position?: DataPosition;
   readonly positionAt: number;
 }
 
 /**
- * How up to date a data file is. The master's agent regularly writes the configuration epoch and the replication offset
- * into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes` is the size of the data that
- * follows them.
+ * The position of a data file, which shows how up to date it is. The master's agent regularly writes the configuration
+ * epoch and the replication offset into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes`
+ * is the size of the data that follows them.
  */
 export interface DataPosition {
   readonly epoch: number;
@@ -85,7 +88,7 @@ export interface EngineProcess {
    * the process has been started.
    */
   readonly state: 'absent' | 'waiting' | 'running';
-  /** When the process entered this state. */
+  /** The time at which the process entered this state. */
   readonly since: number;
 }
 
@@ -101,11 +104,11 @@ export interface VolumeData {
    * master.
    */
   readonly firstStart: boolean;
-  /** How up to date the data file is. The epoch is 0 if the file does not record it. */
+  /** The position of the data file, which shows how up to date it is. The epoch is 0 if the file does not record it. */
   readonly position: DataPosition;
   /** Whether the file predates the server's last full sync, and so may lack writes that the server had confirmed. */
   readonly outdated?: boolean;
-  /** Why the data file cannot be loaded. Undefined if it is usable. */
+  /** The reason why the data file cannot be loaded. Undefined if it is usable. */
   readonly fault?: string;
   /**
    * Whether the file is intact, but was written by another Redis or Valkey version in a format that this pod's server
@@ -165,7 +168,7 @@ export interface PendingOrder {
 }
 
 /**
- * The state that the agent needs to identify the topology's data set (its incarnation), and to import data from a
+ * The state that the agent needs to identify the topology's data set, and to import data from a
  * migration, a restore or another site.
  */
 export interface ObservedIncarnation {
@@ -181,7 +184,7 @@ export interface ObservedIncarnation {
    * without waiting for the bridge to check the other site.
    */
   readonly isFormerSite?: boolean;
-  /** When the bridge between the two sites last allowed the server to start after a full outage. */
+  /** The time at which the bridge between the two sites last allowed the server to start after a full outage. */
   readonly startAllowedAt?: number;
   /**
    * The record on this pod's volume that holds the data set's ID and the phase, such as `receiving` or `active`.
@@ -200,7 +203,7 @@ export interface ObservedIncarnation {
 }
 
 export interface ReceivedSwitchover extends SwitchoverRequest {
-  /** When the request was made, on the `realNow` clock. */
+  /** The time at which the request was made, on the `realNow` clock. */
   readonly madeAt: number;
 }
 
@@ -225,18 +228,23 @@ export interface ObservedState {
    * `WAIT minReplicas 100` on a dedicated connection.
    */
   readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
-  /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
+  /** The time at which the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   readonly confirmPendingSince?: number;
-  /** On a replica: when the master's last lease renewal arrived, and since when renewals have arrived without a gap. */
+  /**
+   * The arrival time of the master's last lease renewal, and the start of the current series of renewals without a gap.
+   * Set only on a replica.
+   */
   readonly lease?: { readonly renewedAt: number; readonly steadySince: number };
-  /** Since when the local server has replied BUSY, because it runs a script, a function or a module command. */
+  /**
+   * The time at which the local server began to reply BUSY, because it runs a script, a function or a module command.
+   */
   readonly busySince?: number;
   /**
    * The clients that the local server has disconnected for exceeding a limit. The agent reports them, but no decision
    * depends on them.
    */
   readonly clientsDisconnected?: ClientsDisconnected;
-  /** When the preStop hook requested a switchover. */
+  /** The time at which the preStop hook requested a switchover. */
   readonly stopRequestedAt?: number;
   /** The latest request from `cdkrs switchover`. */
   readonly switchover?: ReceivedSwitchover;

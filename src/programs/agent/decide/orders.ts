@@ -119,7 +119,7 @@ export interface PollNeeds {
   own?: number;
   /** The other servers' INFO. */
   servers?: number;
-  /** How up to date each server's data is, as published for the election after a full outage. */
+  /** The position of each server's data (how up to date it is), as published for the election after a full outage. */
   positions?: number;
   /** SENTINEL MASTER from the nearest Sentinel. */
   nearest?: number;
@@ -138,7 +138,10 @@ export interface PollNeeds {
   lease?: number;
   /** The local Sentinel's CPU usage. */
   cpu?: number;
-  /** The data set ID and import phase of each other member. They are long-polled, so changes arrive at once. */
+  /**
+   * The maximum age of the other members' data set IDs and import phases. These are long-polled, so changes arrive at
+   * once.
+   */
   agents?: number;
   /** The interval between attempts to connect to a Sentinel that is not listening. */
   reconnect?: number;

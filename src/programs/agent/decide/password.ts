@@ -62,7 +62,10 @@ export interface PasswordMemory {
   readonly settled: boolean;
   /** The peers that rejected the password when it was last tested. */
   readonly rejectedBy: readonly string[];
-  /** Since when the local Sentinel has considered a peer down although all peers accept the password. */
+  /**
+   * The start of the current period in which the local Sentinel considers a peer down although all peers accept the
+   * password.
+   */
   readonly seesDownSince?: number;
   readonly polls: number;
   /** The start time of the last evaluated attempt to log in to all servers and Sentinels. */

@@ -27,7 +27,7 @@ export interface RenewalObservation {
   readonly now: number;
   /** The ID of the newest valid certificate in this pod. */
   readonly current: string;
-  /** When the agent last asked the local server and the Sentinels which certificates they use. */
+  /** The time at which the agent last asked the local server and the Sentinels which certificates they use. */
   readonly polledAt: number;
   /** The ID of the certificate that the local server runs with. Undefined if it is not running or the ID is unknown. */
   readonly server?: string;
@@ -48,7 +48,7 @@ export interface RenewalMemory {
   /** The time of the last poll that was evaluated. */
   readonly polledAt: number;
   /**
-   * Since when it has been the local Sentinel's turn to restart. Its turn begins when all other Sentinels are healthy,
+   * The start of the local Sentinel's turn to restart. Its turn begins when all other Sentinels are healthy,
    * and those with lower ordinals use the new certificate.
    */
   readonly turnSince?: number;

@@ -10,7 +10,9 @@ export interface Decision {
   readonly log: readonly AgentEvent[];
   /** Each decision's explanation, by decision name. */
   readonly why: Readonly<Record<string, string>>;
-  /** Why and since when the pod has been waiting to start or for a master. Undefined if it is not waiting. */
+  /**
+   * The reason and start time of the pod's wait, either to start or for a master. Undefined if the pod is not waiting.
+   */
   readonly waiting?: { readonly reason: string; readonly since: number };
   /** The longest time until the decisions must run again, in milliseconds. */
   readonly again: number;

@@ -13,7 +13,10 @@ export interface StaleVotesObservation {
 }
 
 export interface StaleVotesMemory {
-  /** Since when the local Sentinel has counted another Sentinel's `master_down` vote although the master is up. */
+  /**
+   * The start of the current period in which the local Sentinel counts another Sentinel's `master_down` vote although
+   * the master is up.
+   */
   readonly since?: number;
   readonly killedAt?: number;
 }

@@ -31,7 +31,7 @@ export interface SwitchoverEnded extends LastDuration {
 /** The agent checks that the server is master, and looks for promotable replicas. */
 export interface SwitchoverBegun extends LastDuration {
   readonly phase: 'begin';
-  /** When the current phase began. */
+  /** The time at which the current phase began. */
   readonly since: number;
 }
 
@@ -49,7 +49,7 @@ export interface SwitchoverElecting extends ElectionProgress {
 interface PauseProgress extends ElectionProgress {
   /** The epoch that the agent won. Undefined if it lost the election. */
   readonly epoch?: number;
-  /** When the pause of writes was ordered. This and `pausedUntil` use the `realNow` clock. */
+  /** The time at which the pause of writes was ordered. This and `pausedUntil` use the `realNow` clock. */
   readonly pausedAt: number;
   readonly pausedUntil: number;
 }
@@ -82,8 +82,8 @@ export interface SwitchoverAgreeing extends PauseProgress {
   readonly epoch: number;
   readonly promoted?: CompletedPromotion;
   /**
-   * When the old master is due to become a replica. Set only if that step is delayed so that proxies can find the new
-   * master first. Until then the old master keeps its role, with writes paused.
+   * The time at which the old master is due to become a replica. Set only if that step is delayed so that proxies can
+   * find the new master first. Until then the old master keeps its role, with writes paused.
    */
   readonly demoteAt?: number;
 }

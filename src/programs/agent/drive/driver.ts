@@ -59,8 +59,8 @@ export interface DriverProps<Query> {
   /** The state that the previous agent process saved before it exited. */
   readonly savedMemory: Partial<DurableMemory>;
   /**
-   * Stores the topology's phase and data set (incarnation) ID, and fetches those of the other members.
-   * @default - the topology counts as active, and has no incarnation ID
+   * Stores the topology's phase and data set ID, and fetches those of the other members.
+   * @default - the topology counts as active, and has no data set ID
    */
   readonly incarnation?: IncarnationHost;
   /**

@@ -49,7 +49,7 @@ interface Watch {
 }
 
 /**
- * Tracks the phase and data set (incarnation) ID of this pod and of its peers. It also holds the pending request
+ * Tracks the phase and data set ID of this pod and of its peers. It also holds the pending request
  * (order) from the process that imports data.
  */
 export class IncarnationDriver {

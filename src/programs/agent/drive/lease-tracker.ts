@@ -11,7 +11,7 @@ export class LeaseTracker {
   lease: ObservedState['lease'];
   private within?: number;
 
-  /** When the next renewal counts as late, or Infinity if none is expected. */
+  /** The time at which the next renewal counts as late, or Infinity if none is expected. */
   get lateAt(): number {
     return this.lease && this.within !== undefined ? this.lease.renewedAt + this.within : Number.POSITIVE_INFINITY;
   }

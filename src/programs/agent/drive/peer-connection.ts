@@ -16,7 +16,9 @@ export type RequestEnd = 'same' | 'again' | 'script' | 'closed' | Exclude<Contac
  * connects and reconnects only when a request is sent.
  */
 export interface PeerConnection<Query> {
-  /** When the connection became ready, in milliseconds on the agent's clock. Undefined if it is not ready. */
+  /**
+   * The time at which the connection became ready, in milliseconds on the agent's clock. Undefined if it is not ready.
+   */
   readonly connectedSince: number | undefined;
   /** Sends a request, connecting first if needed. `askedAt` is in milliseconds on the agent's clock. */
   ask(query: Query, askedAt: number, done: (end: RequestEnd) => void): void;

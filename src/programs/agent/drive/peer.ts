@@ -15,7 +15,7 @@ export interface MutablePollState {
   askedAt: number;
   answeredAt?: number;
   pendingSince?: number;
-  /** Since when the peer has replied BUSY. */
+  /** The time at which the peer began to reply BUSY. */
   busySince?: number;
 }
 
@@ -24,8 +24,8 @@ interface PollEntry<Query> {
   attemptAt: number;
   inFlight: boolean;
   /**
-   * When the next request is due. If the reply to the previous request arrives after this time, the decisions run
-   * again.
+   * The time at which the next request is due. If the reply to the previous request arrives after this time, the
+   * decisions run again.
    */
   dueAt: number;
 }
@@ -73,7 +73,7 @@ export class PeerPoller<Query> {
   private readonly polls = new Map<string, PollEntry<Query>>();
   /** The send times of the pending requests, oldest first. */
   private readonly open: number[] = [];
-  /** Since when the peer has not replied. Only a reply resets this time; a new connection does not. */
+  /** The time at which the peer stopped replying. Only a reply resets this time; a new connection does not. */
   private silentSince?: number;
   private connectingSince?: number;
 
@@ -99,8 +99,8 @@ export class PeerPoller<Query> {
   }
 
   /**
-   * Sends the query named `kind`, unless it is pending or was sent within about `age` milliseconds. Returns when to
-   * call this method again, or Infinity if this peer has no such query.
+   * Sends a query, unless it is still pending or was sent in the last `age` milliseconds (approximately). `kind`
+   * selects the query. Returns the time at which to call this method again, or Infinity if this peer has no such query.
    */
   want(kind: string, age: number, now: number): number {
     const entry = this.polls.get(kind);

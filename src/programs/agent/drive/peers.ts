@@ -38,7 +38,7 @@ export class PeerPollers<Query> {
   private readonly confirm?: PeerPoller<Query>;
   private readonly confirmSeen: MutablePollState = { contact: 'unknown', askedAt: -Infinity };
   private ownProcess: EngineProcess = { state: 'absent', since: -Infinity };
-  /** Since when the local server has refused connections. */
+  /** The time at which the local server began to refuse connections. */
   private goneSince?: number;
   /** Overrides the pause between attempts to connect to a Sentinel. */
   private sentinelReconnectMs?: number;
@@ -55,15 +55,15 @@ export class PeerPollers<Query> {
     this.all = [...this.serverPollers, ...this.sentinelPollers, ...(this.confirm ? [this.confirm] : [])];
   }
 
-  /** When the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
+  /** The time at which the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   get confirmPendingSince(): number | undefined {
     return this.confirmSeen.pendingSince;
   }
 
   /**
-   * Since when the local server has been running a script, or undefined if it is not. The agent polls the server on two
-   * connections. The script counts as running if the more recent request got BUSY. The result is the earlier of the two
-   * connections' first BUSY times.
+   * The time at which the local server began to run a script, or undefined if no script is running. The agent polls the
+   * server on two connections. The script counts as running if the more recent request got BUSY. The result is the
+   * earlier of the two connections' first BUSY times.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;

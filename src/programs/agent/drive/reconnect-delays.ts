@@ -26,7 +26,7 @@ const RECENT_EXIT_MS = 1000;
 /**
  * Returns the interval between attempts to connect to the local server, in milliseconds.
  *
- * @param goneSince since when the server has refused connections, or undefined if it is not refusing them
+ * @param goneSince the time at which the server began to refuse connections, or undefined if it is not refusing them
  */
 export function localServerDelay({ state, since }: EngineProcess, goneSince: number | undefined, now: number): number {
   if (state === 'waiting') return DELAY_WHILE_WAITING_MS;

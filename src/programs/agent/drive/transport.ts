@@ -5,7 +5,7 @@ import type { MutableSentinelState, MutableServerState } from './peer-state.js';
 export type ConfirmationResult = NonNullable<ObservedState['confirmed']>;
 
 /**
- * What a connection to a server is used for.
+ * The purpose of a connection to a server.
  * - `watch` polls the local server.
  * - `peer` polls another server.
  * - `confirm` checks with WAIT that replicas confirm writes. This check has its own connection, because a pause of

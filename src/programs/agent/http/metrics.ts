@@ -137,7 +137,7 @@ function serverMetrics({
   const info = freshInfo(localServer(observed), now - MAX_OBSERVATION_AGE_MS);
   return [
     gauge('server_up', 'Whether the server of this pod replies.', flag(info !== undefined)),
-    gauge('server_role', 'The role of the server of this pod: 1 for the current role.', [
+    gauge('server_role', "1 if this pod's server has the role in the role label, otherwise 0.", [
       [{ role: 'master' }, flag(info?.role === 'master')],
       [{ role: 'replica' }, flag(info?.role === 'replica')],
     ]),

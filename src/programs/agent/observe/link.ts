@@ -74,7 +74,7 @@ export class Link {
 
   constructor(private readonly props: LinkProps) {}
 
-  /** When the current connection was established. Undefined if there is none. */
+  /** The time at which the current connection was established. Undefined if there is none. */
   get connectedSince(): number | undefined {
     return this.session?.readyAt;
   }

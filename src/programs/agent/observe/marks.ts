@@ -12,7 +12,7 @@ import type { AppendOnlyFiles } from './append-only.js';
 export interface Mark {
   readonly epoch: number;
   readonly offset: number;
-  /** The ID of the data set (incarnation). Undefined if the master had no ID yet when the mark was written. */
+  /** The ID of the data set. Undefined if the master had no ID yet when the mark was written. */
   readonly id?: string;
 }
 

@@ -21,7 +21,10 @@ export class Counters {
   failovers = 0;
   /** The reason for the last failover, and its Unix time in milliseconds. */
   lastFailover?: { readonly at: number; readonly reason: string };
-  /** When this agent first saw its server as master, in Unix milliseconds. Undefined if it is not master now. */
+  /**
+   * The time at which this agent first saw its server as master, in Unix milliseconds. Undefined if it is not master
+   * now.
+   */
   masterSince?: number;
   private counted = false;
 

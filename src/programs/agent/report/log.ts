@@ -16,7 +16,7 @@ export function log(event: AgentEvent): void {
 
 export interface WaitingFor {
   readonly reason: string;
-  /** When the wait began, in milliseconds. A change of reason does not reset it. */
+  /** The time at which the wait began, in milliseconds. A change of reason does not reset it. */
   readonly since: number;
 }
 

@@ -109,7 +109,7 @@ export class Archiver {
     if (!this.position) await this.resumeFromBucket();
     if (this.uploads.isFull) await this.uploads.drain();
     const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
-    // The incarnation ID is checked after the replication ID is known. This keeps the writes of a recreated topology
+    // The data set ID is checked after the replication ID is known. This keeps the writes of a recreated topology
     // out of the old topology's folder.
     if ((await source.incarnation()) !== incarnation) this.isStopped = true;
     if (this.isStopped) return;

@@ -15,7 +15,7 @@ export class OpenSegment {
   private second = 0;
   /** The size of the recorded commands in bytes, without the timestamps. */
   bytes = 0;
-  /** When the first write arrived, in ms since 1970. */
+  /** The time at which the first write arrived, in ms since 1970. */
   firstWriteAt?: number;
 
   /** @param startedAt when recording started, in ms since 1970 */

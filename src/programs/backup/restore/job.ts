@@ -7,7 +7,7 @@ import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
 import { type Loadable, loadBackup } from './load.js';
 
-/** How the restore Job reaches the topology, and how the topology reaches the Job. */
+/** The settings for connections from the restore Job to the topology, and from the topology to the Job. */
 export interface RestoreSettings {
   readonly topology: ReceivingTopologyOptions;
   readonly feed: FeedServerOptions;

@@ -34,7 +34,7 @@ export interface FrontOptions {
   readonly greetingTimeoutMs?: number;
 }
 
-/** Why the proxy in front of Sentinel closed a client's connection. */
+/** The reason why the proxy in front of Sentinel closed a client's connection. */
 export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
 
 const GREETING_TIMEOUT_MS = 10_000;

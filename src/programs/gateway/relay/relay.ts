@@ -35,7 +35,7 @@ export interface RelayOptions {
 
 /** The sessions and new clients that wait for the same confirmation from the replicas. */
 interface Batch {
-  /** When the first entry was added, in milliseconds of `performance.now()`. */
+  /** The time at which the first entry was added, in milliseconds of `performance.now()`. */
   readonly since: number;
   readonly sessions: Set<Session>;
   readonly newClients: Map<Socket, RelayPort>;

@@ -29,7 +29,7 @@ export interface WriterRecord extends MigrationRecord, Migration {
 
 export interface ResolvedOwnership {
   readonly kind: 'known';
-  /** The topology's incarnation ID, which changes when the topology is recreated. */
+  /** The ID of the topology's data set, which changes when the topology is recreated. */
   readonly id: string;
   readonly record: WriterRecord;
   readonly isReceiving: boolean;

@@ -14,7 +14,7 @@ export interface ElementVisitor {
   expireField(field: Buffer, expiresAt: number): void;
 }
 
-/** How to write a collection element by element. */
+/** The method for writing a collection element by element. */
 export interface Collection {
   readonly command: string;
   read(reader: Reader, visitor: ElementVisitor): Parsing<void>;

@@ -7,7 +7,7 @@ import { readModuleType, skipLengths, skipModuleFields } from './skip-value.js';
 /** The content of a record that is not a key. Expiry, idle time and frequency apply to the next key. */
 export interface RecordMetadata {
   readonly database?: number;
-  /** When the next key expires, in milliseconds since 1970. */
+  /** The time at which the next key expires, in milliseconds since 1970. */
   readonly expiresAt?: number;
   /** The idle time of the next key: the seconds since it was last accessed. */
   readonly idle?: number;

@@ -15,7 +15,7 @@ export interface DumpedKey {
   readonly key: Buffer;
   readonly payload: Buffer;
   /**
-   * When the key expires, in milliseconds since 1970.
+   * The time at which the key expires, in milliseconds since 1970.
    * @default - no TTL
    */
   readonly expiresAt?: number;

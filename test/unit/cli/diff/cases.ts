@@ -270,7 +270,7 @@ export const CASES: readonly Case[] = [
     'network: open\naccess: { external: { host: a.example, firstPort: 30200 } }',
     'clients',
     'change',
-    /start at a.example:30200 instead of a.example:30100/,
+    /change from a.example:30100 to a.example:30200/,
   ],
   [
     'clients: the master behind a node port',

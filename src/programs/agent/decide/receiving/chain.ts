@@ -18,11 +18,11 @@ const REPEAT_STOP_MS = 200;
 
 export interface ChainMemory {
   readonly orderedAt?: number;
-  /** When the master of a demoted or fenced site was ordered to stop accepting writes. */
+  /** The time at which the master of a demoted or fenced site was ordered to stop accepting writes. */
   readonly stoppedAt?: number;
   /**
-   * Since when the server has been a master, has replicated from the wrong server, or has had no link to the process
-   * that imports data.
+   * The start of the current period in which the server is a master, replicates from the wrong server, or has no link
+   * to the process that imports data.
    */
   readonly faultySince?: number;
 }

@@ -27,18 +27,17 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the mover, the restore Job or
- * the bridge. In the table, the head is server 0, the load is the imported data, the incarnation is the topology's data
- * set, and the nonce is a single-use token that prevents replays. For the orders that only a bridge sends, see
- * `executeSiteOrder`.
+ * the bridge. In the table, the head is server 0, the load is the imported data, and the nonce is a single-use token
+ * that prevents replays. For the orders that only a bridge sends, see `executeSiteOrder`.
  *
  * | order     | condition                                                        | result                            |
  * |-----------|------------------------------------------------------------------|-----------------------------------|
- * | `promote` | repeats the order that promoted this incarnation                 | succeeds again                    |
+ * | `promote` | repeats the order that promoted this data set                    | succeeds again                    |
  * | any       | the ID or the nonce is not current                               | refused                           |
  * | `migration` | the phase is `receiving` or `active`                           | stores the mover's record         |
  * | any other | the phase is not `receiving`, or a peer is `active`              | refused                           |
  * | any other | this is not the head                                             | refused                           |
- * | any other | the topology is a site, except `attach` to the incarnation that it follows | refused                   |
+ * | any other | the topology is a site, except `attach` to the data set that it follows | refused                   |
  * | `attach`  | would replace a complete copy of another source, without `discard` | refused                         |
  * | `attach`  |                                                                  | records `loading`, then follows the feeder |
  * | `record`  | `complete`, but the head has no link to a feeder                 | refused                           |
@@ -80,7 +79,7 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
       return "The topology is a site (it has 'standbyOf'), and only accepts data from the other site's dataset that it follows.";
     }
   }
-  if (order.id !== record.id) return 'The order is for another incarnation (dataset) of the topology.';
+  if (order.id !== record.id) return 'The order is for another data set of the topology.';
   return hasCurrentNonce ? undefined : 'The nonce is stale: another order was accepted, or the agent has restarted.';
 }
 

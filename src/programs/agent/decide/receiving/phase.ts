@@ -69,15 +69,13 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
     );
   if (!isHead(plan))
     return (
-      joinHead(observed, record) ??
-      wait('waiting for the agent of server 0 to propose an ID for the new data (the incarnation ID)')
+      joinHead(observed, record) ?? wait('waiting for the agent of server 0 to propose an ID for the new data set')
     );
   if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
   // Wait until all members have adopted the new ID. They then ignore a delayed promotion that server 0 made with its
   // previous volume.
   const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
-  if (behind.length > 0)
-    return wait(`the agents at ${behind.join(' ')} have not accepted the ID of the new data (the incarnation ID)`);
+  if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the ID of the new data set`);
   const loads = peers.map(({ load }) => load);
   const load = loads.find((one) => one?.state === 'complete') ?? loads.find((one) => one !== undefined);
   const site = newestSite(peers);

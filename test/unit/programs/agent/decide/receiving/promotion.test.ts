@@ -26,7 +26,7 @@ describe('a command from the feeder', () => {
     ['during the promotion', { record: PROMOTING, order: ATTACH }, 'The topology is promoting'],
     ['to a server other than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of server 0'],
     ['while a peer is active', { peers: [{ phase: 'active' }], order: ATTACH }, `The member at ${SECOND} is active`],
-    ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another incarnation'],
+    ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another data set'],
     ['with a stale nonce', { order: PROMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
     [
       'with a stale nonce and a migration record',
