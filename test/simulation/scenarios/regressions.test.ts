@@ -260,12 +260,16 @@ describe('regression schedules with node loss detection', () => {
   });
 });
 
-describe('regression schedules in which an expired certificate lost confirmed writes in the strict profile', () => {
+describe('regression schedules in which an expired certificate lost confirmed writes', () => {
   it.each([
     ['Sentinels promoted a replica that had never connected to the new master', 5_086_916, false],
     ['Sentinels promoted a replica that had never connected to the new master, after two failovers', 4_153_235, true],
     ['the model delayed hello messages on a connection that was opened after the partition', 4_075_149, true],
   ] as const)('no violation: %s', (_, seed, detectNodeLoss) => {
     expect(runSeed(seed, { profile: 'strict', severity: 'many', detectNodeLoss }).violations).toEqual([]);
+  });
+
+  it('no violation: a stale replica stayed promotable while it rejected the certificate of the new master', () => {
+    expect(runSeed(2778, { profile: 'durable', severity: 'many' }).violations).toEqual([]);
   });
 });

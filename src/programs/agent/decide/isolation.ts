@@ -36,9 +36,10 @@ export interface IsolationState {
  * |---|---|
  * | The server is not a replica, is a candidate, or receives data from its master | Clear the isolated state |
  * | Nothing from the master, and for 2 s neither a majority of the Sentinels nor of the servers is reachable | Mark as isolated: set priority 0 |
- * | `strict`: the link has been down for 2 s although the master replies to the agent | Mark as isolated: set priority 0 |
+ * | `strict`: the link has been down for 2 s although the master replies to the agent, if only with a certificate error | Mark as isolated: set priority 0 |
  * | Isolated, and no majority of the Sentinels is reachable | Keep priority 0 |
  * | Isolated, and another server is master or has a higher offset | Keep priority 0 |
+ * | `strict`: isolated, and connections to the master fail with a certificate error | Keep priority 0 |
  * | Isolated, and it has the highest offset among a majority of the servers | Restore priority 100 |
  * | Isolated, and for 5 s too few servers reply, none with a higher offset | Restore priority 100 |
  */
@@ -67,7 +68,8 @@ function whileConnected(
   const isLinkBroken =
     plan.strict &&
     !info.linkUp &&
-    freshInfo(observed.servers.get(info.master), now - 2 * ISOLATION_POLL_MS)?.role === 'master';
+    (freshInfo(observed.servers.get(info.master), now - 2 * ISOLATION_POLL_MS)?.role === 'master' ||
+      isMasterUntrusted(observed, info));
   if (!(isIsolated || isLinkBroken) || info.priority === 0)
     return idle({ cutOff: EMPTY_MEMORY, durable }, 'the master is unreachable');
   const isolatedSince = cutOff.isolatedSince ?? now;
@@ -101,6 +103,8 @@ function whileIsolated(
   );
   const hasBetterServer = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
   if (hasBetterServer) return stayIsolated('was isolated, and another server is more up to date');
+  if (plan.strict && isMasterUntrusted(observed, info))
+    return stayIsolated('its master is running, but a certificate error prevents a connection');
   const reconnectedSince = cutOff.reconnectedSince ?? now;
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
   if (!isBest && now - reconnectedSince < REJOIN_WAIT_MS)
@@ -132,6 +136,11 @@ function setPriority(
     log: [event('priority', { value, reason })],
     again: ISOLATION_POLL_MS,
   };
+}
+
+/** Whether the replica's master is running, but the TLS handshake with it fails. */
+function isMasterUntrusted({ servers }: ObservedState, { master }: ServerInfo): boolean {
+  return servers.get(master)?.contact === 'untrusted';
 }
 
 const EMPTY_MEMORY: IsolationMemory = {};

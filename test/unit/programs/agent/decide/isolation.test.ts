@@ -70,6 +70,19 @@ describe('a replica', () => {
     expect(scenario.run(5000).orders()).toEqual([DOWN, UP]);
   });
 
+  it('in strict keeps priority 0 for as long as a certificate error hides its master', () => {
+    const scene = new Scene({ me: 's1', strict: true })
+      .says('s1', ORPHAN)
+      .says('s0', 'untrusted')
+      .says('s2', 'refused');
+    const scenario = play(scene).run(30_000);
+    expect(scenario.orders()).toEqual([DOWN]);
+    back(scene, OFFSET);
+    expect(scenario.run(5000).orders()).toEqual([DOWN]);
+    scene.says('s0', 'refused');
+    expect(scenario.run(5000).orders()).toEqual([DOWN, UP]);
+  });
+
   it('whose partition heals within 2 s keeps its priority', () => {
     const scene = cutOff();
     const scenario = play(scene).run(1500);
