@@ -1,9 +1,11 @@
 // @module-tag long
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, normalize } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { Shell } from '../../support/shell.js';
+import { ARCHIVE, example, GIT_URL, PACK } from '../docs/support/examples.js';
 import { linksOf, PAGES } from '../docs/support/pages.js';
 
 // Installs the package into an empty folder from an archive and from a Git URL, as a user would.
@@ -15,39 +17,32 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const git = (...words: string[]) => execFileSync('git', words, { cwd: folder, stdio: 'pipe' });
 const hasRegistry = spawnSync('npm', ['ping', '--fetch-retries=0', '--fetch-timeout=10000']).status === 0;
 
-/** Commits the working tree's files to a new Git repository, and returns its URL. */
+/** Commits the working tree's files to a new Git repository, and returns its path. */
 function makeRepository(): string {
-  const clone = join(folder, 'repository');
+  const clone = mkdtempSync(join(folder, 'repository-'));
   const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root });
   const files = listed
     .toString()
     .split('\0')
     .filter((file) => file !== '' && existsSync(join(root, file)));
-  mkdirSync(clone);
   execFileSync('tar', ['-cf', join(folder, 'files.tar'), '--null', '-T', '-'], { cwd: root, input: files.join('\0') });
   execFileSync('tar', ['-xf', join(folder, 'files.tar'), '-C', clone]);
   git('-C', clone, 'init', '-q');
   git('-C', clone, 'add', '-A');
   git('-C', clone, '-c', 'user.name=test', '-c', 'user.email=test@example.org', 'commit', '-q', '-m', 'all');
-  return `git+file://${clone}`;
-}
-
-function makeArchive(): string {
-  const words = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
-  return join(folder, execFileSync('npm', words, { cwd: root, encoding: 'utf8' }).trim());
+  return clone;
 }
 
 const WAYS: [string, () => string][] = [
-  ['an archive', makeArchive],
-  ['a Git URL', makeRepository],
+  ['an archive', () => `${PACK} && npm init -y\n${example('docs/getting-started.md', '.tgz')}`],
+  ['a Git URL', () => example('docs/getting-started.md', 'git+https', { [GIT_URL]: `git+file://${makeRepository()}` })],
 ];
 
-describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (way, make) => {
-  it('the CLI runs, and the documentation and all its link targets are included', { timeout: 900_000 }, () => {
-    const app = join(folder, way.replaceAll(' ', '-'));
-    mkdirSync(app);
-    writeFileSync(join(app, 'package.json'), '{ "private": true }');
-    execFileSync('npm', ['install', '--no-audit', '--no-fund', make()], { cwd: app, stdio: 'pipe' });
+describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (_, install) => {
+  it('the CLI runs, and the documentation and all its link targets are included', { timeout: 900_000 }, async () => {
+    const shell = new Shell(folder);
+    const app = shell.folder;
+    await shell.must(install());
     const command = join(app, 'node_modules/.bin/cdk8s-redis-sentinel');
     writeFileSync(join(app, 'cache.yaml'), 'memory: 1Gi\n');
     expect(execFileSync(command, ['synth', 'cache.yaml'], { cwd: app, encoding: 'utf8' })).toBe('dist/cache new\n');
@@ -61,5 +56,33 @@ describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm regist
     expect(PAGES.filter((page) => !existsSync(join(installed, page)))).toEqual([]);
     expect([...new Set(missing)]).toEqual([]);
     expect(readdirSync(installed)).not.toContain('node_modules');
+  });
+});
+
+describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', () => {
+  it('set up a GitOps repository, and describe a change for a pull request', async () => {
+    const shell = new Shell(folder);
+    await shell.must(`git init -q --bare ../origin && git init -q -b main && git remote add origin ../origin
+      git config user.name test && git config user.email test@example.org && git config push.default current
+      ${PACK}`);
+    await shell.must(example('docs/gitops.md', 'npm install', { [GIT_URL]: ARCHIVE }));
+    await shell.must(example('docs/gitops.md', 'git push'));
+    const pushed = await shell.must('git -C ../origin ls-tree -r --name-only main');
+    expect(pushed).toContain('dist/production/production.k8s.yaml');
+    expect(pushed).not.toContain('node_modules');
+
+    const comment = example('docs/gitops.md', 'comment.md');
+    await shell.must(`echo 'maxmemoryPolicy: allkeys-lru' >>charts/production.yaml\n${comment}`);
+    expect(shell.read('comment.md')).toContain('allkeys-lru');
+    await shell.must(`echo 'persistence: { size: 4Gi }' >>charts/production.yaml\n${comment}`, { failures: [1] });
+  });
+
+  it('generate the packages for other languages, and simulate the durable profile, in a clone', async () => {
+    const shell = new Shell(folder);
+    await shell.must(`git clone -q '${makeRepository()}' .`);
+    await shell.must(example('docs/languages.md', 'build:jsii'));
+    expect(shell.read('build/jsii/dist/go/redissentinel/go.mod')).toContain('module ');
+    // test/simulation runs the full number of schedules.
+    expect(await shell.must(example('docs/durable.md', 'npm run simulate', { 1000: '13' }))).toMatch(/\b13\b/);
   });
 });

@@ -1,4 +1,10 @@
-import { read } from './pages.js';
+import { read, root } from './pages.js';
+
+/** The placeholder for the URL of this repository. */
+export const GIT_URL = 'git+https://git.example.com/platform/cdk8s-redis-sentinel.git';
+/** A command that packs the built package into the working directory, as the file `ARCHIVE`. */
+export const PACK = `npm pack --ignore-scripts --silent '${root}'`;
+export const ARCHIVE = `./cdk8s-redis-sentinel-${JSON.parse(read('package.json')).version}.tgz`;
 
 /** Returns the shell blocks of a page, including those in list items, but not those of the generated CLI reference. */
 function examplesOf(page: string): string[] {
