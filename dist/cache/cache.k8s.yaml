@@ -19,38 +19,22 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-config-1b0c65a4
+  name: cache-config-1f861f43
 data:
-  hand-over.sh: |
-    #!/bin/sh
-    # hand-over.sh: the server's preStop hook. It asks the agent for a switchover and waits for it. SIGTERM follows either way.
-    # The last 35 s of the grace period are reserved for the server to wait for its replicas and write to disk.
-    set -eu
-    at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
-    rm -f "$at.done"
-    : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
-      sleep 0.1
-    done
-    rm -f "$at.asked" "$at.done"
   launch.sh: |
     #!/bin/sh
-    # launch.sh redis | sentinel: starts that process on the agent's order and forwards signals to it. While the agent is down,
-    # no process is started or stopped. Orders are lines on the pipe PART.orders: `start TOKEN` and `kill TOKEN`. Each run of
-    # this script has a new token, so orders for an earlier run are ignored.
+    # launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+    # `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+    # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it; any other line requests it
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
-    # await ORDER: run it in the background, because a signal interrupts `wait`, but not `read` in every shell.
+    # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
     await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
 
     # Process 1 of a container ignores every signal that it has no handler for.
@@ -74,7 +58,7 @@ data:
     reader=$!
     status=0
     wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # a signal had interrupted the wait
+    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
       status=0
       wait "$server" || status=$?
     done
@@ -123,6 +107,22 @@ data:
     sentinel parallel-syncs mymaster 1
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
+  switchover.sh: |
+    #!/bin/sh
+    # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+    # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
+    set -eu
+    at=$RUN_DIR/hand-over
+    [ -e "$RUN_DIR/redis.running" ] || exit 0
+    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
+    uptime
+    end=$((seconds + GRACE - 35))
+    rm -f "$at.done"
+    : >"$at.asked"
+    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+      sleep 0.1
+    done
+    rm -f "$at.asked" "$at.done"
 immutable: true
 ---
 apiVersion: v1
@@ -456,11 +456,11 @@ data:
   follow.lua: |
     -- follow.lua: routes connections to the master, based on the roles that the agents report.
     --
-    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every few
-    -- seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are closed
-    -- immediately, so that clients reconnect instead of waiting for a dead node.
+    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
 
-    -- The agents' port.
+    -- The port on which each agent reports its server's role.
     local PORT = 8380
     -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
     local SILENT_S = 11
@@ -468,10 +468,12 @@ data:
     local AGAIN_MS = 500
     -- How long a new connection waits if there is no master, in milliseconds.
     local WAIT_MS = 1000
-    -- A service mesh forwards nothing until the client has sent enough bytes to rule out TLS and HTTP.
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
     local GREETING = string.rep("\n", 8)
 
-    -- By server name: the last definite role, whether the agent is reachable, and whether it last reported `unsure`.
+    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+    -- and `unsure` is whether the agent's last report was `unsure`.
     local said, heard, unsure = {}, {}, {}
     local master
 
@@ -503,13 +505,14 @@ data:
     local function note(name, word)
       heard[name] = true
       if word == "unsure" then
-        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover takes.
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
         if unsure[name] and said[name] == "replica" then said[name] = "none" end
         unsure[name] = true
         return settle()
       end
       unsure[name] = false
-      -- A repeated `master` report does not win, because it may come from an old master in a network partition.
+      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
       if word == "master" and (said[name] ~= "master" or not master) then master = name end
       if word ~= "master" and name == master then
         master = nil
@@ -545,7 +548,7 @@ data:
         core.register_task(function()
           while true do
             listen(name, server)
-            -- While an agent is unreachable, its master keeps the traffic, but its replica is removed from the read backend.
+            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
             heard[name] = false
             settle()
             core.msleep(AGAIN_MS)
@@ -771,7 +774,7 @@ spec:
               exec:
                 command:
                   - /bin/sh
-                  - /etc/redis-sentinel/config/hand-over.sh
+                  - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
             - containerPort: 6379
@@ -993,11 +996,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-1b0c65a4
+                  name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-bd27f9db
+                  name: cache-agent-3e6d18e7
               - configMap:
-                  name: cache-agent-c1347cb9
+                  name: cache-agent-555b28d5
         - name: auth
           secret:
             defaultMode: 288
@@ -1215,7 +1218,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-91dfc131
+  name: cache-verify-633c0cec
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1303,9 +1306,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-f6dc12ce
+                  name: cache-verify-6363cf62
               - configMap:
-                  name: cache-verify-e8ec41a0
+                  name: cache-verify-f1a02729
         - name: password
           secret:
             defaultMode: 288

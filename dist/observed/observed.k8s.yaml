@@ -19,38 +19,22 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-56bfc637
+  name: observed-config-454cd99f
 data:
-  hand-over.sh: |
-    #!/bin/sh
-    # hand-over.sh: the server's preStop hook. It asks the agent for a switchover and waits for it. SIGTERM follows either way.
-    # The last 35 s of the grace period are reserved for the server to wait for its replicas and write to disk.
-    set -eu
-    at=$RUN_DIR/hand-over
-    [ -e "$RUN_DIR/redis.running" ] || exit 0
-    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
-    uptime
-    end=$((seconds + GRACE - 35))
-    rm -f "$at.done"
-    : >"$at.asked"
-    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
-      sleep 0.1
-    done
-    rm -f "$at.asked" "$at.done"
   launch.sh: |
     #!/bin/sh
-    # launch.sh redis | sentinel: starts that process on the agent's order and forwards signals to it. While the agent is down,
-    # no process is started or stopped. Orders are lines on the pipe PART.orders: `start TOKEN` and `kill TOKEN`. Each run of
-    # this script has a new token, so orders for an earlier run are ignored.
+    # launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+    # `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+    # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
     set -eu
     umask 077
-    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it; any other line requests it
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
     case $1 in
       redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
       sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
     esac
 
-    # await ORDER: run it in the background, because a signal interrupts `wait`, but not `read` in every shell.
+    # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
     await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
 
     # Process 1 of a container ignores every signal that it has no handler for.
@@ -74,7 +58,7 @@ data:
     reader=$!
     status=0
     wait "$server" || status=$?
-    while kill -0 "$server" 2>/dev/null; do # a signal had interrupted the wait
+    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
       status=0
       wait "$server" || status=$?
     done
@@ -123,6 +107,22 @@ data:
     sentinel parallel-syncs mymaster 1
     sentinel resolve-hostnames no
     sentinel deny-scripts-reconfig yes
+  switchover.sh: |
+    #!/bin/sh
+    # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+    # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
+    set -eu
+    at=$RUN_DIR/hand-over
+    [ -e "$RUN_DIR/redis.running" ] || exit 0
+    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
+    uptime
+    end=$((seconds + GRACE - 35))
+    rm -f "$at.done"
+    : >"$at.asked"
+    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+      sleep 0.1
+    done
+    rm -f "$at.asked" "$at.done"
 immutable: true
 ---
 apiVersion: v1
@@ -358,11 +358,11 @@ data:
   follow.lua: |
     -- follow.lua: routes connections to the master, based on the roles that the agents report.
     --
-    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every few
-    -- seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are closed
-    -- immediately, so that clients reconnect instead of waiting for a dead node.
+    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
 
-    -- The agents' port.
+    -- The port on which each agent reports its server's role.
     local PORT = 8380
     -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
     local SILENT_S = 11
@@ -370,10 +370,12 @@ data:
     local AGAIN_MS = 500
     -- How long a new connection waits if there is no master, in milliseconds.
     local WAIT_MS = 1000
-    -- A service mesh forwards nothing until the client has sent enough bytes to rule out TLS and HTTP.
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
     local GREETING = string.rep("\n", 8)
 
-    -- By server name: the last definite role, whether the agent is reachable, and whether it last reported `unsure`.
+    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+    -- and `unsure` is whether the agent's last report was `unsure`.
     local said, heard, unsure = {}, {}, {}
     local master
 
@@ -405,13 +407,14 @@ data:
     local function note(name, word)
       heard[name] = true
       if word == "unsure" then
-        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover takes.
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
         if unsure[name] and said[name] == "replica" then said[name] = "none" end
         unsure[name] = true
         return settle()
       end
       unsure[name] = false
-      -- A repeated `master` report does not win, because it may come from an old master in a network partition.
+      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
       if word == "master" and (said[name] ~= "master" or not master) then master = name end
       if word ~= "master" and name == master then
         master = nil
@@ -447,7 +450,7 @@ data:
         core.register_task(function()
           while true do
             listen(name, server)
-            -- While an agent is unreachable, its master keeps the traffic, but its replica is removed from the read backend.
+            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
             heard[name] = false
             settle()
             core.msleep(AGAIN_MS)
@@ -727,7 +730,7 @@ spec:
               exec:
                 command:
                   - /bin/sh
-                  - /etc/redis-sentinel/config/hand-over.sh
+                  - /etc/redis-sentinel/config/switchover.sh
           name: redis
           ports:
             - containerPort: 6379
@@ -983,11 +986,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-56bfc637
+                  name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-bd27f9db
+                  name: observed-agent-3e6d18e7
               - configMap:
-                  name: observed-agent-c1347cb9
+                  name: observed-agent-555b28d5
         - name: auth
           secret:
             defaultMode: 288
@@ -1052,13 +1055,13 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-proxy-c1486dd3
+  name: observed-proxy-4ea5e458
 data:
   drain.sh: |
     #!/bin/sh
-    # drain.sh STAY LEAVE: the preStop hook of a proxy. The proxy accepts new connections for another STAY seconds, while the
-    # nodes remove its endpoint. It then serves only open connections. HAProxy exits when the last connection closes, which
-    # also ends this hook. Otherwise, the hook returns after LEAVE seconds and Kubernetes stops the container.
+    # drain.sh STAY LEAVE: the preStop hook of a proxy. The proxy accepts new connections for another STAY seconds, while
+    # the nodes remove its endpoint. It then serves only open connections. HAProxy exits when the last connection closes,
+    # which also ends this hook. Otherwise, the hook returns after LEAVE more seconds and Kubernetes stops the container.
     set -eu
 
     sleep "$1"
@@ -1150,9 +1153,9 @@ data:
       maxconn 32
       timeout client 10s
       http-request use-service prometheus-exporter if { path /metrics }
-      http-request return status 503 content-type text/plain string "no server to lead to" if { path /startedz } { nbsrv(read) lt 1 }
+      http-request return status 503 content-type text/plain string "no server is available" if { path /startedz } { nbsrv(read) lt 1 }
       http-request return status 200 content-type text/plain string ok if { path /livez /startedz }
-      http-request return status 404 content-type text/plain string "there are /livez, /startedz and /metrics"
+      http-request return status 404 content-type text/plain string "not found; use /livez, /startedz or /metrics"
 immutable: true
 ---
 apiVersion: apps/v1
@@ -1313,7 +1316,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: observed-proxy-c1486dd3
+            name: observed-proxy-4ea5e458
           name: config
 ---
 apiVersion: policy/v1
@@ -1732,7 +1735,7 @@ spec:
             severity: critical
         - alert: RedisSentinelSeveralMasters
           annotations:
-            description: More than one server has the master role (split brain). The Sentinels name only one of them. Writes to any other master are lost when it becomes a replica.
+            description: More than one server has the master role (split brain). The Sentinels report only one of them. Writes to any other master are lost when it becomes a replica.
             runbook: |-
               More than one server is a master. The extra master is isolated or has no running agent, and its writes will be lost when it rejoins.
 
@@ -1751,7 +1754,7 @@ spec:
               The master rejects writes because too few replicas are in sync. Clients get `NOREPLICAS`. If replicas are down, see
               RedisSentinelServerDown and A lost node. Otherwise check their disks, CPU and network.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} refuses writes: {{ $value }} replicas are in sync, and it needs 1"
-          expr: max by (namespace, topology) (redis_sentinel_agent_replicas_in_step{topology="observed"}) < 1
+          expr: max by (namespace, topology) (redis_sentinel_agent_replicas_in_sync{topology="observed"}) < 1
           for: 2m
           labels:
             severity: critical
@@ -1759,7 +1762,7 @@ spec:
           annotations:
             description: The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.
             runbook: |-
-              The master has paused writes because it cannot reach enough replicas or Sentinels. If the others can reach each other, they elect a new
+              The master has paused writes because it cannot reach enough replicas or Sentinels. If the other pods can reach each other, they elect a new
               master within seconds. Repair the network of this pod's node, and the server rejoins automatically.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_fenced{topology="observed"}) == 1
@@ -1773,13 +1776,13 @@ spec:
               An unplanned failover completed within the last 15 minutes. Find its cause:
 
               ```sh
-              kubectl logs -l 'redis-sentinel.cdk8s.io/topology=observed,app.kubernetes.io/component in (server,sentinel)' -c agent --prefix --tail=-1 | grep -E 'switched|proclaimed|ended-server'
+              kubectl logs -l 'redis-sentinel.cdk8s.io/topology=observed,app.kubernetes.io/component in (server,sentinel)' -c agent --prefix --tail=-1 | grep -E 'failover-completed|promotion-announced|server-killed'
               kubectl describe pod observed-0
               ```
 
-              - `reason=server-gone`: the master crashed. Check the pod for `OOMKilled`.
-              - `ended-server`: the master hung and was killed.
-              - `reason=master-down` or `proclaimed`: its pod or node was lost or isolated.
+              - `reason=server-exited`: the master crashed. Check the pod for `OOMKilled`.
+              - `server-killed`: the master hung and was killed.
+              - `reason=master-down` or `promotion-announced`: its pod or node was lost or isolated.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has failed over
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
           labels:
@@ -1789,7 +1792,7 @@ spec:
             description: The topology has not been promoted, so it accepts no writes. That is expected until a restore has finished or a migration is cut over.
             runbook: |-
               The topology has been receiving data for 15 minutes. It accepts no writes, and no Sentinel runs. That is expected during a
-              large restore, and during a migration until its cutover. Run `cdkrs status observed` to see the state of the load.
+              large restore, and during a migration until its cutover. Run `cdkrs status observed` to see the progress.
 
               With `persistence: none`, a topology that loses all of its pods at once starts receiving again if its file still has
               `migrateFrom` or `restore`.
@@ -1797,8 +1800,8 @@ spec:
               If the source or the backup is gone for good, promote the topology with the data that it holds:
 
               1. Remove the mover's Deployment or the restore Job, and wait 30 seconds.
-              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`. If the load did not finish, the
-                 command refuses. Add `--incomplete` to accept partial data.
+              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`. If not all data was loaded, the command
+                 refuses. Add `--incomplete` to accept partial data.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} is still receiving data, and is read-only
           expr: max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1
           for: 15m
@@ -1850,7 +1853,7 @@ spec:
             description: The master writes more in 60 s than the replication backlog holds (16 MiB). A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
             runbook: |-
               The replication backlog holds less than a minute of writes, so a short disconnection causes a full sync. Raise
-              `replicationBacklog`, and `memory` by enough to keep the room for data. Or rewrite large values less often.
+              `replicationBacklog`. Also raise `memory`, so that the data still fits. Alternatively, overwrite large values less often.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} writes {{ $value | humanize1024 }}B in 60 s, more than its backlog holds
           expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 16777216
           for: 15m
@@ -1884,9 +1887,9 @@ spec:
           expr: sum by (namespace, topology, pod) (increase(redis_sentinel_agent_setting_changes_total{topology="observed"}[15m])) > 0
           labels:
             severity: warning
-        - alert: RedisSentinelClockOff
+        - alert: RedisSentinelClockSkew
           annotations:
-            description: The clock of a server differs from those of the others. A replica whose clock is ahead deletes keys too early once it is promoted, and one that is behind keeps them too long.
+            description: The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.
             runbook: |-
               The clock of this node differs from the others by more than a second. If its server becomes master, keys expire too early or too late.
 
@@ -1927,7 +1930,7 @@ spec:
               A majority of the Sentinels is unreachable. Clients are served, but failover is impossible and a restarted server waits. Find the
               missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and restore them.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} reachable Sentinels, and needs 2 of 3
-          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
+          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
           labels:
             severity: critical
@@ -1938,7 +1941,7 @@ spec:
               A Sentinel has been down for 15 minutes, so another failure could prevent a failover. Check its pod and the log of its `sentinel`
               container. If its node is gone, see A lost node.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} of 3 Sentinels reachable
-          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 3) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
+          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 3) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 15m
           labels:
             severity: warning
@@ -1950,8 +1953,9 @@ spec:
 
               1. Run `cdkrs status observed` to find the Sentinel that differs, and check its pod's network.
               2. Check that the master's agent is healthy. It normally repairs a disagreement within 10 s, or logs `sentinels-disagree` with the reason.
-              3. If two servers are masters, choose one and run `REPLICAOF` on the other. **The other server's recent writes are lost.**
-              4. If the Sentinel still differs, send it these commands, with the address and quorum that the other Sentinels report. It restarts with a full configuration.
+              3. If two servers are masters, choose which to keep, and run `REPLICAOF` on the other. **The demoted server's recent writes are lost.**
+              4. If the Sentinel still differs, send it these commands, with the address and quorum that the other Sentinels report. The Sentinel then
+                 restarts, and its agent configures it.
 
               ```text
               SENTINEL REMOVE mymaster
@@ -1959,18 +1963,18 @@ spec:
               SHUTDOWN
               ```
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has Sentinels that disagree about the master
-          expr: max by (namespace, topology) (redis_sentinel_agent_sentinels_agreeing{topology="observed"}) < max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"})
+          expr: max by (namespace, topology) (redis_sentinel_agent_sentinels_agreeing{topology="observed"}) < max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"})
           for: 5m
           labels:
             severity: warning
         - alert: RedisSentinelWaiting
           annotations:
-            description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: {{ range query (printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, who=%q}" $labels.namespace $labels.pod $labels.who) }}{{ .Labels.reason }}{{ end }}'
+            description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: {{ range query (printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}" $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}'
             runbook: |-
               A server, Sentinel or agent has been waiting for five minutes. The alert gives the reason. See A pod is not ready and
               Manual promotion.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has kept its {{ $labels.who }} waiting for {{ $value | humanizeDuration }}
-          expr: max by (namespace, topology, pod, who) (redis_sentinel_agent_waiting_seconds{topology="observed"}) > 300
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a process ({{ $labels.process }}) that has been waiting for {{ $value | humanizeDuration }}
+          expr: max by (namespace, topology, pod, process) (redis_sentinel_agent_waiting_seconds{topology="observed"}) > 300
           labels:
             severity: warning
         - alert: RedisSentinelAgentStalls
@@ -2015,7 +2019,7 @@ spec:
           annotations:
             description: A server cannot write or rewrite its append-only file (AOF). If writing fails, a master rejects writes with MISCONF. If rewriting fails, the file keeps growing.
             runbook: |-
-              A server cannot write or rewrite its append-only file. A master that cannot write it rejects writes with `MISCONF`. Check the log of the
+              A server cannot write or rewrite its append-only file. A master that cannot write this file rejects writes with `MISCONF`. Check the log of the
               `redis` container for a full volume, a disk error or a failed fork.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} cannot write or rewrite its append-only file
           expr: min by (namespace, topology, pod) (redis_aof_last_write_status{topology="observed", endpoint="redis"}) == 0 or min by (namespace, topology, pod) (redis_aof_last_bgrewrite_status{topology="observed", endpoint="redis"}) == 0
@@ -2309,7 +2313,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max(redis_sentinel_agent_replicas_in_step{namespace=\"$namespace\", topology=\"observed\"})"
+         "expr": "max(redis_sentinel_agent_replicas_in_sync{namespace=\"$namespace\", topology=\"observed\"})"
         }
        ]
       },
@@ -2368,7 +2372,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max(redis_sentinel_agent_sentinels_answering{namespace=\"$namespace\", topology=\"observed\"})"
+         "expr": "max(redis_sentinel_agent_sentinels_reachable{namespace=\"$namespace\", topology=\"observed\"})"
         }
        ]
       },
@@ -2546,7 +2550,7 @@ data:
           "renameByName": {
            "alertname": "alert",
            "pod": "pod",
-           "who": "process",
+           "process": "process",
            "severity": "severity",
            "Value": "firing"
           }
@@ -2616,7 +2620,7 @@ data:
           },
           "renameByName": {
            "pod": "pod",
-           "who": "process",
+           "process": "process",
            "reason": "reason",
            "Value": "duration"
           }
@@ -2933,7 +2937,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max by (pod) (redis_sentinel_agent_last_hand_over_seconds{namespace=\"$namespace\", topology=\"observed\"})",
+         "expr": "max by (pod) (redis_sentinel_agent_last_switchover_seconds{namespace=\"$namespace\", topology=\"observed\"})",
          "legendFormat": "switchover, by {{pod}}"
         }
        ]
@@ -3050,7 +3054,7 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max by (pod) (increase(redis_sentinel_agent_server_silences_total{namespace=\"$namespace\", topology=\"observed\"}[1h]))",
+         "expr": "max by (pod) (increase(redis_sentinel_agent_server_unresponsive_total{namespace=\"$namespace\", topology=\"observed\"}[1h]))",
          "legendFormat": "{{pod}}"
         }
        ]
@@ -3809,7 +3813,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-6a60c1cf
+  name: observed-verify-c2f718a9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3901,9 +3905,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-f6dc12ce
+                  name: observed-verify-6363cf62
               - configMap:
-                  name: observed-verify-e8ec41a0
+                  name: observed-verify-f1a02729
         - name: password
           secret:
             defaultMode: 288
