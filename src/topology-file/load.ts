@@ -27,7 +27,7 @@ export interface LoadedTopology {
 
 /**
  * Reads and validates topology files. A file that is listed twice is read once.
- * @throws TopologyFileError with the problems of all files
+ * @throws TopologyFileError if any file is invalid. The error lists the problems of all files.
  */
 export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   const problems: (Problem & { topology?: string })[] = [];
@@ -85,7 +85,7 @@ function labelOf(file: string): string {
 /**
  * Parses and validates the text of a topology file.
  * @param named whether the file's name is the default for the topology's name. It is false for standard input.
- * @throws TopologyFileError with all problems, sorted by position
+ * @throws TopologyFileError if the file is invalid. The error lists all problems, sorted by position.
  */
 export function parseTopology(file: string, text: string, { named = true } = {}): LoadedTopology {
   const document = new LayeredTopology(file, text);

@@ -15,7 +15,7 @@ export const STDIN = '-';
 
 /**
  * Reads a file or standard input as UTF-8 text.
- * @throws Error with a message that does not include the path
+ * @throws Error if the input cannot be read as text or is too large. The message does not include the path.
  */
 export function readTopologyText(path: string, max = MAX_BYTES): string {
   if (path === STDIN) return decoded(readStandardInput(max));

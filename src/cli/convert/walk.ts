@@ -7,7 +7,7 @@ import type { SourceFormat } from './source-format.js';
 const UNKNOWN =
   'unknown key; check what it does in the chart, and look for an equivalent with `cdk8s-redis-sentinel explain`';
 
-const CHART_DEFAULT = "this is the chart's default value, so the topology's default is used instead";
+const CHART_DEFAULT = "unchanged from the chart's default, so not converted; the topology's default applies";
 
 /**
  * Applies the source format's conversion rules to all values. Each non-empty key is recorded in the draft as converted

@@ -65,8 +65,8 @@ export async function checkPrograms({ name, kubectl: kubectlProps }: Target): Pr
 }
 
 /**
- * Returns a string `FILE SHA-256` for each file of this release. A large program has entries for the whole file, as
- * found in an image, and for the loader and parts into which ConfigMaps split it.
+ * Returns `<file name> <SHA-256>` for each file of this release. A large program is one file in an image, but is split
+ * into a loader and several parts in ConfigMaps. The result covers both forms.
  */
 function releaseChecksums(): Set<string> {
   const parts = Object.entries(RELEASE_FILES).flatMap(([file, text]) => configMapData({ file, text }));

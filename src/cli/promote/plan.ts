@@ -22,17 +22,17 @@ const SAME_SITE =
  * Returns the next step to promote the site `target` and demote the site `source`. The step depends only on the current
  * state of both sites, so repeating `promote` resumes an interrupted run.
  *
- * | source    | target                                   | step                                                      |
- * |-----------|------------------------------------------|-----------------------------------------------------------|
- * |           | the same site                            | refuse                                                    |
- * |           | not connected to the source              | wait                                                      |
- * | active    | active                                   | refuse                                                    |
- * | blocked   | active                                   | refuse                                                    |
- * | read-only | active                                   | finish, once it has a master                              |
- * | active    | in sync, and all servers are ready       | switch                                                    |
- * | read-only | has all writes                           | switch                                                    |
- * | demoted   | lacks writes                             | reactivate the source, because only an active site replicates |
- * | any other |                                          | wait                                                      |
+ * | Source site | Target site | Step |
+ * |---|---|---|
+ * | Any | Is the same site as the source | Refuse |
+ * | Any | Is not connected to the source | Wait |
+ * | Is active | Is active | Refuse |
+ * | Is blocked from replicating | Is active | Refuse |
+ * | Is read-only | Is active | Finish when the target has a master |
+ * | Is active | Is in sync, and all servers are ready | Switch the sites |
+ * | Is read-only | Has all of the source's writes | Switch the sites |
+ * | Is demoted | Lacks some writes | Reactivate the source, because only an active site can be replicated |
+ * | Any other state | Any | Wait |
  */
 export function planSwitch(target: BridgeStatus, source: BridgeStatus): SiteSwitchStep {
   const [to, from] = [target.site, source.site];

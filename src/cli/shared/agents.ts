@@ -55,7 +55,7 @@ export function ordinalOf(pod: string): number {
 /**
  * Runs a subcommand of the agent sidecar with `kubectl exec`, and parses the JSON that the subcommand prints.
  * @param timeout in milliseconds
- * @throws Error with the subcommand's error message, or with kubectl's
+ * @throws Error if the subcommand or kubectl fails. The error repeats that program's message.
  */
 export async function runInAgent<T>(
   kubectl: Kubectl,

@@ -66,7 +66,7 @@ export class BackupJobs {
   /**
    * Creates a Job and waits for it to finish.
    * @returns the last event in the Job's log
-   * @throws Error with the cause, if the Job fails or its last event is not `expected`
+   * @throws Error if the Job fails or its last event is not `expected`. The message includes the cause.
    */
   async run<Name extends BackupEvent['event']>(expected: Name, request: JobRequest) {
     const job = jobFrom(await this.cronJob(request.cronJob), request);

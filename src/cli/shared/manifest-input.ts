@@ -72,7 +72,7 @@ function qualified({ metadata: { name, namespace } }: KubeObject): string {
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
-/** Returns the objects of all manifests in a folder and its subfolders. @throws UsageError for a Helm chart */
+/** Returns the objects of all manifests in a folder and its subfolders. @throws UsageError if it finds a Helm chart */
 export function objectsBelow(folder: string): KubeObject[] {
   const entries = namesIn(folder);
   if (entries.includes('Chart.yaml')) {

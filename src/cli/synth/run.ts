@@ -6,7 +6,7 @@ import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
 /**
  * Validates topologies and builds their manifests, without writing anything. Both `synth` and `validate` use this.
  * @param operands Files, folders or names of topologies. If empty, all topologies in charts/.
- * @throws TopologyFileError with all problems in all files
+ * @throws TopologyFileError if any file is invalid. The error lists all problems in all files.
  */
 export function manifests(operands: readonly string[]): ManifestFile[] {
   const topologies = loadTopologies(operands.length === 0 ? findSources() : filesOf(operands));

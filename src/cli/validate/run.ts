@@ -24,7 +24,7 @@ const CONTENT_HASH = /-[0-9a-f]{8}$/;
 
 /**
  * Validates topology files, manifests or running topologies.
- * @throws TopologyFileError with the problems
+ * @throws TopologyFileError if a file is invalid. The error lists the problems.
  */
 export async function validated(operands: readonly string[], cluster?: KubectlProps): Promise<Validated[]> {
   if (cluster) {

@@ -36,7 +36,7 @@ export interface ResolvedBackup extends BackupLocation {
   readonly schedule: string;
   /** The number of backups to keep. Undefined if backups are never deleted. */
   readonly retention?: RetentionPolicy;
-  /** The deadline of a backup Job. */
+  /** The deadline of a backup Job, in seconds. */
   readonly timeoutSeconds: number;
   /** The schedule of restore tests. Undefined if they only run on demand. */
   readonly restoreTest?: string;

@@ -112,24 +112,26 @@ export const MIN_MEMORY = 128 * MIB;
 export interface MemoryBudget {
   readonly memory: number;
   readonly maxmemory: number;
-  /** The part of `maxmemory` that is left for data if the backlog and the clients use all of their budgets. */
+  /** The bytes of `maxmemory` that are left for data if the backlog and the clients use all of their budgets. */
   readonly data: number;
   /**
-   * The replication backlog (`repl-backlog-size`), for partial resyncs. By default, it is 1/32 of `memory`, but at most
-   * 64 MiB and at least 1% of `memory`.
+   * The size in bytes of the replication backlog (`repl-backlog-size`), for partial resyncs. By default, it is 1/32 of
+   * `memory`, but at most 64 MiB and at least 1% of `memory`.
    */
   readonly backlog: number;
   /**
-   * The buffers of all clients except replicas (`maxmemory-clients`). Above this limit, Redis disconnects the clients
-   * with the largest buffers. If the buffers are equal, it starts with the oldest connections, which are the
-   * Sentinels'. The limit is therefore sized for many clients that reconnect at once.
+   * The limit in bytes for the buffers of all clients except replicas (`maxmemory-clients`).
+   *
+   * Above this limit, Redis disconnects the clients with the largest buffers. If the buffers are equal, it starts with
+   * the oldest connections, which are the Sentinels'. The limit is therefore sized for many clients that reconnect
+   * at once.
    */
   readonly clients: number;
-  /** The part of the replicas' output buffers that exceeds the backlog. */
+  /** The bytes by which the replicas' output buffers may exceed the backlog. */
   readonly replicas: number;
-  /** The reserve for copy-on-write during a fork. */
+  /** The bytes reserved for copy-on-write during a fork. */
   readonly fork: number;
-  /** The process itself, and allocator fragmentation. */
+  /** The bytes reserved for the process itself and for allocator fragmentation. */
   readonly process: number;
 }
 

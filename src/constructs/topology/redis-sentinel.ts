@@ -226,8 +226,8 @@ export class RedisSentinel extends Construct {
 
   /**
    * Lets cdk8s-plus create a NetworkPolicy for the topology's pods. Do not call it directly.
-   * @throws `Error` with `Network.none()`, because the policy from cdk8s-plus would then be the pods' only policy, and
-   * would block replication.
+   * @throws `Error` if the topology uses `Network.none()`. The NetworkPolicy from cdk8s-plus would then be the pods'
+   * only policy, and would block replication.
    */
   toPodSelector(): PeerSelector {
     if (this.settings.network.mode === 'none') {

@@ -27,7 +27,7 @@ const REQUEST_TIMEOUT_MS = 1000;
  *
  * If the topology is importing data, the subcommand instead ends the import and makes the topology writable.
  * @param acceptsIncomplete whether to end an import even if it has failed or has not finished
- * @throws Error with the reason if nothing was done
+ * @throws Error if nothing was done. The message gives the reason.
  */
 export async function promote(settings: AgentSettings, acceptsIncomplete = false): Promise<AgentEvent> {
   const { runDir, passwordsDir, podName, redisPort } = settings;

@@ -26,12 +26,12 @@ export interface PendingChange {
 /**
  * Decides whether the members' Services have new ClusterIPs, as they do after they were deleted and applied again.
  *
- * | DNS returns                                | then                                                   |
- * |--------------------------------------------|--------------------------------------------------------|
- * | the current addresses, or nothing          | nothing                                                |
- * | new addresses, for the first time          | waits, because more Services may be about to change    |
- * | the same new addresses again               | adopts them                                            |
- * | an address that this pod has replaced      | waits 45 s, because the reply may come from a DNS cache |
+ * | DNS result | Action |
+ * |---|---|
+ * | The current addresses, or no addresses | None |
+ * | New addresses, for the first time | Wait, because more Services may be about to change |
+ * | The same new addresses again | Adopt the new addresses |
+ * | An address that this pod has already replaced | Wait 45 s, because the reply may come from a DNS cache |
  *
  * @param resolved the result of one lookup of each name; names that did not resolve are absent
  * @param former the addresses that this pod has replaced
@@ -84,12 +84,12 @@ export interface AddressRepairMemory {
  * A Sentinel learns replicas from the master and never forgets one. The agent therefore does not restart the Sentinel
  * until the master lists only current addresses.
  *
- * | observed                                           | unless                                         | then                 |
- * |----------------------------------------------------|------------------------------------------------|----------------------|
- * | the replica uses its master's former address       | the master does not reply or is changing, or a full sync is running | `REPLICAOF` with the new address |
- * | the master lists this replica by its former address | the same                                      | reconnects, to announce the new address |
- * | the Sentinel is outdated                           | the master lists a former address, does not reply or is changing, for up to 10 s | restarts the Sentinel |
- * | the Sentinel lists a replica by its former address | the same, without a deadline                   | restarts the Sentinel |
+ * | Condition | Postponed while | Action |
+ * |---|---|---|
+ * | The replica uses its master's old IP | The master is silent or changing, or a full sync runs | Send `REPLICAOF` |
+ * | The master lists this replica's old IP | The master is silent or changing, or a full sync runs | Reconnect |
+ * | The Sentinel is outdated | The master lists an old IP, is silent or changes (up to 10 s) | Restart Sentinel |
+ * | The Sentinel lists a replica's old IP | The master lists an old IP, is silent or changes | Restart Sentinel |
  */
 export function decideAddressRepair(
   use: FormerAddressUse,

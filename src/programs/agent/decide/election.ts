@@ -203,7 +203,7 @@ function countVotes(observed: ObservedState, election: Election): ElectionStep {
 }
 
 interface VoteTally {
-  /** The votes for this agent. */
+  /** The number of votes for this agent. */
   readonly votes: number;
   /** The number of Sentinels that replied to the vote request. */
   readonly answered: number;

@@ -43,13 +43,13 @@ export interface ForeignMasterMemory {
  * An unknown address can also belong to a server that a scale-up has added and a failover has promoted. Replacing that
  * server would lose writes, so the agent acts only if there is no sign of a failover.
  *
- * | the newest epoch names         | the other servers                                  | result               |
- * |--------------------------------|----------------------------------------------------|----------------------|
- * | a member, or a former replica  |                                                    | nothing              |
- * | a non-member; never this server |                                                   | nothing              |
- * | a non-member                   | one is master, or replicates from another server   | waits                |
- * | a non-member                   | too few replicate from this server for a majority  | waits                |
- * | a non-member                   | a majority, with this server, replicates from it   | election, then announcement |
+ * | Master in the newest epoch | Other servers | Action |
+ * |---|---|---|
+ * | A member, or a former replica | Any | None |
+ * | A non-member, and this server was never reported as master | Any | None |
+ * | A non-member | One is master, or replicates from another server | Wait |
+ * | A non-member | This server and its replicas are not a majority | Wait |
+ * | A non-member | This server and its replicas are a majority | Run an election and announce this server |
  */
 export function decideForeignMaster(
   observed: ObservedState,

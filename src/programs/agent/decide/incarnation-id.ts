@@ -22,11 +22,11 @@ export interface IncarnationIdMemory {
  * Keeps the data set's ID on this pod's volume up to date. The ID is random, and all servers with
  * the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
  *
- * | server                  | condition                                   | result                      |
- * |-------------------------|---------------------------------------------|-----------------------------|
- * | a replica               | its link has come up, or 60 s have passed   | adopts the ID of its master |
- * | a master without an ID  | another server has one                      | adopts it                   |
- * | a master without an ID  | all others have none, or 5 s have passed    | creates one                 |
+ * | Local server | Condition | Action |
+ * |---|---|---|
+ * | Replica | Its replication link has come up, or 60 s have passed | Adopt the master's ID |
+ * | Master without an ID | Another server has an ID | Adopt that ID |
+ * | Master without an ID | All other servers report that they have no ID, or 5 s have passed | Create an ID |
  */
 export function decideIncarnationId(observed: ObservedState, memory: IncarnationIdMemory): Step<IncarnationIdMemory> {
   const { incarnation, now } = observed;

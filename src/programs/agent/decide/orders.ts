@@ -115,35 +115,35 @@ export type VolumeFact =
  * needs is not polled.
  */
 export interface PollNeeds {
-  /** The local server's INFO. */
+  /** The maximum age, in milliseconds, of the local server's INFO. */
   own?: number;
-  /** The other servers' INFO. */
+  /** The maximum age, in milliseconds, of the other servers' INFO. */
   servers?: number;
-  /** The position of each server's data (how up to date it is), as published for the election after a full outage. */
+  /** The maximum age, in milliseconds, of each server's published position (how up to date its data is). */
   positions?: number;
-  /** SENTINEL MASTER from the nearest Sentinel. */
+  /** The maximum age, in milliseconds, of the SENTINEL MASTER reply from the nearest Sentinel. */
   nearest?: number;
-  /** SENTINEL MASTER from every Sentinel. */
+  /** The maximum age, in milliseconds, of the SENTINEL MASTER reply from every Sentinel. */
   sentinels?: number;
-  /** SENTINEL REPLICAS from the nearest Sentinel. */
+  /** The maximum age, in milliseconds, of the SENTINEL REPLICAS reply from the nearest Sentinel. */
   replicas?: number;
-  /** SENTINEL REPLICAS from every Sentinel. */
+  /** The maximum age, in milliseconds, of the SENTINEL REPLICAS reply from every Sentinel. */
   allReplicas?: number;
-  /** The number of replicas that confirm a PUBLISH on the local master, according to WAIT. */
+  /** The maximum age, in milliseconds, of the WAIT result that counts the replicas that confirm a PUBLISH. */
   confirmed?: number;
   /**
-   * The master's renewals of its write lease, as a replica receives them. The decisions run again when the last renewal
-   * reaches this age.
+   * On a replica, the maximum age, in milliseconds, of the master's last write lease renewal. When the renewal gets
+   * this old, the agent re-evaluates what to do.
    */
   lease?: number;
-  /** The local Sentinel's CPU usage. */
+  /** The maximum age, in milliseconds, of the local Sentinel's CPU usage. */
   cpu?: number;
   /**
-   * The maximum age of the other members' data set IDs and import phases. These are long-polled, so changes arrive at
-   * once.
+   * The maximum age, in milliseconds, of the other members' data set IDs and import phases. These are long-polled, so
+   * changes arrive at once.
    */
   agents?: number;
-  /** The interval between attempts to connect to a Sentinel that is not listening. */
+  /** The interval, in milliseconds, between attempts to connect to a Sentinel that is not listening. */
   reconnect?: number;
 }
 

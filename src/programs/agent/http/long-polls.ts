@@ -45,12 +45,12 @@ export function parseProxyState(header: string | readonly string[] | undefined):
  * held while HAProxy's view of the server is correct, so that HAProxy learns of a change immediately instead of at its
  * next check.
  *
- * | HAProxy's view | ready | definitely not ready | readiness unknown |
+ * | HAProxy's view | Server is ready | Server is definitely not ready | Readiness is unknown |
  * |---|---|---|---|
- * | up | hold | 404 (no new connections) | 503 |
- * | failing | 200 | 404 | 503 |
- * | stopping | 200 | 503 | 503 |
- * | down | 200 | hold | hold |
+ * | Up | Hold the request | Return 404 (no new connections) | Return 503 |
+ * | Failing | Return 200 | Return 404 | Return 503 |
+ * | Stopping | Return 200 | Return 503 | Return 503 |
+ * | Down | Return 200 | Hold the request | Hold the request |
  *
  * HAProxy marks a server as down and closes its sessions only after several 503s in a row. A restarted agent that has
  * no state yet therefore does not disturb clients.

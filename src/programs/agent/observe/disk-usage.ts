@@ -3,7 +3,7 @@ import { statfs } from 'node:fs/promises';
 /** The disk usage of a volume, in bytes. */
 export interface DiskUsage {
   readonly size: number;
-  /** The space that an unprivileged process can still use. */
+  /** The number of bytes that an unprivileged process can still use. */
   readonly available: number;
 }
 

@@ -21,20 +21,20 @@ const BOTH_ACTIVE =
  * until the other site is read-only and has the higher term, and then copies that term. With equal terms, a `promote`
  * on the other site has to wait until this site is demoted.
  *
- * | request         | condition                                                      | result                         |
- * |-----------------|----------------------------------------------------------------|--------------------------------|
- * | `demote`        | active, and the standby is not ready                           | refused                        |
- * | `demote`        | active                                                         | `demoted`, in a new term       |
- * | `demote`        | read-only, in a term that is not higher than the other site's  | a new term                     |
- * | `promote`       | the other site is not read-only in a higher term               | waits                          |
- * | `promote`       | this site lacks writes                                         | waits                          |
- * | `promote`       |                                                                | `active`, in the other's term  |
- * | `force-promote` | this site is empty, and the other site is not                  | refused                        |
- * | `force-promote` |                                                                | `active`, in a new term        |
- * | `follow`        | the other site is not active, or is about to be fenced         | refused                        |
- * | `follow`        | active                                                         | `fenced`                       |
- * | `follow`        | read-only, and a server is missing for the dump                | waits                          |
- * | `follow`        | read-only                                                      | keeps a dump, then `standby`   |
+ * | Request | Condition | Action |
+ * |---|---|---|
+ * | `demote` | This site is active, and the standby is not ready | Refuse |
+ * | `demote` | This site is active, and the standby is ready | Become `demoted` in a new term |
+ * | `demote` | Both sites are read-only, and this site's term is not the higher one | Start a new term |
+ * | `promote` | The other site is not yet read-only in a higher term | Wait |
+ * | `promote` | This site lacks some of the other site's writes | Wait |
+ * | `promote` | Otherwise | Become `active` in the other site's term |
+ * | `force-promote` | This site is empty, and the other site is not | Refuse |
+ * | `force-promote` | Otherwise | Become `active` in a new term |
+ * | `follow` | The other site is not active, or is about to be fenced | Refuse |
+ * | `follow` | This site is active | Become `fenced` |
+ * | `follow` | This site is read-only, and a server that is needed for the dump is missing | Wait |
+ * | `follow` | This site is read-only, in any other case | Save a dump, then become `standby` |
  *
  * @param now in ms since 1970
  */

@@ -34,16 +34,16 @@ const HOW_TO_DECIDE =
  * Decides the bridge's next automatic action from the status of both sites. The bridge never promotes a site by itself.
  * If the other site has lost data, the bridge waits for a user to decide.
  *
- * | this site | the other site                                            | result                          |
- * |-----------|-----------------------------------------------------------|---------------------------------|
- * | active, without a record |                                            | records term 1                  |
- * | active    | active, and outranks this site                            | `fenced`                        |
- * | active    | active otherwise                                          | reports split brain             |
- * | active, all servers down | read-only                                  | lets the servers start          |
- * | read-only | unreachable, read-only, or without a master               | waits                           |
- * | read-only | active, and may lack data that this site has              | waits for a person              |
- * | read-only | active, and is not recorded as the source yet             | `standby`, with the other's term |
- * | standby   | active                                                    | replicates                      |
+ * | This site | Other site | Action |
+ * |---|---|---|
+ * | Is active, and has no site record | Any | Record term 1 |
+ * | Is active | Is active, and takes precedence | Become `fenced` |
+ * | Is active | Is active, and does not take precedence | Report split brain |
+ * | Is active, and all its servers are down | Is read-only | Allow the servers to start |
+ * | Is read-only | Is unreachable, is read-only, or has no master | Wait |
+ * | Is read-only | Is active, and may lack data that this site has | Wait for an operator |
+ * | Is read-only | Is active, and is not recorded as the source yet | Become `standby` in the other site's term |
+ * | Is the standby | Is active | Replicate from the other site |
  *
  * @param peer undefined if the other site cannot be reached
  */

@@ -55,7 +55,7 @@ interface Session {
   readonly client: Socket;
   readonly sentinel: Socket;
   readonly rewriter: ReplyRewriter;
-  /** The last measured size of this session's buffers. */
+  /** The last measured size of this session's buffers, in bytes. */
   bufferedBytes: number;
 }
 

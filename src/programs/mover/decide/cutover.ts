@@ -2,18 +2,18 @@
  * The steps of a cutover. The old writer is the side that accepts writes before the cutover, and the new writer is the
  * side that accepts them afterwards.
  *
- * | step      | action                                                                    | if it fails |
- * |-----------|---------------------------------------------------------------------------|-------------|
- * | `prepare` | connects, saves permissions, and records a pending cutover at the agents  | `undo`      |
- * | `pause`   | pauses writes on the old writer; the pause expires by itself              | `undo`      |
- * | `drain`   | waits for the last writes, and verifies the copy                          | `undo`      |
- * | `fence`   | removes the write permissions on the old writer                           | `undo`      |
- * | `confirm` | verifies again, as the pause may have expired, and stops copying          | `undo`      |
- * | `mark`    | stores on the old writer the position from which it will follow           | `undo`      |
- * | `commit`  | promotes the topology, or records the new writer at the agents            | `resolve`   |
- * | `resolve` | finds out whether the commit took effect, and prevents it if it has not   | undecided   |
- * | `open`    | restores the write permissions on the new writer                          | undecided   |
- * | `undo`    | restores the write permissions on the old writer                          | undecided   |
+ * | step | action | if it fails |
+ * |---|---|---|
+ * | `prepare` | connects, saves permissions, and records a pending cutover at the agents | runs `undo` |
+ * | `pause` | pauses writes on the old writer; the pause expires by itself | runs `undo` |
+ * | `drain` | waits for the last writes, and verifies the copy | runs `undo` |
+ * | `fence` | removes the write permissions on the old writer | runs `undo` |
+ * | `confirm` | verifies again, as the pause may have expired, and stops copying | runs `undo` |
+ * | `mark` | stores on the old writer the position from which it will follow | runs `undo` |
+ * | `commit` | promotes the topology, or records the new writer at the agents | runs `resolve` |
+ * | `resolve` | finds out whether the commit took effect, and if not, prevents it | stops, with the cutover undecided |
+ * | `open` | restores the write permissions on the new writer | stops, with the cutover undecided |
+ * | `undo` | restores the write permissions on the old writer | stops, with the cutover undecided |
  *
  * If a cutover ends undecided, the mover repeats it from `resolve`. If the mover is killed during a cutover, it also
  * continues from `resolve` after its restart.

@@ -32,15 +32,15 @@ export interface ChainMemory {
  * bridge). Server 0 (the head) replicates from the feeder, and the other servers replicate from server 0. While no
  * feeder is attached, server 0 is configured to replicate from a closed port, which keeps it read-only.
  *
- * | server                                   | condition                                  | result                    |
- * |------------------------------------------|--------------------------------------------|---------------------------|
- * | waits to start                           | its files are from a newer engine          | waits                     |
- * | waits to start                           |                                            | starts as a replica       |
- * | is a master                              | its site is demoted or fenced              | follows a closed port, and drops its clients |
- * | follows the wrong server                 | its site's last writes are still spreading | waits                     |
- * | is a master, or follows the wrong server | a peer does not reply: it may be promoted  | waits                     |
- * | is a master, or follows the wrong server | all peers are still `new` or `receiving`   | rejoins the chain         |
- * | is the head                              | no link to the feeder for 30 s             | detaches from the feeder  |
+ * | Local server | Condition | Action |
+ * |---|---|---|
+ * | Waits to start | Its data files are from a newer engine | Wait |
+ * | Waits to start | Otherwise | Start the server as a replica |
+ * | Is master | Its site is demoted or fenced | Make it a replica of a closed port, and disconnect its clients |
+ * | Replicates from the wrong server | The site's last writes are still being replicated | Wait |
+ * | Is master, or replicates from the wrong server | A peer does not reply, and may have been promoted | Wait |
+ * | Is master, or replicates from the wrong server | All peers are `new` or `receiving` | Rejoin the chain |
+ * | Is the head (server 0) | The link to the feeder has been down for 30 s | Stop replicating from the feeder |
  */
 export function decideChain(observed: ReceivingState, memory: ChainMemory): Step<ChainMemory> {
   const { now, plan, server } = observed;

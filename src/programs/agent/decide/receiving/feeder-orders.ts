@@ -30,20 +30,20 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
  * the bridge. In the table, the head is server 0, the load is the imported data, and the nonce is a single-use token
  * that prevents replays. For the orders that only a bridge sends, see `executeSiteOrder`.
  *
- * | order     | condition                                                        | result                            |
- * |-----------|------------------------------------------------------------------|-----------------------------------|
- * | `promote` | repeats the order that promoted this data set                    | succeeds again                    |
- * | any       | the ID or the nonce is not current                               | refused                           |
- * | `migration` | the phase is `receiving` or `active`                           | stores the mover's record         |
- * | any other | the phase is not `receiving`, or a peer is `active`              | refused                           |
- * | any other | this is not the head                                             | refused                           |
- * | any other | the topology is a site, except `attach` to the data set that it follows | refused                   |
- * | `attach`  | would replace a complete copy of another source, without `discard` | refused                         |
- * | `attach`  |                                                                  | records `loading`, then follows the feeder |
- * | `record`  | `complete`, but the head has no link to a feeder                 | refused                           |
- * | `record`  |                                                                  | records the load                  |
- * | `promote` | the load is not complete, or a server is not in sync within 2 s  | refused                           |
- * | `promote` |                                                                  | detaches, checks again, then records `promoting` |
+ * | Order | Condition | Action |
+ * |---|---|---|
+ * | `promote` | The same order has already promoted this data set | Report success again |
+ * | Any | The order's data set ID or nonce is not current | Refuse |
+ * | `migration` | The phase is `receiving` or `active` | Store the mover's record |
+ * | Any other | The phase is not `receiving`, or a peer is `active` | Refuse |
+ * | Any other | This pod is not the head (server 0) | Refuse |
+ * | Any other | The topology is a disaster recovery site | Refuse, except an `attach` to the data set that it follows |
+ * | `attach` | A complete copy of another source would be replaced, and `discard` is not set | Refuse |
+ * | `attach` | Otherwise | Record the load as `loading`, then replicate from the feeder |
+ * | `record` | The order reports `complete`, but the head has no link to a feeder | Refuse |
+ * | `record` | Otherwise | Record the state of the load |
+ * | `promote` | The load is not complete, or a server is not in sync within 2 s | Refuse |
+ * | `promote` | Otherwise | Stop replicating from the feeder, check again, then enter `promoting` |
  */
 export function decideFeederOrder(
   observed: ReceivingState,

@@ -17,18 +17,18 @@ import {
  * uses the contents of its volume and the phases of the other members. In the table, the head is server 0, the ID
  * identifies the data set, and the load is the state of the import.
  *
- * | own phase      | volume and peers                                         | result                             |
- * |----------------|----------------------------------------------------------|------------------------------------|
- * | none or `new`  | the volume has data or a Sentinel epoch, or the server runs | `active`                        |
- * | none           | the volume is empty                                      | `new`                              |
- * | `new`          | any peer is `promoting` or `active`                      | `active`                           |
- * | `new`          | nothing asks for the receiving phase                     | starts like any other topology     |
- * | `new`          | a peer does not reply                                    | waits                              |
- * | `new`, head    | it has no ID                                             | proposes a new ID                  |
- * | `new`, head    | all peers are `receiving` with that ID                   | `receiving`, with their load       |
- * | `new` or `receiving`, not the head | the head has another ID, and all peers are `new` or `receiving` | `receiving`, with that ID |
- * | `receiving`    | a peer with the same ID, or every peer, is `promoting` or `active` | `active`; the head becomes `promoting` |
- * | `receiving`, not the head | the head has another load record              | copies it                          |
+ * | This pod's phase | Condition | Action |
+ * |---|---|---|
+ * | None or `new` | The volume has data or a Sentinel epoch, or the server is running | Enter `active` |
+ * | None | The volume is empty | Enter `new` |
+ * | `new` | Any peer is `promoting` or `active` | Enter `active` |
+ * | `new` | The receiving phase is not requested | Start like any other topology |
+ * | `new` | A peer does not reply | Wait |
+ * | `new`, on server 0 | This pod has no data set ID | Propose a new ID |
+ * | `new`, on server 0 | All peers are `receiving` with the proposed ID | Enter `receiving` with their load record |
+ * | `new` or `receiving` | Server 0 has another ID, and all peers are in these phases | Enter `receiving` with its ID |
+ * | `receiving` | A same-ID peer, or every peer, is `promoting` or `active` | Enter `active` (server 0: `promoting`) |
+ * | `receiving`, not on server 0 | Server 0 has a different load record | Copy that record |
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {
   const { record, isSaving } = observed.incarnation;

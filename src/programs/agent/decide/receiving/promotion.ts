@@ -40,15 +40,15 @@ export interface PromotionMemory {
  * members become `active` and start their Sentinels as soon as they see that record. If server 0 exits during the
  * promotion, this function does not restart it, because it may have lost data.
  *
- * | members that recorded it | the head's server              | the Sentinels                          | result            |
- * |--------------------------|--------------------------------|----------------------------------------|-------------------|
- * |                          | is master                      |                                        | `active`          |
- * | no majority              |                                |                                        | waits             |
- * | a majority               | does not run                   |                                        | `active`          |
- * | a majority               | is a replica                   | one considers it down, or names another | kills the server |
- * | a majority               | does not hold the loaded data  |                                        | kills the server, so that a replica is elected |
- * | a majority               | is a replica                   | no majority names it yet               | waits             |
- * | a majority               | is a replica                   | a majority names it                    | `REPLICAOF NO ONE` |
+ * | Promotion recorded by | Server 0 | Sentinels | Action |
+ * |---|---|---|---|
+ * | Any members | Is master | Any | Enter `active` |
+ * | No majority | Any | Any | Wait |
+ * | A majority | Is not running | Any | Enter `active` |
+ * | A majority | Is a replica | One considers server 0 down, or reports another master | Kill the server |
+ * | A majority | Does not hold the loaded data | Any | Kill the server, so that a replica is elected |
+ * | A majority | Is a replica | No majority reports server 0 as master yet | Wait |
+ * | A majority | Is a replica | A majority reports server 0 as master | Send `REPLICAOF NO ONE` |
  *
  * @param hasSynced whether the running server has been in sync with the process that imported the data
  */

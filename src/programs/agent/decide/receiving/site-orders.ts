@@ -15,17 +15,17 @@ export function isSiteOrder(order: ReceiveOrder): order is SiteOrder {
  * Executes or refuses an order from the bridge, which is the pod that connects two disaster recovery sites. In the
  * table, the head is server 0.
  *
- * | order         | condition                                                   | result                                  |
- * |---------------|-------------------------------------------------------------|-----------------------------------------|
- * | any           | the topology file has no `standbyOf`                        | refused                                 |
- * | `site`        | its version does not follow the stored one                  | refused                                 |
- * | `site`        | `active` phase; the first record                            | stores it                               |
- * | `site`        | `active` phase; the role `demoted` or `fenced`              | `receiving`                             |
- * | `site`        | `receiving`, on the head; the role `active`                 | detaches, then records `promoting`      |
- * | `site`        | `receiving`, on the head; any other role                    | stores it                               |
- * | `site`        | anything else                                               | refused                                 |
- * | `allow-start` |                                                             | lets the waiting server start           |
- * | `keep-dump`   |                                                             | gives `dump.rdb` a second name          |
+ * | Order | Condition | Action |
+ * |---|---|---|
+ * | Any | The topology file has no `standbyOf` | Refuse |
+ * | `site` | The new record's version does not follow the stored version | Refuse |
+ * | `site` | The phase is `active`, and this is the first site record | Store the record |
+ * | `site` | The phase is `active`, and the new role is `demoted` or `fenced` | Enter `receiving` |
+ * | `site` | Server 0 is `receiving`, and the new role is `active` | Stop replicating, then enter `promoting` |
+ * | `site` | Server 0 is `receiving`, and the new role is not `active` | Store the record |
+ * | `site` | Otherwise | Refuse |
+ * | `allow-start` | Always | Allow the waiting server to start |
+ * | `keep-dump` | Always | Preserve `dump.rdb` under a second file name |
  */
 export function executeSiteOrder(context: OrderContext, order: SiteOrder): OrderStep {
   if (!context.observed.incarnation.isSite) return reply(order, "This pod's topology has no 'standbyOf'.");
@@ -72,7 +72,7 @@ function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep
   if (!memory.command) return send(context, (number) => ({ do: 'keep-dump', file: order.file, number }));
   const result = observed.results.get(memory.command.number);
   if (result === undefined) return poll(memory, 'keeping the dump');
-  return reply(order, result === 'done' ? undefined : "The dump could not be kept. See the agent's log.");
+  return reply(order, result === 'done' ? undefined : "The dump could not be saved to disk. See the agent's log.");
 }
 
 /**

@@ -17,15 +17,15 @@ const LACKS_STANDBY_OF =
 
 /**
  * Copies the site record from another member that has a newer one, and changes this pod's phase to match. The site
- * record holds the topology's role in a pair of disaster recovery sites. In the table, the head is server 0.
+ * record holds the topology's role in a pair of disaster recovery sites.
  *
- * | a peer has a newer record | own phase                | result                                          |
- * |---------------------------|--------------------------|-------------------------------------------------|
- * | no                        |                          | nothing                                         |
- * | of another pair and ID    |                          | nothing: its volume is from an earlier topology |
- * | with the role `active`    | `receiving`              | `active`; the head becomes `promoting`          |
- * | with a read-only role     | `active` or `promoting`  | `receiving`, only if the file has `standbyOf`   |
- * | any other                 |                          | copies it                                       |
+ * | Peer's site record | This pod's phase | Action |
+ * |---|---|---|
+ * | Is not newer | Any | None |
+ * | Is from an earlier topology (another site pair and data set ID) | Any | Ignore the record |
+ * | Is newer, with the role `active` | `receiving` | Copy the record and enter `active` (server 0: `promoting`) |
+ * | Is newer, with a read-only role | `active` or `promoting` | If `standbyOf` is set, copy it and enter `receiving` |
+ * | Is newer, in any other case | Any | Copy the record and keep the phase |
  */
 export function decideSite(observed: ReceivingState): Step<undefined> {
   const { record, isSaving, isSite } = observed.incarnation;

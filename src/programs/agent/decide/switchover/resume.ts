@@ -18,12 +18,12 @@ export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
  * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. From then on, the
  * Sentinels ignore any announcement of the aborted promotion.
  *
- * | the server that paused writes | then |
+ * | Server that paused writes | Action |
  * |---|---|
- * | is a replica | ends the pause, which would block replication |
- * | is master, and the switchover is in progress | nothing |
- * | is master, and the switchover was aborted | fences it, has the Sentinels elect this agent, and announces this server |
- * | is master, and the Sentinels report it in the new epoch | allows the fence to be lifted |
+ * | Is a replica | Lift the pause, which would block replication |
+ * | Is master, and the switchover is in progress | None |
+ * | Is master, and the switchover was aborted | Fence the server, run an election, and announce the server as master |
+ * | Is master, and the Sentinels report it in the new epoch | Allow the fence to be lifted |
  */
 export function decideResume(
   observed: ObservedState,

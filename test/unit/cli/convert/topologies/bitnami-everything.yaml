@@ -46,8 +46,8 @@ pod:
 
 # Not converted:
 # - replica.resources.limits.ephemeral-storage: not needed: the pods write only to their volumes
-# - replica.podAntiAffinityPreset: this is the chart's default value, so the topology's default is used
-#   instead
+# - replica.podAntiAffinityPreset: unchanged from the chart's default, so not converted; the topology's
+#   default applies
 # - replica.disableCommands (CONFIG): CONFIG cannot be renamed or disabled, because the agent or the
 #   verification Job uses it
 # - fullnameOverride: the topology is named after its file; in the same namespace, choose a new name so that

@@ -19,6 +19,6 @@ spread: preferred
 # Not converted:
 # - redis.terminationGracePeriodSeconds, redis.disableCommands, redis.config.maxmemory,
 #   redis.config.maxmemory-policy, redis.config.min-replicas-to-write, sentinel.config.failover-timeout,
-#   sentinel.config.parallel-syncs: this is the chart's default value, so the topology's default is used
-#   instead
+#   sentinel.config.parallel-syncs: unchanged from the chart's default, so not converted; the topology's
+#   default applies
 # - splitBrainDetection: Remove it. The agent handles this automatically.
