@@ -26,6 +26,20 @@ export interface ScriptOptions {
   readonly user?: (terminal: Terminal) => Promise<void>;
 }
 
+/** Returns a user who enters a line at each of these prompts. */
+export function answering(...answers: readonly (readonly [prompt: RegExp, line: string])[]): ScriptOptions {
+  return {
+    async user(terminal) {
+      for (const [prompt, line] of answers) {
+        await terminal.waitFor(prompt);
+        terminal.type(`${line}\r`);
+      }
+    },
+  };
+}
+
+export const CONFIRMED = answering([/\[y\/N\]/, 'y']);
+
 /** A user's shell in a new folder, in which the built CLI is on the PATH and available through `npx`. */
 export class Shell {
   /** The working directory. */

@@ -1,8 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
+import { example } from '../../repository/docs/support/examples.js';
 import { everyFeature } from '../../support/every-feature.js';
+import { Shell } from './examples/shell.js';
 import { CPU_QUOTA, SMALL_EPHEMERAL_DEFAULT } from './support/admission.js';
-import { commandsIn, Shell } from './support/documented.js';
 import { namespaceOf } from './support/environment.js';
 import { Kubectl } from './support/kubectl.js';
 import type { KubeObject } from './support/objects.js';
@@ -76,11 +77,11 @@ describe('the documented commands', () => {
     await shell.must(`${apply} && echo 'redisConfig: { hz: 20 }' >>production.yaml && ${apply}`);
     const configs = async () => (await names('configmaps')).filter((name) => name.includes('production-config'));
     expect(await configs()).toHaveLength(2);
-    await shell.must(commandsIn('gitops.md', 'Pruning').find((line) => line.includes('--prune')));
+    await shell.must(example('docs/gitops.md', '--prune', { 'kubectl rollout status statefulset/production': '' }));
     expect(await configs()).toHaveLength(1);
 
     expect(await names('pvc')).toHaveLength(4);
-    for (const command of commandsIn('day-2.md', 'Uninstall')) await shell.must(command);
+    await shell.must(example('docs/day-2.md', 'delete -f dist/production'));
     expect((await names('pvc,configmaps,secrets,jobs')).filter((name) => !name.includes('kube-root-ca'))).toEqual([
       'persistentvolumeclaim/postgres',
       'configmap/postgres',
@@ -100,6 +101,20 @@ describe('the documented commands', () => {
 
     await shell.must("echo 'commonAnnotations: { team: shop }' >>overlay/kustomization.yaml");
     expect((await shell.run('kubectl apply -k overlay')).text).toContain('field is immutable');
-    for (const command of commandsIn('output-forms.md', 'Kustomize')) await shell.must(command);
+    await shell.must(example('docs/output-forms.md', 'apply -k'));
+  });
+
+  it('delete the Services and PVCs that remain after scaling down', { tags: 'long' }, async () => {
+    const { shell, names } = await installed('scale-down');
+    const apply = 'cdkrs synth - --stdout | kubectl apply -f -';
+    const scale = (servers: number) =>
+      shell.must(`{ cat production.yaml; echo 'name: production\nservers: ${servers}'; } | ${apply}`);
+    const leftovers = async () => (await names('services,pvc')).filter((name) => /-[34]$/.test(name));
+    await scale(5);
+    await shell.until('kubectl get pvc', /data-production-4/);
+    await scale(3);
+    expect(await leftovers()).toHaveLength(4);
+    await shell.must(example('docs/day-2.md', 'production-3'));
+    expect(await leftovers()).toEqual([]);
   });
 });

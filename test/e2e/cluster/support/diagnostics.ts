@@ -19,7 +19,8 @@ export async function withDiagnostics<T>(deployments: readonly Deployment[], par
 
 type Save = (file: string, args: readonly string[]) => Promise<void>;
 
-async function collect(deployment: Deployment): Promise<string> {
+/** Saves the pods, events and logs of a topology, and returns their folder. */
+export async function collect(deployment: Deployment): Promise<string> {
   const { kubectl, client } = deployment;
   const folder = join(resultsFolder(), 'failures', `${kubectl.namespace}-${Date.now()}`);
   mkdirSync(folder, { recursive: true });

@@ -21,35 +21,45 @@ export function sourceRedis(
     metadata: { name },
     spec: { selector: labels, ports: [{ name: 'redis', port: 6379, targetPort: 6379 }] },
   });
-  const start = 'exec redis-server --requirepass "$REDIS_PASSWORD" --save "" --dir /tmp';
-  return [
-    service('redis-master'),
-    service('redis-old'),
-    {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata: { name: 'old-redis' },
-      spec: {
-        selector: { matchLabels: labels },
-        template: {
-          metadata: { labels },
-          spec: {
-            securityContext: POD(999),
-            containers: [
-              {
-                name: 'redis',
-                image,
-                command: ['sh', '-c', start],
-                env: [{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: secret } }],
-                readinessProbe: { tcpSocket: { port: 6379 }, periodSeconds: 1 },
-                securityContext: SECURE,
-              },
-            ],
-          },
+  return [service('redis-master'), service('redis-old'), plainRedis(labels.app, secret, image)] as KubeObject[];
+}
+
+/**
+ * Returns the Deployment of a standalone Redis, whose pod has the label `app: NAME`.
+ * @param options further arguments of redis-server
+ */
+export function plainRedis(
+  name: string,
+  secret: { readonly name: string; readonly key: string },
+  image: string,
+  options = '',
+): KubeObject {
+  const labels = { app: name };
+  const start = `exec redis-server --requirepass "$REDIS_PASSWORD" --save "" --dir /tmp ${options}`;
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name },
+    spec: {
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels },
+        spec: {
+          securityContext: POD(999),
+          containers: [
+            {
+              name: 'redis',
+              image,
+              command: ['sh', '-c', start],
+              env: [{ name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: secret } }],
+              readinessProbe: { tcpSocket: { port: 6379 }, periodSeconds: 1 },
+              securityContext: SECURE,
+            },
+          ],
         },
       },
     },
-  ] as unknown as KubeObject[];
+  } as unknown as KubeObject;
 }
 
 /** Returns a Job that writes through the Service `redis-master` for this many seconds. */

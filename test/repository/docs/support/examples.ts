@@ -7,7 +7,7 @@ export const PACK = `npm pack --ignore-scripts --silent '${root}'`;
 export const ARCHIVE = `./cdk8s-redis-sentinel-${JSON.parse(read('package.json')).version}.tgz`;
 
 /** Returns the shell blocks of a page, including those in list items, but not those of the generated CLI reference. */
-function examplesOf(page: string): string[] {
+export function examplesOf(page: string): string[] {
   const handWritten = read(page).replace(/<!-- commands -->.*?<!-- end -->/s, '');
   return [...handWritten.matchAll(/^( *)```sh\b.*\n([\s\S]*?)^\1```$/gm)].map(([, indent = '', text = '']) =>
     text.replace(new RegExp(`^${indent}`, 'gm'), ''),

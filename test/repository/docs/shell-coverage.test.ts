@@ -1,0 +1,66 @@
+import { readdirSync } from 'node:fs';
+import { join, normalize } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { example, examplesOf } from './support/examples.js';
+import { PAGES, read, root } from './support/pages.js';
+
+/** The shell blocks that no test can run, each as its page, a part of its text, and the reason. */
+const NOT_RUN = [
+  ['README.md', 'npm ci && npm test', 'it runs this test suite'],
+  ['README.md', 'kind create cluster', 'kind needs Docker, so only the other three commands are run'],
+  ['docs/durable.md', 'bench:durable', 'it is a benchmark, whose exit status depends on the speed of the machine'],
+  ['docs/hardening.md', 'docker build', 'it needs an image builder and a registry'],
+  ['docs/languages.md', 'pip install', 'it needs PyPI, Maven Central and NuGet'],
+] as const;
+
+/** The pages with blocks that could be run on a cluster, but have no test yet. Each such block is reported as skipped. */
+const INCOMPLETE_PAGES: readonly string[] = [
+  'README.md',
+  'docs/cli.md',
+  'docs/day-2.md',
+  'docs/disaster-recovery.md',
+  'docs/fleets.md',
+  'docs/getting-started.md',
+  'docs/gitops.md',
+  'docs/hardening.md',
+  'docs/migration.md',
+  'docs/output-forms.md',
+  'docs/runbooks.md',
+  'docs/scaling.md',
+  'docs/security.md',
+  'docs/service-mesh.md',
+  'docs/verification.md',
+];
+
+/** test/e2e/cluster/backup.test.ts runs the blocks of this page section by section. */
+const BACKUPS = 'docs/backups.md';
+
+/** The pages about the project and its evidence. Their commands run the test suites and the benchmarks. */
+const [, projectSections = ''] = read('docs/index.md').split('\n## Evidence\n');
+const PROJECT_PAGES = [...projectSections.matchAll(/\]\((.+?\.md)\)/g)]
+  .map(([, path = '']) => normalize(join('docs', path)))
+  .filter((page) => page !== 'docs/simulator.md');
+const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page) && page !== BACKUPS);
+
+/** The blocks that tests pass to a shell. A block that appears on several pages needs only one test. */
+function blocksInTests(): string[] {
+  return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.test.ts'))
+    .flatMap((file) => [...read(`test/${file}`).matchAll(/\bexample\(\s*'([^']+\.md)',\s*'([^']+)'/g)])
+    .map(([, page = '', fragment = '']) => example(page, fragment));
+}
+
+describe('the shell blocks of the how-to pages', () => {
+  const known = [...blocksInTests(), ...NOT_RUN.map(([page, fragment]) => example(page, fragment))];
+  const blocks = HOW_TO_PAGES.flatMap((page) => examplesOf(page).map((text) => ({ page, text })));
+  const untested = blocks.filter(({ text }) => !known.includes(text));
+
+  it('are each run by a test, unless they or their pages are listed', () => {
+    expect(blocks.length).toBeGreaterThan(100);
+    expect(untested.filter(({ page }) => !INCOMPLETE_PAGES.includes(page))).toEqual([]);
+    expect(INCOMPLETE_PAGES.filter((name) => !untested.some(({ page }) => page === name))).toEqual([]);
+  });
+
+  it.skip.each(NOT_RUN)('%s: "%s" is not run, because %s', () => {});
+  it.skip.each(untested)('$page: $text has no test yet', () => {});
+});
