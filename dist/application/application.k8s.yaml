@@ -866,7 +866,7 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-3e6d18e7
+                  name: application-agent-13778d81
               - configMap:
                   name: application-agent-555b28d5
         - name: auth

@@ -998,7 +998,7 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-3e6d18e7
+                  name: cache-agent-13778d81
               - configMap:
                   name: cache-agent-555b28d5
         - name: auth

@@ -884,7 +884,7 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-3e6d18e7
+                  name: development-agent-13778d81
               - configMap:
                   name: development-agent-555b28d5
         - name: auth

@@ -988,7 +988,7 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-3e6d18e7
+                  name: observed-agent-13778d81
               - configMap:
                   name: observed-agent-555b28d5
         - name: auth

@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-3e6d18e7
+  name: observed-agent-13778d81
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program b7f33fc6, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 688b3193, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -794,7 +794,7 @@ data:
     o);if(!(i?.master===s&&!i.loading))return r.command?$e(r,"detaching from the bridge"):!i||i.loading?Ot(t,e,"Server 0 is not running, or is loading its data."):Rt(
     t,a=>({do:"follow",server:s,master:s,number:a}))}function py(t,e){let{observed:n,record:r,memory:o}=t;if(r.phase!=="receiving")return C(e,"The site is not read-\
     only.");if(!o.command)return Rt(t,i=>({do:"keep-dump",file:e.file,number:i}));let s=n.results.get(o.command.number);return s===void 0?$e(o,"keeping the dump"):C(
-    e,s==="done"?void 0:"The dump could not be kept. See the agent's log.")}function As({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,site:e}}function Ms(t,e){
+    e,s==="done"?void 0:"The dump could not be saved to disk. See the agent's log.")}function As({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,site:e}}function Ms(t,e){
     let n=t.site?.syncedAt!==void 0||t.site?.role==="fenced";return{...t,phase:"promoting",site:e,...n&&{load:{source:"site",state:"complete"}}}}var my=2,fy=1e6,Oc=500,hy=1e3,Rc={...q,own:0,sentinels:10,reconnect:10};function Pc(t,e,n,r){let{plan:o,now:s}=t,i=e.site?{...Rc,servers:100}:Rc,a=y=>({...g(n,y,
     i),again:20}),d=(y,S)=>{let{last:v}=n;if(v?.order===y.do&&s-v.at<hy)return a(S);let E=y.do==="end-server"?[h("server-killed",{reason:S})]:[];return{...a(S),memory:{
     last:{order:y.do,at:s}},orders:[y],log:E}},c=y=>({...k({...e,phase:"active"},y),memory:n});if(t.promoteOrdered)return{...a("promoting"),orders:[{do:"forget-prom\

@@ -899,7 +899,7 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-3e6d18e7
+                  name: production-agent-13778d81
               - configMap:
                   name: production-agent-555b28d5
         - name: auth

@@ -1002,7 +1002,7 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-3e6d18e7
+                  name: secure-agent-13778d81
               - configMap:
                   name: secure-agent-555b28d5
         - name: auth
