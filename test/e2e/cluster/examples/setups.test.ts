@@ -1,8 +1,14 @@
+// @module-tag long
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
 import { example } from '../../../repository/docs/support/examples.js';
+import { fleetFiles } from '../../../support/fleet.js';
 import { answering } from '../../../support/shell.js';
 import { hasHelm, root } from '../support/environment.js';
+import { provideImages } from '../support/images.js';
+import { rcloneConfig, startStore } from '../support/store.js';
+import { Shell } from './shell.js';
 import { inPod, podIds, startRedis, workspace } from './support.js';
 
 it("the first commands of the CLI's page and of the README's kind example deploy a healthy topology", async () => {
@@ -70,4 +76,53 @@ network: { from: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }`;
     REDISCLI_AUTH=$(cat "$REDIS_PASSWORD_FILE") redis-cli -u "redis://$address" SENTINEL GET-MASTER-ADDR-BY-NAME "$REDIS_MASTER_NAME"
   done`;
   expect(await outside(example('docs/external-clients.md', 'export', node) + askEach)).toBe(master.repeat(3));
+});
+
+it('a fleet is deployed, upgraded in staging, and inspected as the output of a cdk8s app', async () => {
+  const backup = { schedule: '0 3 * * *', to: 's3:bucket/redis', egress: [{ to: [{ podSelector: {} }] }] };
+  const { topology: prod } = await workspace('prod', 'memory: 1Gi');
+  const { topology: staging } = await workspace('staging', 'memory: 1Gi');
+  const contexts = { prod: prod.kubectl.namespace, staging: staging.kubectl.namespace };
+  const shell = new Shell(contexts.prod, fleetFiles(join(root, 'docs/fleets.md'), 1), contexts);
+  const team = (namespace: string, more: string) => `extends: _env.yaml\nnamespace: ${namespace}\n${more}\n`;
+  shell.write({
+    // The cluster has no Prometheus Operator.
+    'charts/_base.yaml': shell.read('charts/_base.yaml').replace(/^.*metrics.*\n/gm, ''),
+    'charts/prod/shop.yaml': team(contexts.prod, `backup: ${JSON.stringify(backup)}`),
+    'charts/staging/shop.yaml': team(contexts.staging, ''),
+    'rclone.conf': rcloneConfig(prod.kubectl),
+  });
+  const provide = async (file: string) =>
+    provideImages((await shell.must(`cdkrs synth ${file} --stdout`)).match(/(?<= image: )\S+/g) ?? []);
+  await Promise.all([startStore(prod.kubectl), provide('charts/prod/shop.yaml')]);
+  await shell.must(`kubectl create secret generic shop-backup --from-file=rclone.conf
+    cdkrs synth && kubectl apply -R -f dist/staging`);
+  await shell.until(example('docs/fleets.md', 'status prod/shop'), /^shop: healthy/m);
+  await shell.until('cdkrs status staging/shop', /^shop: healthy/);
+
+  shell.write({ 'charts/staging/shop.yaml': team(contexts.staging, 'engine: { redis: "8.2.9" }') });
+  await provide('charts/staging/shop.yaml');
+  // `diff` exits with 1, because there is a change.
+  await shell.must(example('docs/fleets.md', 'dist/staging', { '-n shop': `-n ${contexts.staging}` }), {
+    failures: [1],
+  });
+  const images = `kubectl --context staging get pods -o jsonpath='{.items[*].spec.containers[?(@.name=="redis")].image}'`;
+  expect((await shell.must(images)).match(/:8\.2\.9/g)).toHaveLength(3);
+
+  shell.write({
+    'app.cjs': `const load = require('node:module').createRequire(${JSON.stringify(join(root, 'package.json'))});
+      const { App, Chart, Size } = load('cdk8s');
+      const { Auth, RedisSentinel } = load('./build/lib/index.js');
+      const app = new App({ outdir: 'dist/prod' });
+      const chart = new Chart(app, 'shop', { namespace: '${contexts.prod}' });
+      new RedisSentinel(chart, 'Redis', { name: 'shop', auth: Auth.generated(), memory: Size.gibibytes(2) });
+      app.synth();`,
+  });
+  await shell.must('cdkrs backup prod/shop && rm -r charts dist && node app.cjs');
+  // The app differs from the running topology, and `restore` only shows a preview.
+  const inspect = example('docs/fleets.md', 'dist/prod:shop', {
+    '-n shop': `-n ${contexts.prod}`,
+    ':shop': ':shop --seeds 1',
+  });
+  expect(await shell.must(inspect, { failures: [1, 1] })).toMatch(/(REDIS_SENTINELS=.*){2}This would restore/s);
 });
