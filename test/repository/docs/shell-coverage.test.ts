@@ -8,7 +8,6 @@ import { PAGES, read, root } from './support/pages.js';
 const NOT_RUN = [
   ['README.md', 'npm ci && npm test', 'it runs this test suite'],
   ['README.md', 'kind create cluster', 'kind needs Docker, so only the other three commands are run'],
-  ['docs/durable.md', 'bench:durable', 'it is a benchmark, whose exit status depends on the speed of the machine'],
   ['docs/hardening.md', 'docker build', 'it needs an image builder and a registry'],
   ['docs/languages.md', 'pip install', 'it needs PyPI, Maven Central and NuGet'],
 ] as const;
