@@ -147,7 +147,7 @@ export class History {
       const { store, file } = await findBackup(root, selector, { namespace });
       restored = JSON.parse(await textOf(await store.read(file)));
     } catch (error) {
-      if (!/incarnations? match|no valid backup|latest state .* cannot be restored/.test((error as Error).message))
+      if (!/data sets? match|no valid backup|latest state .* cannot be restored/.test((error as Error).message))
         throw error;
       this.counts.queries++;
       return;

@@ -10,7 +10,7 @@ const GIB = 2 ** 30;
 it('reads the memory limit of the server container, and logs once that it is lower than planned', () => {
   const context = testContext(['10.0.0.1']);
   const asked: string[] = [];
-  const redis = { runs: 'token', order: (what: string, token: string) => asked.push(`${what} ${token}`) };
+  const redis = { runningToken: 'token', order: (what: string, token: string) => asked.push(`${what} ${token}`) };
   const limit = new MemoryLimitMonitor(context, GIB, redis as unknown as EngineContainer);
   const now = context.clock.now();
   /** Writes the container's reply, runs the check at that minute, and returns the status. */
