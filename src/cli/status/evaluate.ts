@@ -24,7 +24,7 @@ import {
   serverFindings,
   switchoverFindings,
 } from './replication-findings.js';
-import { rootCauses, withTarget } from './root-causes.js';
+import { asSymptomsOf, NO_SERVERS, rootCauses, withTarget } from './root-causes.js';
 import { connectionFindings, deploymentFindings, serviceFindings } from './routing-findings.js';
 import { settingFindings } from './setting-findings.js';
 import { siteFindings, siteOf } from './site.js';
@@ -65,14 +65,16 @@ export function evaluate(observation: Observation): Evaluation {
   // Causes come before their symptoms.
   const findings = rootCauses([
     ...(objects ? objectFindings(topology, objects) : []),
-    ...podFindings(pods, sets),
-    ...waitFindings(waiting),
-    ...serverFindings(servers),
-    ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers) : activeFindings()),
-    ...switchoverFindings(pods),
-    ...unexplainedPodFindings(pods, waiting),
+    ...asSymptomsOf(NO_SERVERS, [
+      ...podFindings(pods, sets),
+      ...waitFindings(waiting),
+      ...serverFindings(servers),
+      ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers) : activeFindings()),
+      ...switchoverFindings(pods),
+      ...unexplainedPodFindings(pods, waiting),
+    ]),
     ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
-    ...connectionFindings(observation.connections, objects, masterPod),
+    ...asSymptomsOf(NO_SERVERS, connectionFindings(observation.connections, objects, masterPod)),
     ...clientFindings(agents),
     ...transferFindings(observation.transfer),
     ...siteFindings(topology, observation.bridge, incarnation?.site),

@@ -5,7 +5,7 @@ import type { Finding } from './evaluation.js';
 import { findObject, type ObservedObjects } from './objects.js';
 import { isReady } from './pod-problem.js';
 import { type Reference, referencesOf, templateOf } from './references.js';
-import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
+import { componentSubject, MISSING_WORKLOAD, NO_SERVERS } from './root-causes.js';
 
 /** Returns the advice to apply the manifests again. Used if an object is missing or differs from its manifest. */
 export function applyAgain(topology: string): string {
@@ -84,7 +84,11 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
         members.length > 0
           ? `kubectl scale statefulset ${metadata.name} --replicas=${members.length}`
           : applyAgain(topology),
-      explains: [componentSubject(componentOf(workload)), ...members.slice(replicas).map(({ name }) => name)],
+      explains: [
+        componentSubject(componentOf(workload)),
+        ...members.slice(replicas).map(({ name }) => name),
+        ...(componentOf(workload) === 'server' && replicas === 0 ? [NO_SERVERS] : []),
+      ],
     };
   }
 }

@@ -2,7 +2,7 @@ import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js'
 import type { CombinedInfo, CombinedView } from './agent-views.js';
 import type { Finding, SentinelRow, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
-import { componentSubject, NO_MASTER } from './root-causes.js';
+import { NO_MASTER } from './root-causes.js';
 
 const MANUAL_PROMOTION = 'As a last resort, see docs/runbooks.md#manual-promotion';
 
@@ -28,7 +28,6 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
       kind: 'error',
       message: `Writes on ${pod} are paused, because it cannot reach its replicas or the Sentinels.`,
       fix: 'Repair the network between the pods. See docs/runbooks.md#redissentinelfenced',
-      about: [componentSubject('server')],
     };
   }
 }
@@ -135,12 +134,7 @@ function linkFinding({ pod, link, priority }: ServerRow, source: string, master?
 export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, agent } of pods) {
     if (agent?.isSwitchingOver) {
-      yield {
-        kind: 'error',
-        message: `A switchover from ${name} is in progress.`,
-        about: [componentSubject('server')],
-        fix: 'Run this command again.',
-      };
+      yield { kind: 'error', message: `A switchover from ${name} is in progress.`, fix: 'Run this command again.' };
     }
     if (agent?.isCandidate) {
       yield {

@@ -18,6 +18,9 @@ export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
+/** The name that stands for servers that are scaled to zero. That explains any state of the pods that are still stopping. */
+export const NO_SERVERS = 'servers:none';
+
 /**
  * Removes the findings that are only symptoms. A finding is a symptom if an entry of its `about` list is also in an
  * earlier finding's `explains` list.
@@ -29,6 +32,11 @@ export function rootCauses(findings: readonly Finding[]): Finding[] {
     for (const subject of explains) explained.add(subject);
     return isSymptom ? [] : [finding];
   });
+}
+
+/** Adds `subject` to the `about` list of each finding, so that a finding that explains `subject` hides them. */
+export function asSymptomsOf(subject: string, findings: Iterable<Finding>): Finding[] {
+  return [...findings].map((finding) => ({ ...finding, about: [...(finding.about ?? []), subject] }));
 }
 
 /** Adds the context and the namespace to the kubectl commands in the findings, so that users can paste the commands. */

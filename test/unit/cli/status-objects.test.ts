@@ -173,3 +173,10 @@ test.each([{ isSwitchingOver: true }, { fenced: true }])(
     expect(await texts(scaledDown, { pods })).toEqual(['StatefulSet cache is scaled to 0.']);
   },
 );
+
+test('a missing master is a symptom of a scale to zero, but not of a scale to two', async () => {
+  const { pods } = observed({ servers: { 0: { role: 'replica', priority: 100, linkUp: false } } });
+  const scaledTo = (count: number) => texts(patched('StatefulSet cache', { replicas: count }), { pods });
+  expect(await scaledTo(0)).toEqual(['StatefulSet cache is scaled to 0.']);
+  expect(await scaledTo(2)).toContain('There is no master.');
+});
