@@ -65,7 +65,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
     const bytes = bytesInConf(String(value));
     if (Number.isNaN(bytes)) return "the value is not a size; set 'maxmemory' to a size or a percentage of 'memory'";
     if (bytes === 0)
-      return "maxmemory is always set, by default from 'memory', so that a full server is not OOM-killed";
+      return "0 (no limit) is not supported, as a full server would be OOM-killed; the default depends on 'memory'";
     draft.put('$maxmemory', bytes, key);
     return undefined;
   },

@@ -110,7 +110,7 @@ export async function applySwitch(
 
 function assertSwitchable({ metadata: { name, namespace }, spec }: Service, mover: MoverPod): void {
   if (mover.direction === 'to') {
-    throw new Error(`--switch-service only points Services at a topology. Point ${name} at the target yourself.`);
+    throw new Error(`--switch-service does not work with 'migrateTo'. Point ${name} at the target yourself.`);
   }
   if (spec.clusterIP === 'None') {
     throw new Error(

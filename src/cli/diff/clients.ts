@@ -68,7 +68,7 @@ export const CLIENTS: readonly DiffRule[] = [
     read: externalAddress,
     describe: (to, from) => {
       if (to === undefined) return `Clients outside the cluster can no longer connect to ${from}`;
-      if (from === undefined) return `Clients outside the cluster can connect to the Sentinels, starting at ${to}`;
+      if (from === undefined) return `Clients outside the cluster can connect to the Sentinels; the first is at ${to}`;
       return `The external host and first port change from ${from} to ${to}. Reconfigure the clients outside the cluster`;
     },
   },

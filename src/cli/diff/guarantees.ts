@@ -23,7 +23,7 @@ export const GUARANTEES: readonly DiffRule[] = [
   settingRule('FENCE', (to) =>
     to === 'yes'
       ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
-      : 'A write that `WAIT` confirmed may be lost with one server, and in a partition two masters may accept writes for a second or two',
+      : 'A write that `WAIT` confirmed may be lost if one server fails. In a partition, two masters may accept writes for a second or two',
   ),
   rule(
     'agent DOWN_AFTER_MS',

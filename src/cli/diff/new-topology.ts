@@ -42,7 +42,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => variableOf(passwordJobOf(topology), 'PASSWORD_LENGTH'),
     describe: ifBoth((to) => ({
       kind: 'danger',
-      message: `The password is generated only once, so the existing password does not get ${to} characters`,
+      message: `The password is generated only once, so the new length of ${to} characters has no effect`,
       advice: 'To change the password, see "Rotate passwords" in docs/day-2.md',
     })),
   },

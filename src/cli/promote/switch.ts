@@ -40,7 +40,8 @@ export async function switchSites(target: SiteBridge, source: SiteBridge, option
       continue;
     }
     taken[step]++;
-    if (!isSwitch) report('The standby lacks the last writes, so the demoted site becomes active again first.');
+    if (!isSwitch)
+      report('The standby lacks the last writes, so the demoted site is made active again before a retry.');
     const [to, from] = isSwitch ? [target, source] : [source, target];
     await switchRoles(to, from, report).catch((error: Error) => report(`Warning: ${error.message}`));
   }

@@ -36,7 +36,7 @@ export const restore: Command = {
       name: '--before-flush',
       value: 'TIME',
       example: '2026-12-22T14:03:07Z',
-      meaning: 'stop just before the FLUSHALL or FLUSHDB of this second (UTC)',
+      meaning: 'stop just before the FLUSHALL or FLUSHDB that ran at this time (UTC)',
     },
     {
       name: '--replace',

@@ -97,7 +97,7 @@ async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace
   }
   await removeRecoveryConfigMap(jobs);
   throw new Error(
-    `${mismatch} An interrupted run replaced it already. This run only deleted the ConfigMap that was left over. Check the data, and run 'backup'.`,
+    `${mismatch} An interrupted run replaced ${replace} already. This run only deleted the ConfigMap that was left over. Check the data, and run 'backup'.`,
   );
 }
 
@@ -143,7 +143,7 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
     throw new Error(
-      "A migration's mover could overwrite or spread the restored data. Remove 'migrateFrom' or 'migrateTo' first.",
+      "A migration's mover pod could overwrite the restored data, or copy it to the other side. Remove 'migrateFrom' or 'migrateTo' first.",
     );
   }
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'bridge')) {

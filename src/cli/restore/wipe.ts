@@ -57,7 +57,8 @@ async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string 
     const phases = incarnationsOf((await observeMembers(names.topology, kubectl, signal)).pods).map(
       ({ phase }) => phase,
     );
-    if (phases.includes('active')) throw new Error('A new pod joined an old pod that had not stopped yet.');
+    if (phases.includes('active'))
+      throw new Error('A new pod joined an old pod that had not stopped yet, so it may hold the old data.');
     if (phases.includes('receiving')) return;
   }
   throw new Error(`The new pods did not start within ${START_TIMEOUT_MS / 60_000} minutes.`);

@@ -33,7 +33,7 @@ export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Fin
   for (const [stage, names] of found) {
     yield {
       kind: 'error',
-      message: `Plain text is still accepted by ${names.join(', ')} (tls.transition: ${stage}).`,
+      message: `Connections without TLS are still accepted by ${names.join(', ')} (tls.transition: ${stage}).`,
       fix: 'Finish or roll back the transition. See docs/day-2.md#turn-tls-on-or-off',
     };
   }

@@ -49,7 +49,7 @@ export function* receivingFindings(
   for (const { pod, role, link } of servers) {
     const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
     if (role === 'master' && phase === 'receiving') {
-      yield { kind: 'error', message: `${pod} is master although the topology was not promoted`, fix };
+      yield { kind: 'error', message: `${pod} is master although the topology is still receiving data`, fix };
     } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
       yield { kind: 'warning', message: `${pod} has no link to server 0, which prevents the promotion`, fix };
     }

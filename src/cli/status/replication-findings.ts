@@ -43,7 +43,12 @@ export function* sentinelFindings(
     if (master === undefined && views[i]?.down) {
       yield { kind: 'error', message: `The Sentinel of ${pod} does not reply.`, fix, about: [pod], explains: [pod] };
     } else if (master === undefined) {
-      yield { kind: 'unknown', message: `No agent reports on the Sentinel of ${pod}.`, fix, about: [pod] };
+      yield {
+        kind: 'unknown',
+        message: `The state of the Sentinel of ${pod} is unknown: no agent reports it.`,
+        fix,
+        about: [pod],
+      };
     } else if (masters.length === 1 && master !== masters[0]) {
       yield {
         kind: 'error',
@@ -76,7 +81,12 @@ export function* serverFindings(servers: readonly ServerRow[]): Generator<Findin
       yield { kind: 'error', message: `The server of ${pod} is down.`, fix, about, explains: about };
     } else if (role === 'unknown') {
       const fix = `kubectl describe pod ${pod}`;
-      yield { kind: 'unknown', message: `No agent reports on the server of ${pod}.`, fix, about };
+      yield {
+        kind: 'unknown',
+        message: `The state of the server of ${pod} is unknown: no agent reports it.`,
+        fix,
+        about,
+      };
     }
   }
 }

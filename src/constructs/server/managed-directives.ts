@@ -54,7 +54,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
   'repl-rdb-channel': 'Without it, a full sync under load may never finish.',
   'dual-channel-replication-enabled':
-    'Without it, a full sync under load may never finish. It is not enabled on older versions, because it is unsafe there.',
+    'It is enabled on the versions where it is safe, because a full sync under load may otherwise never finish.',
   'repl-timeout': 'The agent relies on a replication timeout of 20 seconds.',
   'repl-ping-replica-period': 'The master must ping its replicas often enough for them to count as connected.',
   'min-replicas-to-write': "Set 'writeSafety.minReplicasToWrite' instead.",

@@ -62,7 +62,7 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
   if (!isReceiving && !isWaiting && !new StateFile(runDir).read().durable?.candidate) {
     throw new Error(
-      "The server of this pod is neither waiting to start nor a candidate, so nothing was done. See the agent's log.",
+      "The server of this pod is neither waiting to start nor a candidate for promotion, so nothing was done. See the agent's log.",
     );
   }
   writePrivate(join(runDir, 'promote'), '');

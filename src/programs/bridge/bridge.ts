@@ -110,7 +110,7 @@ export class Bridge {
    * for the user, and rejects if the command fails.
    */
   submit(request: SiteRequest, report: Logger<BridgeEvent>): Promise<string> {
-    this.open?.outcome.reject(new Error('Another command has replaced this command.'));
+    this.open?.outcome.reject(new Error('This command was canceled by a newer command.'));
     const open = { request, report, outcome: deferred<string>(), deadline: performance.now() + REQUEST_TIMEOUT_MS };
     this.open = open;
     report({ event: 'accepted', message: `Accepted the command ${request.command}.` });

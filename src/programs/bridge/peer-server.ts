@@ -65,7 +65,7 @@ export class PeerServer {
     const choose = async (mayWait: boolean) => {
       const { infos } = await this.local.observe();
       const ordinal = chooseReplica(infos, link.requested, mayWait);
-      if (ordinal === undefined) throw new Error('No replica can serve the other site.');
+      if (ordinal === undefined) throw new Error('No replica is available for the other site to replicate from.');
       return { ordinal, replicationId: infos[ordinal]?.get('master_replid') };
     };
     const waiting = { delayMs: RETRY_MS, timeoutMs: RESUME_TIMEOUT_MS, signal: task.signal };

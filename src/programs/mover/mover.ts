@@ -117,7 +117,9 @@ export class Mover {
     if (!roles || this.cutover) throw new Error(this.status.text);
     if (side === roles.writerName) throw new Error(`The ${side} accepts writes, so its data cannot be discarded.`);
     if (roles.ownership.record.writer === 'external' && !roles.ownership.isReceiving) {
-      throw new Error('A topology that has accepted writes is never loaded again. Create a new topology instead.');
+      throw new Error(
+        'The topology has accepted writes, so its data cannot be replaced. Create a new topology instead.',
+      );
     }
     const attempt = new Attempt(true);
     this.nextAttempt = attempt;

@@ -130,7 +130,8 @@ export class MasterLink {
   streamed(number: number, branch: Branch, count: number, offset: number, ackAsked: boolean, renewals: number): void {
     if (number !== this.number || this.state !== 'up') return;
     const { server } = this;
-    if (offset < server.offset) throw new Error(`${server.name} was sent ${offset} after ${server.offset}`);
+    if (offset < server.offset)
+      throw new Error(`${server.name} at offset ${server.offset} was sent the older offset ${offset}`);
     this.lastIoAt = server.now;
     server.take(branch, count, offset);
     if (renewals !== this.renewals) server.world.leaseRenewed(server);

@@ -54,7 +54,7 @@ test('a cutover, a rollback and a second cutover lose nothing, and restore only 
   ]);
   expect(await source.ask('ACL', 'USERS')).toEqual(['default', 'rotated']);
   await migration.until('following');
-  await expect(migration.mover.discard('target')).rejects.toThrow('never loaded again');
+  await expect(migration.mover.discard('target')).rejects.toThrow('its data cannot be replaced');
 
   await migration.cutOver();
   expect(await application.lostOn(target)).toEqual([]);

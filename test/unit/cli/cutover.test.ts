@@ -66,7 +66,7 @@ test.each([
   { address: 'redis:26379', name: 'redis', error: 'reaches the source through the Service redis' },
   { address: 'other,redis.shop.svc.cluster.local', name: 'redis', error: 'through the Service redis' },
   { address: 'redis-headless', name: 'redis-headless', error: 'redis-headless is headless' },
-  { address: 'other', direction: 'to', name: 'redis', error: 'only points Services at a topology' },
+  { address: 'other', direction: 'to', name: 'redis', error: "does not work with 'migrateTo'" },
 ])('refuses to switch $name with the source at $address', async ({ address, direction, name, error }) => {
   const standIn = new FakeKubectl(cluster(address, direction));
   const { status, stderr } = await standIn.run('cutover', 'cache', '--yes', '--switch-service', name);

@@ -103,8 +103,8 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     { agents: { 0: { transition: 'accept' }, 1: { transition: 'prefer' }, 2: { transition: 'prefer' } } },
     'unhealthy',
     [
-      'Plain text is still accepted by cache-0 (tls.transition: accept).',
-      'Plain text is still accepted by cache-1, cache-2 (tls.transition: prefer).',
+      'Connections without TLS are still accepted by cache-0 (tls.transition: accept).',
+      'Connections without TLS are still accepted by cache-1, cache-2 (tls.transition: prefer).',
     ],
   ],
   [
@@ -280,9 +280,9 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     { stale: true },
     'unknown',
     [
-      ...[0, 1, 2].map((i) => `No agent reports on the server of cache-${i}.`),
+      ...[0, 1, 2].map((i) => `The state of the server of cache-${i} is unknown: no agent reports it.`),
       'No master was found among the servers that replied.',
-      ...[0, 1, 2].map((i) => `No agent reports on the Sentinel of cache-${i}.`),
+      ...[0, 1, 2].map((i) => `The state of the Sentinel of cache-${i} is unknown: no agent reports it.`),
     ],
   ],
   [

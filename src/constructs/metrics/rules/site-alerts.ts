@@ -31,7 +31,7 @@ export function siteAlerts(monitored: MonitoredTopology): AlertProps[] {
       forSeconds: durations.forPod,
       summary: 'cannot reach its other site',
       description:
-        'The bridge (the pod that replicates between the sites) is down, or gets no reply from the other site. Nothing is replicated, and a replaced active site cannot be fenced (made read-only).',
+        'The bridge (the pod that replicates between the sites) is down, or gets no reply from the other site. Nothing is replicated. After a forced promotion, the old active site cannot be fenced (made read-only).',
     },
     {
       name: 'SiteNeedsDecision',

@@ -142,7 +142,7 @@ export function* nodeLossRules(settings: FailoverSettings & MemberSettings & Saf
     yield {
       path,
       message:
-        "'detectNodeLoss' must be false with separate Sentinels. Remove it, or remove 'sentinels'. Each replica reports the loss to the Sentinel in its own pod.",
+        "'detectNodeLoss' must be false with separate Sentinels. Remove it, or remove 'sentinels'. Node loss detection needs a Sentinel in the pod of each replica.",
     };
   }
 }

@@ -146,7 +146,7 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
     if (channel === undefined) return;
     yield {
       path,
-      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*", which does not allow PUBLISH to that channel.`,
+      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*", for which PUBLISH to that channel is denied automatically.`,
     };
   }
 }

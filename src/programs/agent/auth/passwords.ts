@@ -15,7 +15,7 @@ export function readSecret(path: string): MountedPassword {
   try {
     bytes = readFileSync(path);
   } catch {
-    return { missing: true, fault: `${path} cannot be read. Add the key that is set in the topology to the Secret` };
+    return { missing: true, fault: `${path} cannot be read. Add the missing key to the Secret` };
   }
   const value = bytes.toString('utf8');
   if (!Buffer.from(value, 'utf8').equals(bytes))

@@ -124,7 +124,7 @@ function announceAgentPromotion(
     memory: {},
     orders: announceMaster(observed, plan.me, epoch, nextNumber()),
     needs: { sentinels: 100 },
-    why: 'announced the promotion, because the promoting agent did not',
+    why: "announced this server's promotion to the Sentinels, because the agent that promoted it did not",
     log: [event('promotion-announced', { epoch, elected: 'agent', oldMaster: old })],
   };
 }

@@ -33,7 +33,7 @@ export function recordFirstStart(context: StartContext, memory: StartMemory): St
     return {
       ...wait(
         { ...memory, firstStartProgress: { phase: 'announce', number, since: now } },
-        'recording the first start in the Sentinels',
+        'registering this server with the Sentinels as the first master',
       ),
       orders,
     };

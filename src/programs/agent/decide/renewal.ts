@@ -168,7 +168,7 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
   const unhealthy = sentinels.find((one, ordinal) => !isHealthy(one) && !isExempt(ordinal));
   if (unhealthy && isAccepted) return `waiting until ${unhealthy.address} replies and reports no member as down`;
   const before = sentinels.slice(0, own).find(({ id, away }) => id !== current && (isAccepted || !away));
-  return before && `waiting for its turn, after ${before.address}`;
+  return before && `waiting for its turn to restart, after ${before.address}`;
 }
 
 /**

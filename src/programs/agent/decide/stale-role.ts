@@ -44,7 +44,7 @@ export function decideStaleRole(
     memory: { hasRestarted: true },
     orders: [{ do: 'end-sentinel' }],
     needs: {},
-    why: `the local Sentinel would demote ${server}`,
+    why: `restarting the local Sentinel, whose stale state would make it demote ${server}`,
     log: [event('sentinel-killed', { reason: 'stale-master-record', server })],
   };
 }

@@ -69,7 +69,10 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
   if (now - since < STALE_VOTE_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS)
-    return idle('the local Sentinel counts a stale vote, and is waiting for its turn to restart', since);
+    return idle(
+      'the local Sentinel counts a stale vote that the master is down; waiting for its turn to restart',
+      since,
+    );
   return {
     memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],

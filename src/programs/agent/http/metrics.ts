@@ -82,7 +82,7 @@ export function metrics(input: MetricsInput): string {
     gauge('longest_stall_seconds', 'Duration of the longest stall of the agent.', clock.longestStallMs / 1000),
     counter(
       'decisions_total',
-      'Number of log events caused by decisions, by event name.',
+      'Number of decisions that the agent has logged, by event name.',
       [...counters.decisions].map(([decision, count]): MetricSample => [{ decision }, count]),
     ),
     gauge(
@@ -114,7 +114,7 @@ function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily
   return [
     gauge(
       'phase',
-      'The phase of the topology (such as receiving or active), as recorded on the volume of this pod: 1 for the current phase.',
+      "1 if this pod's volume records the topology's phase as the one in the phase label (such as active), otherwise 0.",
       PHASES.map((phase): MetricSample => [{ phase }, flag(record?.phase === phase)]),
     ),
     gauge(

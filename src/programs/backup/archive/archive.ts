@@ -76,7 +76,7 @@ export class Archiver {
     if (!this.recorder) return this.recordingProblem;
     if (delaySeconds > MAX_UPLOAD_DELAY_SECONDS) return `An upload has been stalled for ${Math.round(delaySeconds)} s.`;
     if (this.window.start !== undefined) return undefined;
-    return this.dumpProblem ?? 'The archive is waiting for a backup to start its recovery window.';
+    return this.dumpProblem ?? 'The archive is waiting for a backup, which point-in-time recovery needs as a base.';
   }
 
   /** Records writes until `stop()` is called, or until the topology is recreated. */

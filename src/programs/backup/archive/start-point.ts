@@ -36,7 +36,7 @@ export async function findStartPoint(
     }
     fallback ??= { endpoint, position: { replicationId, offset }, isFirst: true };
   }
-  if (isBehind) throw new Error('No replica has reached the end of the archive yet.');
+  if (isBehind) throw new Error('No replica has caught up with the last archived write yet.');
   if (!fallback) throw new Error('No replica has a replication backlog.');
   return fallback;
 }

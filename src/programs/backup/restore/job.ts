@@ -80,7 +80,7 @@ class RestoreJob {
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
     if (isOtherLoad && this.hasAttached)
-      throw new RestoreRefused(`Another load has taken over, from a restore or a migration: ${load.source}.`);
+      throw new RestoreRefused(`Another restore or a migration has taken over loading the data: ${load.source}.`);
     if (isOtherLoad && load.state === 'complete' && !load.source.startsWith(SOURCE_PREFIX)) {
       throw new RestoreRefused('The topology holds a complete copy from a migration. Restore into a new topology.');
     }

@@ -30,7 +30,10 @@ export class RelayReport {
 
   get metrics(): MetricFamily[] {
     return [
-      this.latency.family('relay_confirmation_seconds', 'Time that the oldest reply of each confirmation was held.'),
+      this.latency.family(
+        'relay_confirmation_seconds',
+        'Time that replies waited for the replicas to confirm them (the longest wait in each batch).',
+      ),
       counter(
         'relay_closed_connections_total',
         'Client connections that the relay closed, by reason.',

@@ -166,7 +166,8 @@ export class Inbound {
       this.translated = translated;
     }
     const { sink, replicationId } = this.translated ?? {};
-    if (!sink?.checkpoint || !replicationId) throw new Error('The source has resumed a stream that was not requested.');
+    if (!sink?.checkpoint || !replicationId)
+      throw new Error('The source has started a partial resync, but a full sync was requested.');
     const sync = await startCommandSync(roles, this.head.topology.head(), {
       link: source,
       checkpoint: sink.checkpoint,

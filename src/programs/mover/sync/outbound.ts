@@ -96,7 +96,7 @@ function needsOperator({ ownership, followerName }: Roles, problem: string): Nee
   const fix =
     ownership.record.writer === 'topology'
       ? `To delete the data on the ${followerName} and copy it again, run 'cdkrs cutover --discard ${followerName}'.`
-      : 'A topology that has accepted writes is never loaded again, so create a new topology to copy the data into.';
+      : 'The topology has accepted writes, so its data cannot be replaced. Create a new topology to copy the data into.';
   return new NeedsOperator(`${problem} The mover leaves the data of the ${followerName} unchanged. ${fix}`);
 }
 

@@ -58,7 +58,7 @@ export const CASES: readonly Case[] = [
     'auth: { generated: { length: 64 } }',
     'topology',
     'danger',
-    /does not get 64 characters/,
+    /new length of 64 characters has no effect/,
   ],
   [
     'a user with a generated password',

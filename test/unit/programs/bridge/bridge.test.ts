@@ -51,7 +51,7 @@ test('a follow that another command replaces during the dump does not discard th
   const follow = bridge.submit({ command: 'follow' }, () => {});
   await expect.poll(() => keepDump, SOON).toHaveBeenCalled();
   const other = bridge.submit({ command: 'demote' }, () => {});
-  await expect(follow).rejects.toThrow('Another command has replaced this command.');
+  await expect(follow).rejects.toThrow('This command was canceled by a newer command.');
   dump.resolve('The dump is written.');
   await other;
   expect(save).not.toHaveBeenCalled();

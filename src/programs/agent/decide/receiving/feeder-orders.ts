@@ -76,7 +76,7 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
     if (active) return `The member at ${active} is active, so it may hold live data.`;
     const { site } = record;
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
-      return "The topology is a site (it has 'standbyOf'), and only accepts data from the other site's dataset that it follows.";
+      return "The topology has 'standbyOf', so it only accepts data as a standby, and only from the data set that it follows.";
     }
   }
   if (order.id !== record.id) return 'The order is for another data set of the topology.';

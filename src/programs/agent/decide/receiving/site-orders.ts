@@ -37,7 +37,8 @@ function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
   const { observed, record } = context;
   const { site } = order;
   if (JSON.stringify(site) === JSON.stringify(record.site)) return reply(order);
-  if (site.version !== (record.site?.version ?? 0) + 1) return reply(order, 'The site has changed in the meantime.');
+  if (site.version !== (record.site?.version ?? 0) + 1)
+    return reply(order, 'The state of the site was changed by another request.');
   const store = (next: IncarnationRecord): OrderStep => ({ ...save(next, `site-${site.role}`), memory: {} });
   if (record.phase === 'active') {
     if (site.role === 'demoted' || site.role === 'fenced') return store(asReadOnly(record, site));
