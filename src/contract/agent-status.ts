@@ -126,6 +126,11 @@ export interface MasterView {
   readonly met: boolean;
   /** Milliseconds since the master last replied to this Sentinel's PING. */
   readonly heardMs: number;
+  /**
+   * The age of this Sentinel's oldest PING without a reply, in milliseconds, or 0. The Sentinel marks the master as
+   * down when this age exceeds `downAfter`.
+   */
+  readonly pingPendingMs?: number;
   /** This Sentinel's `down-after-milliseconds`, if reported. */
   readonly downAfter?: number;
   /** Whether any replica's link to `master` is up. Only set for the Sentinel in the agent's own pod. */

@@ -44,6 +44,8 @@ export interface SentinelView {
    * reported.
    */
   readonly heardMs: number;
+  /** The age of the oldest `PING` without a reply (`last-ping-sent`), in milliseconds. 0 or -1 if there is none. */
+  readonly pingPendingMs: number;
 }
 
 export interface FullSentinelView extends SentinelView {
@@ -64,6 +66,7 @@ export function viewOf(reply: Reply): SentinelView {
     otherSentinelCount: number('num-other-sentinels'),
     failoverState: fields.get('failover-state') ?? '',
     heardMs: number('last-ok-ping-reply'),
+    pingPendingMs: number('last-ping-sent'),
   };
 }
 

@@ -94,6 +94,7 @@ function withLink(view: MasterView, hasLinkedReplica: boolean | undefined): Mast
     elected,
     met,
     heardMs,
+    pingPendingMs: view.pingPendingMs,
     downAfter: view.downAfter,
     hasLinkedReplica,
   };

@@ -5,6 +5,8 @@ import { isMasterDown } from './sentinel-votes.js';
 
 /** Returns the reply to `SENTINEL MASTER`, as an agent parses it. */
 export function viewOf(sentinel: Sentinel): MasterView {
+  const { now } = sentinel;
+  const { pongAt, pingPendingAt } = sentinel.master;
   return {
     master: sentinel.helloMessage().master.address,
     epoch: sentinel.configEpoch,
@@ -14,7 +16,8 @@ export function viewOf(sentinel: Sentinel): MasterView {
     elected: sentinel.failoverInProgress && sentinel.failover !== 'wait-start',
     met: sentinel.master.runId !== 0,
     downAfter: sentinel.downAfter,
-    heardMs: sentinel.world.events.now - sentinel.master.pongAt,
+    heardMs: now - pongAt,
+    pingPendingMs: pingPendingAt === 0 ? 0 : now - pingPendingAt,
   };
 }
 

@@ -76,6 +76,7 @@ function masterFields(view: MasterView): Reply {
     flags: flags.filter(Boolean).join(','),
     ...(view.failoverInProgress && { 'failover-state': view.elected ? 'select_slave' : 'wait_start' }),
     'last-ok-ping-reply': view.heardMs,
+    'last-ping-sent': view.pingPendingMs ?? 0,
     'down-after-milliseconds': view.downAfter,
     'config-epoch': view.epoch,
   });

@@ -272,4 +272,8 @@ describe('regression schedules in which an expired certificate lost confirmed wr
   it('no violation: a stale replica stayed promotable while it rejected the certificate of the new master', () => {
     expect(runSeed(2778, { profile: 'durable', severity: 'many' }).violations).toEqual([]);
   });
+
+  it('no violation: the Sentinels replaced a live master before its slow agent had fenced it', () => {
+    expect(runSeed(90_170, { profile: 'durable', severity: 'few' }).violations).toEqual([]);
+  });
 });

@@ -1,8 +1,8 @@
 import { event } from '../events.js';
 import type { DurableMemory, FenceMemory } from './memory.js';
-import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
+import type { MasterView, ObservedSentinel, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
-import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
+import { freshView, isOpaque, isPingOverdue, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The interval at which the agent checks that replicas confirm writes. */
 export const CONFIRM_INTERVAL_MS = 250;
@@ -54,7 +54,7 @@ export interface FenceState {
  * | State | Condition | Action |
  * |---|---|---|
  * | Any | The server is not master, or a switchover is in progress | No fence |
- * | Not fenced | `strict`: enough replicas confirm, but all Sentinels consider the master down | Fence |
+ * | Not fenced | `strict`: enough replicas confirm, but no Sentinel has had a reply to its PING for half of `downAfter` | Fence |
  * | Not fenced | Enough replicas confirm, in any other case | None |
  * | Not fenced | Too few replicas confirm, but a majority of the Sentinels replies | None |
  * | Not fenced | Too few replicas confirm twice, or the check hangs for 500 ms, and no majority of the Sentinels replies within 250 ms | Fence |
@@ -122,29 +122,40 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
 }
 
 /**
- * Fences a `strict` master if all Sentinels consider it down, although its replicas still confirm writes.
+ * Fences a `strict` master if no Sentinel reaches it, although its replicas still confirm writes.
  *
  * An expired certificate can cause this: the replicas' connections keep working, while Sentinels that reconnect fail.
  * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. Unlike an
  * agent, the Sentinels do not disconnect the replicas from the old master first, so without the fence a replica would
  * confirm writes that are then lost.
+ *
+ * The promotion can follow 200 ms after the last Sentinel marks the master as down, and a slow agent needs longer than
+ * that. The fence is therefore raised when half of `downAfter` has passed.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
   const unfenced = { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
-  const seesMasterDown = (view?: MasterView) => view?.master === plan.me && isDown(view);
-  const isPastGrace = now - server.since >= SENTINEL_RECONNECT_GRACE_MS;
-  if (
-    !plan.strict ||
-    !isPastGrace ||
-    !seesMasterDown(freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS))
-  )
-    return unfenced;
-  const seeingDown = [...sentinels.values()].filter((seen) =>
-    seesMasterDown(freshView(seen, now - SENTINEL_REPLY_TIMEOUT_MS)),
-  );
-  if (seeingDown.length < plan.sentinels.length) return { ...unfenced, needs: { ...CONFIRM_NEEDS, sentinels: 50 } };
-  return fenceMaster(observed, memory, seeingDown.length, 'all-sentinels-report-master-down');
+  if (!plan.strict || now - server.since < SENTINEL_RECONNECT_GRACE_MS) return unfenced;
+  const nearest = freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS);
+  if (nearest?.master !== plan.me || !(isDown(nearest) || isPingOverdue(nearest))) return unfenced;
+
+  const { pingOverdueSince = now } = memory.fence;
+  const cannotReachMaster = (seen: ObservedSentinel) => {
+    const view = freshView(seen, now - MAX_OBSERVATION_AGE_MS);
+    if (view?.master !== plan.me) return false;
+    if (isDown(view) && seen.viewAt >= now - SENTINEL_REPLY_TIMEOUT_MS) return true;
+    // PINGs are also overdue just after a slow command, so the Sentinels first get time to read their replies.
+    return seen.viewAt >= pingOverdueSince + SENTINEL_REPLY_TIMEOUT_MS && isPingOverdue(view, plan.downAfter / 2);
+  };
+  if ([...sentinels.values()].filter(cannotReachMaster).length >= plan.sentinels.length)
+    return fenceMaster(observed, memory, plan.sentinels.length, 'no-sentinel-reaches-master');
+  return {
+    memory: { fence: { pingOverdueSince }, durable: memory.durable },
+    orders: [],
+    needs: { ...CONFIRM_NEEDS, sentinels: 50 },
+    why: 'the nearest Sentinel gets no reply from the master; querying the other Sentinels',
+    again: 50,
+  };
 }
 
 function fenceMaster(

@@ -146,6 +146,8 @@ export interface FenceMemory {
   readonly unconfirmedSince?: number;
   /** The time at which a majority of the Sentinels last replied while too few replicas confirmed. */
   readonly sentinelsRepliedAt?: number;
+  /** The time at which the agent noticed that the nearest Sentinel gets no reply, although replicas confirm writes. */
+  readonly pingOverdueSince?: number;
   /**
    * The time at which the agent fenced the master by pausing its writes. `pausedAt` is the time of the last renewal.
    */

@@ -1,6 +1,6 @@
 import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.js';
 import type { PollNeeds } from './orders.js';
-import { receivesFromMaster } from './views.js';
+import { isPingOverdue, receivesFromMaster } from './views.js';
 
 /** The agent counts as idle (in the steady state) if its decisions request no polls at shorter intervals than this. */
 const STEADY_STATE_POLL_MS = 1000;
@@ -54,6 +54,7 @@ export function isEquivalentView(view: MasterView, before: MasterView | undefine
     view.failoverInProgress === before.failoverInProgress &&
     view.elected === before.elected &&
     view.met === before.met &&
+    isPingOverdue(view) === isPingOverdue(before) &&
     view.downAfter === before.downAfter &&
     view.hasLinkedReplica === before.hasLinkedReplica
   );

@@ -72,6 +72,14 @@ export function freshView(seen: ObservedSentinel | undefined, since: number): Ma
   return seen?.view && seen.viewAt >= since ? seen.view : undefined;
 }
 
+/** A healthy master replies to a Sentinel's PING well within this time. */
+const PING_REPLY_TIMEOUT_MS = 250;
+
+/** Whether a Sentinel has been waiting for more than `timeoutMs` for the master to reply to a PING. */
+export function isPingOverdue({ pingPendingMs = 0 }: MasterView, timeoutMs = PING_REPLY_TIMEOUT_MS): boolean {
+  return pingPendingMs > timeoutMs;
+}
+
 /** Whether any Sentinel reports that it has been elected to lead a failover. */
 export function isSentinelElected(observed: ObservedState, since: number): boolean {
   for (const seen of observed.sentinels.values()) if (freshView(seen, since)?.elected) return true;

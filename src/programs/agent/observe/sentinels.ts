@@ -85,7 +85,7 @@ export class SentinelConnections {
       view: {
         commands: () => (inFailover ? [addressCommand, viewCommand] : [viewCommand]),
         take: (reply, askedAt, [name]) => {
-          const { master, configEpoch, failoverState, heardMs, downAfterMs } = viewOf(reply);
+          const { master, configEpoch, failoverState, heardMs, pingPendingMs, downAfterMs } = viewOf(reply);
           if (master.host === '') return false;
           const has = (flag: string) => master.flags.includes(flag);
           const hasAddressReply = inFailover;
@@ -102,6 +102,7 @@ export class SentinelConnections {
             elected: has('failover_in_progress') && failoverState !== 'wait_start',
             met: master.id !== '',
             heardMs,
+            pingPendingMs,
             downAfter: downAfterMs,
             hasLinkedReplica: seen.view?.hasLinkedReplica,
           };

@@ -49,13 +49,28 @@ function heal(scene: Scene): void {
 describe('the fence of a strict master', () => {
   it.each([
     [['q0', 'q1'], []],
-    [['q0', 'q1', 'q2'], ['fenced replying=3 sentinels=3 reason=all-sentinels-report-master-down']],
+    [['q0', 'q1', 'q2'], ['fenced replying=3 sentinels=3 reason=no-sentinel-reaches-master']],
   ])('with confirming replicas, applies only if all Sentinels mark the master as down: %j', (sentinels, said) => {
     const scene = new Scene();
     const scenario = play(scene).run(6000);
     scene.sentinelsSay({ subjectivelyDown: true }, sentinels);
     scene.askAll();
     expect(scenario.run(1000).logged).toEqual(said);
+  });
+
+  it.each([
+    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1600, forMs: 1000, fenced: true },
+    { sentinels: ['q0', 'q1'], pingPendingMs: 1600, forMs: 1000, fenced: false },
+    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1400, forMs: 1000, fenced: false },
+    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1600, forMs: 200, fenced: false },
+  ])('with confirming replicas, applies once all PINGs stay overdue for half of downAfter: %j', (row) => {
+    const scene = new Scene();
+    const scenario = play(scene).run(6000);
+    scene.sentinelsSay({ pingPendingMs: row.pingPendingMs }, row.sentinels);
+    scene.askAll();
+    scenario.run(row.forMs);
+    scene.sentinelsSay({ pingPendingMs: 0 });
+    expect(scenario.run(1000).orders('pause').length > 0).toBe(row.fenced);
   });
 
   it.each<[string, (scene: Scene) => void, boolean]>([
