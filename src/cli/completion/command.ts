@@ -4,7 +4,7 @@ import { print, printJson } from '../shared/print.js';
 
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
-/** Creates the `completion` command. The list of commands includes `completion`, so it is passed as a function. */
+/** Creates the `completion` command. `commands` is a function, because the list includes this command itself. */
 export function completionCommand(commands: () => readonly Command[]): Command {
   return {
     name: 'completion',

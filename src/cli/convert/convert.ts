@@ -10,7 +10,7 @@ import type { ServiceTarget } from './source-format.js';
 import { commented, topologyLines } from './text.js';
 import { walk } from './walk.js';
 
-/** Keys of the source file that were not converted, all for the same reason. */
+/** Keys of the input file that were not converted, all for the same reason. */
 export interface UnconvertedKeys {
   readonly keys: readonly string[];
   /** The reason why the keys were not converted, and the recommended alternative. */
@@ -35,8 +35,8 @@ export interface Conversion {
   /** Sentences that describe how the topology's defaults differ from those of the chart or operator. */
   readonly differences: readonly string[];
   /**
-   * Maps each converted key of the input file to the topology key that it set, or to an empty string if no topology key
-   * corresponds to it directly.
+   * Maps each converted key of the input file to the topology key that it set. The value is an empty string if the
+   * input key has no direct equivalent.
    */
   readonly taken: Readonly<Record<string, string>>;
   readonly notTaken: readonly UnconvertedKeys[];
@@ -53,7 +53,7 @@ export interface Conversion {
 
 /**
  * Converts a Helm chart's values or an operator's custom resources to a topology file. The result is always a valid
- * topology, and every source key is either converted or listed in `notTaken` with a reason.
+ * topology, and every key of the input file is either converted or listed in `notTaken` with a reason.
  *
  * @param name the name of the topology
  * @param from the ID of the source format @default - detected from the text
@@ -108,13 +108,17 @@ function network(draft: TopologyDraft, { metrics }: TopologySettings, name: stri
   ];
 }
 
-/** Returns the full path of a key in the input file, with the subchart's prefix if the values are nested. */
+/**
+ * Returns the full path of a key in the input file. If the values belong to a subchart, the path starts with the
+ * subchart's key.
+ */
 function inFile({ below }: SourceFile, key: string): string {
   return below === '' ? key : `${below}.${key}`;
 }
 
 /**
- * Groups the unconverted keys by reason. If all keys under a parent have the same reason, only the parent is listed.
+ * Groups the unconverted keys by reason. If all keys in a section have the same reason, only the section's key is
+ * listed.
  */
 function grouped(
   reasons: ReadonlyMap<string, string>,
@@ -185,7 +189,7 @@ function addresses(
     .map(({ old, routesTo }) => ({ old, ...now[routesTo] }));
 }
 
-/** Builds the `migrateFrom` line that points to the source installation. */
+/** Builds the `migrateFrom` line that points to the old installation. */
 function migrateFromLine(
   { format, release, sentinels }: SourceFile,
   { masterName, auth }: TopologySettings,

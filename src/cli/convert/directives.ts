@@ -6,8 +6,9 @@ import { type ConversionRule, count, milliseconds, plainText, sets, wholeNumber 
 type Directive = readonly [name: string, value: string];
 
 /**
- * Converts redis.conf directives or the equivalent command-line flags. A directive that has its own topology key sets
- * that key. Directives that this library manages are reported as not converted, and the rest go to `redisConfig`.
+ * Converts redis.conf directives or the equivalent command-line flags. If the topology file has a dedicated key for a
+ * directive, that key is set. Directives that this library manages are reported as not converted. All others go to
+ * `redisConfig`.
  */
 export const redisConf: ConversionRule = (draft, value, key) => {
   const directives = directivesIn(value);
@@ -59,7 +60,7 @@ const isYes = (value: unknown) => value === 'yes' || value === 'true';
 const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0);
 const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
 
-/** The conversion rules for special redis.conf directives. Most of them have their own topology key. */
+/** The conversion rules for special redis.conf directives. Most of them map to a dedicated topology key. */
 const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   maxmemory(draft, value, key) {
     const bytes = bytesInConf(String(value));
@@ -104,7 +105,7 @@ function passThrough(name: string): ConversionRule {
   return (draft, value, key) => {
     const managedReason = whyManaged(name);
     if (managedReason !== undefined) return managedReason;
-    // A dot would be read as a path in the topology.
+    // The name becomes part of a dotted key path, so it must not contain a dot.
     if (!/^[a-z][a-z0-9_-]*$/.test(name))
       return 'This name cannot be converted. If it is a directive, add it to `redisConfig` by hand.';
     const text = String(value).replace(/^"([^"\s]+)"$/, '$1');

@@ -6,7 +6,7 @@ export type KeyPath = string;
 
 interface Entry {
   readonly value: unknown;
-  /** The keys in the source file that the value came from. */
+  /** The keys in the input file that the value came from. */
   readonly keys: readonly string[];
 }
 
@@ -15,7 +15,7 @@ export type ConflictResolver = (one: unknown, other: unknown) => boolean;
 
 /**
  * The topology that `convert` is building. For each value, the draft records which keys of the input file produced it.
- * These are called source keys, and each is finally reported as converted or not converted.
+ * At the end, each input key can therefore be reported as converted or not converted.
  */
 export class TopologyDraft {
   private readonly entries = new Map<KeyPath, Entry>();
@@ -49,8 +49,8 @@ export class TopologyDraft {
   }
 
   /**
-   * Returns `[text]` if the topology key was never set, and an empty list otherwise. `text` describes how the key's
-   * default differs from that of the chart or operator.
+   * Returns `[text]` if the topology key was never set, and an empty list otherwise.
+   * @param text a note on how the topology's default for this key differs from the chart's or operator's default
    */
   unlessSet(keyPath: KeyPath, text: string): string[] {
     return this.isSet(keyPath) ? [] : [text];
@@ -62,7 +62,7 @@ export class TopologyDraft {
 
   /**
    * Sets the topology key `keyPath` to `value`, which came from the input file's `key`. If a different value is already
-   * set, only one of the two is kept. The input keys that produced the other are reported as not converted.
+   * set, only one of the two is kept. The input keys that produced the discarded value are reported as not converted.
    * @param wins decides which value is kept @default - the first value
    */
   put(keyPath: KeyPath, value: unknown, key: string, wins: ConflictResolver = () => true): void {
@@ -90,19 +90,25 @@ export class TopologyDraft {
     this.entries.set(keyPath, { value, keys: [...this.keysOf(keyPath), key] });
   }
 
-  /** Sets the topology key `keyPath` unless it is already set. For values that do not come from the source file. */
+  /** Sets the topology key `keyPath` unless it is already set. For values that do not come from the input file. */
   setDefault(keyPath: KeyPath, value: unknown): void {
     if (!this.entries.has(keyPath)) this.entries.set(keyPath, { value, keys: [] });
   }
 
-  /** Moves a value to another topology key, along with the input keys that produced it. `value` can replace it. */
+  /**
+   * Moves a value to another topology key, and keeps the record of which input keys produced it.
+   * @param value the value to store at `to` @default - the current value at `from`
+   */
   move(from: KeyPath, to: KeyPath, value: unknown = this.get(from)): void {
     const keys = this.keysOf(from);
     this.entries.delete(from);
     this.entries.set(to, { value, keys });
   }
 
-  /** Moves all values nested under `from` to `to`. If `to` is undefined, calls `drop()` on each with `reason`. */
+  /**
+   * Moves all values nested under `from` to the same paths under `to`. If `to` is undefined, the values are removed
+   * instead, and `reason` is passed to `drop()`.
+   */
   moveBelow(from: KeyPath, to: KeyPath | undefined, reason?: string): void {
     for (const keyPath of [...this.entries.keys()].filter((one) => one.startsWith(`${from}.`))) {
       if (to === undefined) this.drop(keyPath, reason);

@@ -3,7 +3,7 @@ import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { ConflictResolver, KeyPath, TopologyDraft } from './draft.js';
 
 /**
- * The conversion rule for one key of the source file. On success, the rule writes to the draft and returns undefined.
+ * The conversion rule for one key of the input file. On success, the rule writes to the draft and returns undefined.
  * Otherwise it returns the reason why the key cannot be converted.
  */
 export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string) => string | undefined;
@@ -12,7 +12,7 @@ export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string)
 export type RuleTable = Readonly<Record<string, ConversionRule>>;
 
 interface Kind {
-  /** Converts a value from the source file to its form in a topology file. Returns undefined if it is invalid. */
+  /** Converts a value from the input file to its form in a topology file. Returns undefined if it is invalid. */
   readonly read: (value: unknown) => unknown;
   readonly wins?: ConflictResolver;
   /** The expected type of value, for error messages. */
@@ -122,7 +122,7 @@ function hasTemplate(value: unknown): boolean {
 
 /**
  * Creates a conversion rule that accepts any value and stores it at the topology key `keyPath`.
- * @param convert computes the value to store from the source file's value
+ * @param convert computes the value to store from the input file's value
  */
 export function sets(
   keyPath: KeyPath,
@@ -136,8 +136,8 @@ export function sets(
 }
 
 /**
- * Returns a factory of conversion rules for boolean keys. Each rule sets the topology key `keyPath` to `value` if the
- * boolean in the input file equals `wanted`.
+ * The shared implementation of `ifTrue` and `ifFalse`, which create conversion rules for boolean keys. If the boolean
+ * in the input file equals `wanted`, the rule sets the topology key `keyPath` to `value`.
  */
 const onlyIf =
   (wanted: boolean) =>
@@ -152,8 +152,8 @@ export const ifTrue = onlyIf(true);
 export const ifFalse = onlyIf(false);
 
 /**
- * Creates a conversion rule for a setting that a topology always has at `value`. Any other value in the input file is
- * reported as not converted, with `reason`.
+ * Creates a conversion rule for a setting that is fixed in a topology. The rule accepts only `value`. It reports any
+ * other value as not converted, with `reason`.
  */
 export const is =
   (value: unknown, reason: string): ConversionRule =>

@@ -9,7 +9,7 @@ import { escapeControls } from '../shared/terminal.js';
 import { type Conversion, convert } from './convert.js';
 
 export interface ConvertOptions {
-  /** The path of the source file, or `-` for standard input. */
+  /** The path of the input file, or `-` for standard input. */
   readonly file: string;
   /** The topology file to write. @default - no file is written */
   readonly output?: string;
@@ -30,7 +30,7 @@ export interface ConversionOutput extends Conversion {
 const DEFAULT_NAME = 'cache';
 
 /**
- * Converts a source file, and writes the topology file if `output` is set.
+ * Converts an input file, and writes the topology file if `output` is set.
  * @throws if the source cannot be read or converted, or the output file exists and `force` is false
  */
 export function convertFile({ file, output: outputArgument, from, force, home }: ConvertOptions): ConversionOutput {

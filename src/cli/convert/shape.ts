@@ -8,7 +8,7 @@ import { bytesIn } from './rules.js';
 import type { SourceFormat } from './source-format.js';
 
 /**
- * Completes the draft after the source file has been read. Turns temporary values (paths that start with `$`) into
+ * Completes the draft after the input file has been read. Turns temporary values (paths that start with `$`) into
  * topology keys, and adjusts values that a topology would reject. These steps are the same for all source formats.
  */
 export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
@@ -163,7 +163,7 @@ const OFFICIAL = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)$/;
 const CHART_IMAGES = /bitnami|opstree/;
 
 /**
- * Derives the engine (Redis or Valkey) and its version from the source file's image. A custom image is kept. An image
+ * Derives the engine (Redis or Valkey) and its version from the input file's image. A custom image is kept. An image
  * that was built for the chart or operator is replaced with the official image.
  */
 function engine(draft: TopologyDraft): void {
@@ -196,7 +196,7 @@ function engine(draft: TopologyDraft): void {
   draft.moveBelow('$image', undefined);
 }
 
-/** Whether the version `ours` has the same major and minor version as `theirs`, and the same or a later patch level. */
+/** Whether the version `ours` equals `theirs` or is a later patch release of it, such as 8.2.3 for 8.2.1. */
 function isPatchOf(ours: string, theirs: string): boolean {
   const minor = (version: string) => version.split('.', 2).join('.');
   return /^[\d.]+$/.test(theirs) && minor(ours) === minor(theirs) && isAtLeast(ours, theirs);
@@ -234,7 +234,7 @@ function services(draft: TopologyDraft): void {
   }
 }
 
-/** Keeps the ServiceAccount's name only if the chart does not create the account. */
+/** Makes the topology use the old ServiceAccount, unless the chart created it and would delete it on uninstall. */
 function account(draft: TopologyDraft): void {
   if (draft.get('$ownAccount')) draft.move('$account', 'pod.serviceAccountName');
   else

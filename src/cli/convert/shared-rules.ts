@@ -32,7 +32,8 @@ export const OWN_NAME = not(
 
 /**
  * Returns the conversion rules for a container's `resources`. They store the requests and limits under `keyPath`. For
- * the Redis container, pass the temporary path `$redis`, from which a later step moves the memory limit to `memory`.
+ * the Redis container, pass the temporary path `$redis`. A later step moves that container's memory limit to the
+ * topology key `memory`.
  */
 export function resources(keyPath: KeyPath): RuleTable {
   const ephemeral = not('not needed: the pods write only to their volumes');
@@ -151,8 +152,8 @@ export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
   return {
     enabled: ifTrue('metrics.monitor.kind', kind),
     interval: text('metrics.monitor.interval'),
-    // A chart's monitor namespace is where Prometheus runs, so the NetworkPolicy must admit that namespace. The
-    // topology's monitor itself stays in the topology's namespace.
+    // The namespace of a chart's monitor object is assumed to be Prometheus' namespace, so the NetworkPolicy must admit
+    // it. The topology's own monitor object stays in the topology's namespace.
     namespace: sets('network.metrics.namespaces', (value) => [value]),
     additionalLabels: texts('metrics.monitor.labels'),
     labels: texts('metrics.monitor.labels'),

@@ -22,8 +22,8 @@ export interface SourceFormat {
    */
   readonly order: readonly string[];
   /**
-   * The chart's default values by key. An input value that equals its default is not converted. Users often copy the
-   * chart's whole values file, so they probably did not choose that value.
+   * The chart's default values by key. An input value that equals the chart's default is not converted, because the
+   * user probably did not choose it. Users often start from a copy of the chart's whole values file.
    */
   readonly defaults: Readonly<Record<string, unknown>>;
   /** The sections that have no effect unless their `enabled` key is true. */
@@ -43,26 +43,29 @@ export interface SourceFormat {
    * keys have been read.
    */
   prepare(draft: TopologyDraft): void;
-  /** Describes the topology's defaults that differ from the chart's or operator's, unless the input file sets them. */
+  /**
+   * Returns one note for each default that differs between the topology and the chart or operator. Settings that the
+   * input file sets explicitly are skipped.
+   */
   differences(draft: TopologyDraft, ours: TopologySettings): readonly string[];
   /** The base name of the Kubernetes objects of a release. */
   objects(release: string): string;
   /**
    * Returns the Services of the old installation, and the pods that each Service routes to.
    * @param objects the base name of the installation's objects
-   * @param sentinels the name of the Sentinels' custom resource, if they have their own
+   * @param sentinels the name of the Sentinels' custom resource, if it is separate from the servers' resource
    */
   services(objects: string, sentinels?: string): readonly { readonly old: string; readonly routesTo: ServiceTarget }[];
   /**
-   * Returns the name of the Service for `migrateFrom`, through which the migration reaches the old servers and
-   * Sentinels. It should differ from the applications' Service, which `cutover` may point at the new topology.
+   * Returns the name of the Service through which a migration (`migrateFrom`) reaches the old servers and Sentinels.
+   * Avoid the Service that applications use, because `cutover` may point that Service at the new topology.
    * @default - the Service that applications use
    */
   headless?(objects: string): string;
 }
 
 /**
- * Describes the topology's default memory limit. Returns an empty list if the source file set a limit.
+ * Describes the topology's default memory limit. Returns an empty list if the input file set a limit.
  * @param before a clause that describes the default of the chart or operator
  */
 export function memoryDifference(draft: TopologyDraft, { memory }: TopologySettings, before: string): string[] {
@@ -70,7 +73,7 @@ export function memoryDifference(draft: TopologyDraft, { memory }: TopologySetti
 }
 
 /**
- * Describes the topology's default `failover.downAfter`. Returns an empty list if the source file set a value.
+ * Describes the topology's default `failover.downAfter`. Returns an empty list if the input file set a value.
  * @param before a clause that describes the default of the chart or operator
  */
 export function downAfterDifference(draft: TopologyDraft, { downAfter }: TopologySettings, before: string): string[] {

@@ -19,11 +19,11 @@ export const SOURCE_FORMATS: readonly SourceFormat[] = [
   OT_OPERATOR,
 ];
 
-/** A parsed source file and its detected format. */
+/** A parsed input file and its detected format. */
 export interface SourceFile {
   readonly format: SourceFormat;
   readonly values: Values;
-  /** The dotted path of the values within a parent chart's values. Empty if they are at the top level. */
+  /** The dotted path of the Redis subchart's section in a parent chart's values. Empty if there is no parent chart. */
   readonly below: string;
   /** The name of the Helm release or custom resource, if the file contains it. */
   readonly release?: string;
@@ -35,7 +35,7 @@ export interface SourceFile {
 }
 
 /**
- * Parses a source file and detects its format.
+ * Parses an input file and detects its format.
  * @throws if the text is not YAML, the format is unknown or ambiguous, or the file describes a Redis Cluster or several
  *   installations
  */
@@ -92,8 +92,8 @@ function fromOperator(objects: readonly Values[]): SourceFile | undefined {
 }
 
 /**
- * Replaces the ConfigMap name in an Opstree resource's `additionalRedisConfig` with the ConfigMap's directives, if the
- * ConfigMap is among `objects`.
+ * Inlines the redis.conf directives of an Opstree resource. Its `additionalRedisConfig` field names a ConfigMap. If
+ * that ConfigMap is among `objects`, the name is replaced with the ConfigMap's directives.
  */
 function withConfigMap(object: Values, objects: readonly Values[]): Values {
   const { spec } = object;
@@ -205,14 +205,14 @@ function nested(top: Values, formats: readonly SourceFormat[], above = ''): Cand
 /** Top-level keys that identify the values of Argo CD's chart. */
 const ARGO_KEYS = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
 
-/** Returns the keys of a parent chart's values that are outside the subchart's section at the path `below`. */
+/** Returns the keys of a parent chart's values that do not belong to the subchart. `below` is the subchart's path. */
 function keysOutside(top: Values, below: string): string[] {
   const [first = '', second] = below.split('.');
   const inside = second === undefined ? [] : Object.keys(top[first] as Values).filter((key) => key !== second);
   return [...inside.map((key) => `${first}.${key}`), ...Object.keys(top).filter((key) => key !== first)];
 }
 
-/** Keys that occur in the charts of other databases. Values that contain one are not considered to be for Redis. */
+/** Keys that occur in the charts of other databases. Format detection skips values that contain any of these keys. */
 const OTHER_DATABASE_KEYS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
 
 function candidatesAt(values: Values, below: string, formats: readonly SourceFormat[]): Candidate[] {
@@ -230,8 +230,8 @@ function signatureKeysIn(values: Values, { signatureKeys }: SourceFormat): numbe
 }
 
 /**
- * Returns extra points for a format's detection score, based on the image name and a few distinctive keys. The
- * signature keys are not enough, because Bitnami's two charts and the official Valkey chart share many of them.
+ * Returns extra points for a format's detection score, based on the image name and a few distinctive keys. Counting the
+ * format's `signatureKeys` is not enough, because Bitnami's two charts and the official Valkey chart share many keys.
  */
 function bonusScore(values: Values, format: SourceFormat): number {
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));

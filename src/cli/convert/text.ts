@@ -48,6 +48,6 @@ function block(value: unknown, indent: string): string[] {
 
 /** Wraps text into YAML comment lines. `hanging` indents all lines after the first. */
 export function commented(text: string, hanging = ''): string[] {
-  // The text can quote the converted file, and a line break would end the comment.
+  // Escape line breaks, which would end the YAML comment. The text can contain values from the input file.
   return wrapped(escapeControls(text), WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
 }

@@ -55,7 +55,7 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
   const visitEntries = (value: Readonly<Record<string, unknown>>, path: readonly string[], off?: string) => {
     const switched = off ?? disabledReason(value, path.join('.'), format);
     for (const [name, one] of inOrder(value, path.length === 0 ? format.order : [])) {
-      // The `enabled` key still applies when it disables its own section.
+      // The keys of a disabled section are not converted, except for the `enabled` key itself.
       visit(one, [...path, name], name === 'enabled' ? off : switched);
     }
   };
@@ -63,7 +63,10 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
   return leaves;
 }
 
-/** Sorts entries: the keys in `order`, then the rest. `global` comes last, so that more specific keys win. */
+/**
+ * Sorts the entries of a mapping: first the keys in `order`, then the rest, and `global` last. The first value that is
+ * set wins, so specific keys take precedence over `global`.
+ */
 function inOrder(value: Readonly<Record<string, unknown>>, order: readonly string[]): [string, unknown][] {
   const rank = (name: string) =>
     name === 'global' ? order.length + 1 : order.includes(name) ? order.indexOf(name) : order.length;
@@ -76,7 +79,7 @@ function disabledReason(
   key: string,
   { offByDefault }: SourceFormat,
 ): string | undefined {
-  // A top-level `enabled` is the parent chart's switch for this chart, so convert the values regardless.
+  // Ignore a top-level `enabled`. It is only a parent chart's switch for including this chart.
   if (key === '') return undefined;
   const { enabled } = value;
   const isOff = enabled === false || enabled === 'false';

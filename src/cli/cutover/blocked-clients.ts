@@ -17,8 +17,8 @@ export interface ClientCheck {
 /**
  * Checks, before a cutover, that the topology's NetworkPolicy admits the client pods of the old master.
  * @param addresses the IP addresses of those clients
- * @param switched the Services that the cutover will point at the topology. The pods that they select now, such as
- * proxies, are not checked.
+ * @param switched the Services that the cutover will point at the topology. The pods that are currently behind these
+ *   Services, such as the old proxies, are not checked.
  */
 export async function checkClients(
   kubectl: Kubectl,
@@ -38,7 +38,7 @@ export async function checkClients(
   const list = async <T>(...args: string[]): Promise<T[]> =>
     JSON.parse(await kubectl.run(['get', ...args, '-o', 'json'])).items;
   const running = ['pods', '--field-selector=status.phase=Running'];
-  // The user may only have access to one namespace.
+  // Fall back to the current namespace, because the user may lack permission to list pods in all namespaces.
   const pods = await list<Pod>(...running, '--all-namespaces').catch(() => list<Pod>(...running));
   const namespaces = await list<KubeObject>('namespaces').catch(() => []);
   const clients = pods.filter((pod) => !pod.spec.hostNetwork && ipsOf(pod).some((ip) => addresses.includes(ip)));
@@ -70,7 +70,7 @@ function describeBlocked(pods: readonly Pod[], { topology, namespace }: MoverPod
   return `The topology's NetworkPolicy would block these clients: ${names}. Add the label ${label} to their pod templates${others}. If they do not need the topology, add --ignore-clients.`;
 }
 
-/** Whether a pod is part of a topology, such as a migration, backup or proxy pod, instead of an application. */
+/** Whether a pod belongs to a topology (such as a migration, backup or proxy pod) and not to an application. */
 function isTopologyPod({ metadata }: Pod): boolean {
   const { labels = {} } = metadata;
   return COMPONENT in labels && labels['app.kubernetes.io/managed-by'] === 'cdk8s-redis-sentinel';

@@ -12,7 +12,10 @@ export interface CutoverOptions {
   readonly request: CutoverRequest;
   /** Only run the preflight checks. */
   readonly isCheck: boolean;
-  /** If set, no cutover happens. The named side of the migration is emptied and copied again from the other side. */
+  /**
+   * The side of the migration whose data is deleted and copied again from the other side. If this is set, no cutover
+   * happens.
+   */
   readonly discard?: MigrationSide;
   readonly compare: number | 'all';
   readonly ignoreClients: boolean;
@@ -64,7 +67,7 @@ class Cutover {
     else if (!request.force) await this.check(switches);
     if (hasMoved && switches.length === 0) return;
     await this.announce(this.describeChange(hasMoved));
-    // From here on, Ctrl-C does not abort the cutover, which could leave applications on a side that refuses writes.
+    // From here on, Ctrl-C does not abort the cutover. An abort could leave applications on a side that refuses writes.
     await interruptible((signal) => this.move(switches, hasMoved, signal));
   }
 
@@ -146,7 +149,7 @@ class Cutover {
     try {
       await this.mover.send({ command: 'cutover', ...request }, onEvent);
     } catch (error) {
-      // If the mover was interrupted after it committed the cutover, its replacement completes the cutover.
+      // If the migration pod was interrupted after it committed the cutover, the replacement pod completes the cutover.
       const writer = await this.outcome(signal);
       const { message } = error as Error;
       if (writer === undefined)

@@ -17,8 +17,8 @@ export interface ServiceSwitch {
 }
 
 /**
- * The timeout for the `kubectl patch` that switches a Service. kubectl is started in advance, so the timeout must cover
- * the whole cutover, including any wait for an earlier, interrupted cutover.
+ * The timeout for the `kubectl patch` that switches a Service. kubectl is started before the cutover, so the timeout
+ * must cover the whole cutover. That includes any wait for an earlier, interrupted cutover.
  */
 const PATCH_TIMEOUT_MS = 300_000;
 
@@ -31,8 +31,8 @@ const OWNERS: readonly (readonly [tool: string, key: RegExp])[] = [
 ];
 
 /**
- * Computes the patch that points a Service at the topology, or that restores the Service if `isBack` is true. Throws if
- * the Service cannot be switched.
+ * Computes the patch that points a Service at the topology. If `isBack` is true, the patch restores the Service's
+ * original selector and ports instead. Throws if the Service cannot be switched.
  */
 export async function planSwitch(
   kubectl: Kubectl,

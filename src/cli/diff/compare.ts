@@ -40,8 +40,9 @@ export interface TopologyPair {
   /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly operand: string;
   /**
-   * Whether `before` was read from the cluster. If so, only the specific fields in the `diff` rules are compared. Whole
-   * objects would always differ, because the API server returns more objects and fields than were applied.
+   * Whether `before` was read from the cluster. If so, `diff` compares only the fields that its rules read. Comparing
+   * whole objects would always find differences, because the API server returns more objects and fields than were
+   * applied.
    * @default false
    */
   readonly isLive?: boolean;
@@ -49,7 +50,7 @@ export interface TopologyPair {
   readonly place?: KubectlProps;
 }
 
-/** All rules with which `diff` describes a change. Immutable Kubernetes fields are checked in immutable.ts instead. */
+/** All rules that `diff` uses to describe a change. Immutable Kubernetes fields are checked in immutable.ts. */
 export const RULES: readonly DiffRule[] = [
   ...TOPOLOGY,
   ...NEW_TOPOLOGY_ONLY,

@@ -30,7 +30,8 @@ export function grouped(all: readonly Comparison[]): Group[] {
 }
 
 function withPlaceholders({ topology, change, findings, objects }: Comparison): Omit<Comparison, 'topology'> {
-  // A name such as `cache` is also an ordinary word, so it is replaced only if it is used as an object's name.
+  // Replace the topology's name only if the text uses it as an object's name. A name such as `cache` can also occur as
+  // an ordinary word.
   const name = posix.basename(topology).replaceAll(/[^\w-]/g, '\\$&');
   const inText = new RegExp(
     `(?<![a-z0-9])${name}(?=-[a-z0-9])|(?<=['\`]|name: |[A-Z][a-z]+(?:Set|Map) )${name}(?![\\w-])`,
@@ -50,7 +51,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
     advice: advice && text(advice),
     commands: commands?.map(command),
   });
-  // The output lists the objects only for a change without findings, so they are otherwise ignored for grouping.
+  // Changed objects affect the grouping only if the output lists them, which it does for a change without findings.
   const isShown = change === 'changed' && findings.length === 0;
   const names = (list: readonly string[]) =>
     isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];
@@ -62,8 +63,8 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
 }
 
 /**
- * Lists the topology IDs in `members` by folder, in the shortest of these forms: `prod/*`, `prod/* except shop` or
- * `prod/shop, prod/mail`. Returns the word "all" if every topology is a member.
+ * Formats the topology IDs in `members` as a short list. Each folder is written in the shortest of three forms:
+ * `prod/*`, `prod/* except shop` or `prod/shop, prod/mail`. Returns the word "all" if every topology is a member.
  */
 function membersText(members: readonly string[], all: readonly string[]): string {
   if (members.length === all.length) return 'all';

@@ -75,8 +75,8 @@ export const GUARANTEES: readonly DiffRule[] = [
 ];
 
 /**
- * The seconds for which an isolated master may accept writes beyond `min-replicas-max-lag`. The margin exists because
- * Redis measures the lag in whole seconds, and checks it only once a second (see docs/guarantees.md).
+ * The extra seconds for which an isolated master may still accept writes after `min-replicas-max-lag` has passed. Redis
+ * measures the lag in whole seconds, and checks it only once a second (see docs/guarantees.md).
  */
 const LAG_MARGIN_SECONDS = 2;
 

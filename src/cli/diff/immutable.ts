@@ -22,8 +22,8 @@ const recreate = (kind: string, meanwhile: string) => (name: string) => ({
 });
 
 /**
- * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. No key of a topology
- * file affects these fields, but a TypeScript chart, a patch or another version of this project can.
+ * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. Editing a topology
+ * file never changes these fields. A TypeScript chart, a patch or another version of this project can change them.
  * `volumeClaimTemplates` is handled in volumes.ts, because the remedy depends on which part changes.
  */
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [

@@ -13,7 +13,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'agent RECEIVE',
-    // A running topology can become a standby, which receives data at any time.
+    // Standbys are exempt, because an existing topology can become a standby and receive data at any time.
     read: (topology) => (topology.setting('STANDBY') === 'yes' ? undefined : topology.setting('RECEIVE')),
     describe: (to) =>
       to && {

@@ -7,8 +7,8 @@ import type { Workload } from '../shared/kubernetes.js';
 // templates in the same way, so that a manifest can be compared with a live object.
 
 /**
- * The annotation that `kubectl rollout restart` adds. `diff` ignores it, because it is not in the manifests and stays
- * when they are applied.
+ * The annotation that `kubectl rollout restart` adds. `diff` ignores this annotation, because the manifests never
+ * contain it and applying them does not remove it.
  */
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 

@@ -57,9 +57,9 @@ function replaced(component: Component, sides: DiffSides): string {
 /**
  * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
  *
- * Pod 0 is replaced last, so there is one switchover if it is the master. If another pod is the master, the most
- * up-to-date replica takes over (the lowest ordinal in a tie). That replica is usually replaced later, which causes a
- * second switchover. All measured rolling restarts behaved this way.
+ * Pod 0 is replaced last. If pod 0 is the master, there is therefore only one switchover. If another pod is the master,
+ * the most up-to-date replica takes over (the lowest ordinal in a tie). That replica's pod has usually not been
+ * replaced yet, so a second switchover follows. All measured rolling restarts behaved this way.
  */
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);

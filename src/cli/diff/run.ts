@@ -47,8 +47,8 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
 }
 
 /**
- * Returns `side` with each topology under the same key as in `other`. The keys can differ if only one side has a folder
- * or namespace prefix, as with `shop` and `prod/shop`.
+ * Returns a copy of `side` whose keys match the keys that `other` uses for the same topologies. For example, `shop`
+ * becomes `prod/shop`. Keys differ in this way if only one side has a folder or namespace prefix.
  */
 function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   const candidates = [...other].filter(([key]) => !side.has(key));
@@ -100,8 +100,8 @@ function commandOperand(operand: string, topology: string): string {
 }
 
 /**
- * The exit code of `diff`: `refused` for a rejected or dangerous change, `failed` for any other change, and `ok` for
- * none.
+ * Returns the exit code of `diff`: `refused` for a rejected or dangerous change, `failed` for any other change, and
+ * `ok` if nothing changed.
  */
 export function exitStatusOf(all: readonly Comparison[]): number {
   if (all.some(({ findings }) => findings.some(({ kind }) => kind !== 'change'))) return EXIT.refused;

@@ -14,7 +14,8 @@ import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 /**
  * Loads the old or new version of the topologies to compare.
  * @param operand a topology's name or file, a file or folder of manifests, or `-` for standard input
- * @param as the name for a topology whose file does not set `name`, so that differently named files can be compared
+ * @param as the topology's name if its file does not set `name`. This allows comparing two files with different file
+ *   names.
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
 export function sideOf(operand: string, as?: string): DiffSide {
@@ -50,7 +51,10 @@ export function readWritten(ids: readonly string[] = writtenIds(DIST), root = DI
   );
 }
 
-/** Reads the topologies in a folder of manifests. If names repeat, the keys include the subfolder: `prod/shop`. */
+/**
+ * Reads the topologies in a folder of manifests. If several topologies have the same name, their keys in the result
+ * start with their subfolder, as in `prod/shop`.
+ */
 function topologiesBelow(folder: string): DiffSide {
   const ids = writtenIds(folder);
   const hasDuplicateNames = new Set(ids.map((id) => basename(id))).size < ids.length;

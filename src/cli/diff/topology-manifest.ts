@@ -72,7 +72,7 @@ export class TopologyManifest {
     return this.workload('server')?.spec.replicas ?? 0;
   }
 
-  /** The value of `profile` that best matches the agent's environment variables. */
+  /** The topology's profile (such as `strict`), inferred from the agent's environment variables. */
   get profile(): 'strict' | 'default' | 'cache' {
     if (this.setting('FENCE') === 'yes') return 'strict';
     return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'default';

@@ -99,7 +99,8 @@ function unknownKeyError(
   const foreign = FOREIGN_KEYS.advice([...above, name]);
   if (foreign !== undefined) return new UsageError(`'${dottedPath}' is unknown here: ${foreign}`);
   const near = nearest(name, known);
-  // Look for the key under other parents, unless the given parent has no nested keys at all.
+  // The key may be in the wrong section, so search the others. Skip the search if the given parent takes no nested
+  // keys.
   const elsewhere =
     above.length > 0 && known.length === 0 ? undefined : correctPathOf(topologyKeys.entries, path)?.join('.');
   const suggestion = near === undefined ? elsewhere : [...above, near].join('.');
@@ -113,15 +114,16 @@ function unknownKeyError(
 
 interface Step {
   readonly name: string;
-  /** The sibling keys that the example needs to be valid. */
+  /** The other keys of the same section that the example must include to be valid. */
   readonly siblings?: string;
   /** Whether the key belongs to an item of a list. */
   readonly inList: boolean;
 }
 
 /**
- * Formats the sibling keys that an example of `key` needs to be valid: the parent's required keys. If the parent
- * requires one of several alternative keys and `key` is not among them, the first alternative is added.
+ * Formats the other keys that an example of `key` must include to be valid. These are the required keys of the same
+ * section. Some sections also require one of several alternative keys. Unless `key` is one of them, the first
+ * alternative is included.
  */
 function requiredSiblings(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;

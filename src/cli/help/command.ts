@@ -3,7 +3,7 @@ import { EXIT, EXIT_MEANINGS } from '../shared/exit-codes.js';
 import { print, printJson } from '../shared/print.js';
 import { helpOf, overviewHelp } from './run.js';
 
-/** Creates the `help` command. The list of commands includes `help`, so it is passed as a function. */
+/** Creates the `help` command. `commands` is a function, because the list includes this command itself. */
 export function helpCommand(commands: () => readonly Command[]): Command {
   return {
     name: 'help',

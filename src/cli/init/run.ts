@@ -9,7 +9,7 @@ import { wrapped } from '../shared/print.js';
 
 export interface InitOptions {
   /**
-   * The file to write, the name of a topology, or `-` to return the text without writing it.
+   * The path of the file to write, or the name of a topology. With `-`, the text is returned and no file is written.
    * @default - a topology called `topology`
    */
   readonly file?: string;

@@ -15,8 +15,8 @@ export interface ProgramCheck {
 }
 
 /**
- * Matches the names of program and script files. It includes `.js` and `.mjs`, which no release contains, because
- * Node.js would run such a file if it were added.
+ * Matches the names of program and script files. No release contains `.js` or `.mjs` files, but they match too, because
+ * Node.js would run them if someone added them.
  */
 const CODE = /\.([cm]?js|sh)(\.part\d+)?$/;
 
@@ -75,8 +75,8 @@ function releaseChecksums(): Set<string> {
 }
 
 /**
- * Checks that an object's init containers expect the digest of this release's programs. With `images.programs`, an init
- * container verifies the image's files against the digest in its command.
+ * Checks the program digest in the commands of an object's init containers against this release. With
+ * `images.programs`, an init container uses that digest to verify the files in the image.
  */
 function checkInstallers(object: KubeObject): ProgramCheck[] {
   return podSpecsIn(object)

@@ -1,8 +1,8 @@
 import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
 /**
- * The next step of `promote`, which swaps the roles of the active site and the standby. `switch` swaps them.
- * `reactivate` makes the demoted site active again, so that the standby can catch up before the next `switch`.
+ * The next step of the `promote` command. `switch` swaps the roles of the active site and the standby. `reactivate`
+ * makes the demoted site active again, so that the standby can catch up before the next `switch`.
  */
 export type SiteSwitchStep =
   | { readonly do: 'finish' | 'switch' | 'reactivate' }
@@ -10,7 +10,7 @@ export type SiteSwitchStep =
   | { readonly do: 'refuse'; readonly reason: string };
 
 /**
- * The maximum replication lag of the standby for starting a planned promotion. The limit is small, because the
+ * A planned promotion starts only if the standby lags by at most this many seconds. The limit is small, because the
  * promotion pauses writes until the standby has caught up.
  */
 const MAX_LAG_SECONDS = 3;
@@ -22,17 +22,16 @@ const SAME_SITE =
  * Returns the next step to promote the site `target` and demote the site `source`. The step depends only on the current
  * state of both sites, so repeating `promote` resumes an interrupted run.
  *
- * | Source site | Target site | Step |
- * |---|---|---|
- * | Any | Is the same site as the source | Refuse |
- * | Any | Is not connected to the source | Wait |
- * | Is active | Is active | Refuse |
- * | Is blocked from replicating | Is active | Refuse |
- * | Is read-only | Is active | Finish when the target has a master |
- * | Is active | Is in sync, and all servers are ready | Switch the sites |
- * | Is read-only | Has all of the source's writes | Switch the sites |
- * | Is demoted | Lacks some writes | Reactivate the source, because only an active site can be replicated |
- * | Any other state | Any | Wait |
+ * The first matching rule applies:
+ * 1. If `target` and `source` are the same site, refuse.
+ * 2. If the sites are not connected to each other, wait.
+ * 3. If both sites are active, or if the standby is blocked from replicating the active site, refuse.
+ * 4. If only the target is active, finish as soon as it has a master.
+ * 5. If only the source is active, switch as soon as the target is in sync and all servers are ready.
+ * 6. If neither site is active and the target has all of the source's writes, switch.
+ * 7. If the source was demoted but the target lacks some of its writes, reactivate the source. The target can catch up
+ *   only from an active site.
+ * 8. Otherwise, wait.
  */
 export function planSwitch(target: BridgeStatus, source: BridgeStatus): SiteSwitchStep {
   const [to, from] = [target.site, source.site];

@@ -13,8 +13,9 @@ export interface SwitchOptions {
 
 const SITE_POLL_MS = 500;
 /**
- * The maximum number of attempts to promote the standby (`switch`), and to make the demoted site active again
- * (`reactivate`). `reactivate` gets one more attempt, so that the original site ends up active if every `switch` fails.
+ * The maximum number of attempts for each step of `promote`. `switch` promotes the standby, and `reactivate` makes the
+ * demoted site active again. `reactivate` gets one extra attempt, so that the original site ends up active if every
+ * `switch` fails.
  */
 const MAX_STEPS = { switch: 2, reactivate: 3 };
 
@@ -65,7 +66,7 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
 
 /**
  * Promotes the site `to` and demotes the site `from`. The promote command is sent first, and waits in the pod until the
- * demotion has happened. Writes therefore do not stay paused while kubectl starts.
+ * demotion has happened. In the opposite order, writes would stay paused while kubectl starts for the promote command.
  */
 async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);

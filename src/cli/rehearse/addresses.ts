@@ -25,8 +25,10 @@ const CLAIM_PORT = 26378;
 const MAX_ATTEMPTS = 30;
 
 /**
- * Reserves a random /24 block of loopback addresses in which `ports` are free on all `hosts` (the last octets). Blocks
- * are taken from 127.64.0.0/10, which avoids 127.0.0.1 and Debian's 127.0.1.1.
+ * Reserves a random /24 block of loopback addresses. Blocks are taken from 127.64.0.0/10, which avoids 127.0.0.1 and
+ * Debian's 127.0.1.1.
+ * @param hosts the last octets of the addresses that will be used
+ * @param ports the ports that must be free on each of those addresses
  */
 export async function claimAddresses(hosts: readonly number[], ports: readonly number[]): Promise<AddressBlock> {
   let lastError = '';

@@ -78,7 +78,9 @@ export class Assembly {
   }
 
   /**
-   * Issues a new certificate for all pods, signed by `by`, with `trusted` as the CA bundle.
+   * Issues a new certificate for all pods.
+   * @param by the signing CA
+   * @param trusted the CAs in the CA bundle
    * @throws if there is no CA
    */
   renewCertificate(

@@ -82,8 +82,8 @@ export function contentOf(files: IssuedCertificate): Record<string, string> {
 }
 
 /**
- * Runs `make` in a temporary folder that contains `files`, and returns the contents of the files whose names `make`
- * returns.
+ * Writes `files` to a temporary folder and calls `make`, which runs `openssl` there. `make` returns the names of its
+ * output files, and this function returns their contents.
  */
 function inFolder(
   make: (openssl: (...words: string[]) => void) => readonly string[],

@@ -119,8 +119,8 @@ export class LocalContainer {
   }
 
   /**
-   * Returns the output of the container, its hooks and its probes across all restarts. Added lines show each start and
-   * exit.
+   * Returns the output of the container, its hooks and its probes across all restarts. The output also has a line for
+   * each start and exit.
    */
   output(): string {
     return readFileSync(this.plan.log, { encoding: 'utf8', flag: 'a+' });

@@ -52,8 +52,8 @@ export class RehearsedManifest {
   }
 
   /**
-   * Returns the literal value of an environment variable, or `otherwise` if it has none. The server pods' containers
-   * are searched first, then those of dedicated Sentinel pods.
+   * Returns the literal value of an environment variable in the pod specs, or `otherwise` if no container sets one. The
+   * server pods are searched first, then the dedicated Sentinel pods.
    */
   declared(name: string, otherwise: string): string {
     const found = [this.servers[0], this.separateSentinels[0]]

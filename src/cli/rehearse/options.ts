@@ -12,7 +12,8 @@ export interface RehearsalOptions {
    */
   readonly modulePath?: string;
   /**
-   * Whether pods address each other by host name instead of by IP address. In a cluster, they do so with TLS.
+   * Whether pods address each other by host name instead of by IP address. In a cluster, pods use host names if TLS is
+   * enabled.
    * @default false
    */
   readonly named?: boolean;

@@ -13,8 +13,8 @@ export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly passwordSeed: string;
   /**
-   * The passwords that were changed during the run, by Secret key. An entry with the empty string as its key applies to
-   * every Secret key that has no entry of its own.
+   * The passwords that were changed during the run, by Secret key. The entry `''` is the fallback for all Secret keys
+   * that are not listed.
    */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
@@ -23,7 +23,7 @@ export interface SecretValue {
 
 /**
  * The name of the ACL user with which a local run connects to the pods. If the topology has ACL users, this user is
- * added with all permissions, and the others stay unchanged.
+ * added with all permissions. The topology's own users stay unchanged.
  */
 export const REHEARSAL_USER = 'rehearsal';
 const USER_FILES = ['users.acl', 'sentinel-users.acl'];

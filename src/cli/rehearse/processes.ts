@@ -78,8 +78,8 @@ export function processesInside(folder: string): ProcessInfo[] {
 }
 
 /**
- * Whether a process has a SIGTERM handler. The kernel delivers SIGTERM to a container's PID 1 only if it has a handler,
- * and local runs emulate that.
+ * Whether a process has a SIGTERM handler. In a real container, PID 1 ignores SIGTERM unless it has a handler. Local
+ * runs emulate that behavior.
  */
 export function handlesTerm(pid: number): boolean {
   try {

@@ -16,7 +16,7 @@ export interface RehearseOptions extends RehearsalOptions {
 
 /** The measurements that are reported with a step of the `rehearse` command. */
 interface RehearsalFigures {
-  /** The promoted pod. */
+  /** The name of the pod that was promoted to master. */
   readonly master?: string;
   /** The time from the fault to the promotion. */
   readonly afterMs?: number;
@@ -37,8 +37,8 @@ export interface RehearsalEvent extends RehearsalFigures {
 const WRITE_BEFORE_FAULT_MS = 1000;
 
 /**
- * Returns the objects with the environment variable `RECEIVE` set to `no`. Otherwise the servers would wait forever for
- * the data of a migration or a restore, because a local run has no pod that sends it.
+ * Returns the objects with the environment variable `RECEIVE` set to `no`, so that the servers do not wait for data
+ * from a migration or a restore. A local run has no pod that would send this data.
  */
 function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
   return JSON.parse(JSON.stringify(objects), (_, value) =>

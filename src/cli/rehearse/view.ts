@@ -10,9 +10,7 @@ export interface RehearsalEndpoints {
   readonly masterName: string;
   /** The ACL user to authenticate as. @default - the default user */
   readonly user?: string;
-  /** The servers' password, if any. */
   readonly password?: string;
-  /** The Sentinels' password, if any. */
   readonly sentinelPassword?: string;
   /** The CA bundle and client certificate. Undefined if the topology does not use TLS. */
   readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
@@ -27,7 +25,6 @@ export interface RehearsalEndpoints {
    * @default - clients use `sentinelPort`
    */
   readonly frontPort?: number;
-  /** The agent's HTTP port. */
   readonly agentPort: number;
   readonly servers: readonly string[];
   readonly sentinels: readonly string[];

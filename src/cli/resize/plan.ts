@@ -17,8 +17,8 @@ export type ResizeStep =
     };
 
 /**
- * The field manager that owns a StatefulSet in `managedFields`. `resize` recreates the StatefulSet under the same
- * manager name, to avoid conflicts on the next apply.
+ * The tool that manages a StatefulSet, according to its `managedFields`. `resize` recreates the StatefulSet under that
+ * tool's field manager name, so that the tool's next apply has no conflicts.
  */
 export interface FieldManager {
   readonly name: string;

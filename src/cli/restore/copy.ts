@@ -30,7 +30,7 @@ export function sourceFileOf(operand: string): string {
  */
 export async function writeCopy(options: CopyOptions, select: () => Promise<RestoreSelector>) {
   const source = sourceFileOf(options.source);
-  // The keys that are edited below may come from an `extends` base, so merge the bases into the copy.
+  // Merge the files from `extends` into the copy, because the keys that are edited below may be set in those files.
   const original = standaloneText(source);
   const { name: oldName, props } = parseTopology(source, original);
   const { backup } = props;
@@ -68,13 +68,13 @@ export function checkCopyName(name: string, oldName: string): void {
 }
 
 /**
- * Edits the new topology's file to name the old topology's Secrets and backup ServiceAccount explicitly. Their default
- * names would change with the topology's name. Sharing the Secrets lets applications keep their password.
+ * Edits the new topology's file so that it uses the old topology's Secrets and backup ServiceAccount. Applications can
+ * then keep their password. The names must be set explicitly, because the defaults depend on the topology's name.
  */
 function shareSecrets(document: Document, old: Names, backup: BackupOptions): void {
   if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);
   if (backup.serviceAccount?.name === undefined) {
-    // A cloud role trusts a ServiceAccount by its name.
+    // Reuse the old ServiceAccount, because a cloud IAM role grants access to a ServiceAccount by name.
     if (backup.serviceAccount?.annotations) document.deleteIn(['backup', 'serviceAccount', 'annotations']);
     document.setIn(['backup', 'serviceAccount', 'name'], old.backup);
   }

@@ -10,8 +10,8 @@ import { removeRecoveryConfigMap, replacedByRecovery, wipe } from './wipe.js';
 export interface InPlaceOptions {
   readonly selector: RestoreSelector;
   /**
-   * The value of `--replace`: the ID of the running data set. By giving this ID, the user confirms
-   * that the data may be discarded. Without it, the restore is only previewed.
+   * The value of `--replace`: the ID of the running data set. By giving this ID, the user confirms that the data may be
+   * discarded. Without `--replace`, the restore is only previewed.
    */
   readonly replace?: string;
   readonly allowFunctions: boolean;
@@ -86,9 +86,9 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 /**
  * Throws an error because `--replace` does not match the ID of the running data set.
  *
- * An earlier `restore` command may have been killed while its Job went on to replace the data. That command left its
- * temporary ConfigMap behind, which this function deletes first. The ConfigMap would otherwise make the topology
- * read-only whenever it starts without data.
+ * One possible cause is that an earlier `restore` command was killed, but its Job still replaced the data. In that
+ * case, this function first deletes the temporary ConfigMap that the earlier command left behind. The ConfigMap would
+ * make the topology read-only whenever the topology starts without data.
  */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running data set is ${running}, not ${replace}.`;
@@ -136,8 +136,8 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
 }
 
 /**
- * Returns the ID of the running data set, and whether that data set is active. An inactive one is still
- * waiting to be loaded, and has accepted no writes. Throws if the topology is not ready for a restore.
+ * Returns the ID of the running data set, and whether the data set is active. An inactive data set is still waiting for
+ * its data, and has accepted no writes. Throws if the topology is not ready for a restore.
  */
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
@@ -162,7 +162,8 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   }
   const incarnations = incarnationsOf(pods);
   const id = runningId(pods);
-  // A topology that is waiting for data may have no common ID yet, so any value of --replace confirms its restore.
+  // The servers of a topology that is waiting for data may not share an ID yet. Any value of --replace is then
+  // accepted.
   if (incarnations.every(({ phase }) => phase === 'receiving')) return { id: id ?? 'receiving', isActive: false };
   if (id !== undefined && incarnations.some(({ phase }) => phase === 'active')) return { id, isActive: true };
   throw new Error('The servers have not agreed on the ID of their data set yet. Try again in a few seconds.');

@@ -7,8 +7,8 @@ import {
 } from '../../contract/backups/selection.js';
 
 /**
- * A choice of what to restore that also names the backup folder of one data set. It therefore selects the same data in
- * every Job, and each time the command is repeated.
+ * A restore point (a backup or a time), together with the backup folder of the data set that it belongs to. Naming the
+ * folder ensures that every Job, and every repetition of the command, restores the same data.
  */
 export interface PinnedSelector {
   readonly selector: RestoreSelector;
@@ -62,13 +62,13 @@ function pinLatest(entry: CatalogEntry, isRunning: boolean): PinnedSelector {
   const end = entry.windows.at(-1)?.to;
   if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
     checkIsLatest(entry, chosen.time);
-    // A data set that no longer runs may have archived writes after its last backup, but too few to form a recovery
-    // window. The empty selector restores those writes too.
+    // If the data set no longer runs, return an empty selector, which restores the last backup and any writes archived
+    // after it. Such writes can exist even if they are too few to form a recovery window.
     return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
   }
   checkIsLatest(entry, end);
-  // Pin a running data set to a fixed time. Its latest state keeps changing, so the test and the restore would
-  // otherwise load different data.
+  // Pin a running data set to a fixed time. Its latest state keeps changing, so the test restore and the real restore
+  // would otherwise load different data.
   return { selector: isRunning ? { time: end } : {}, description: `${dumpText(chosen)} and the archive until ${end}` };
 }
 

@@ -25,7 +25,8 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
     metadata: { name: names.recovery },
     data: { receive: 'yes', replaces },
   };
-  // Ctrl-C does not interrupt these three steps. Kubernetes keeps a deleted PVC until its pod is gone.
+  // Ctrl-C does not interrupt these three steps. The pods must be deleted too, because Kubernetes removes a PVC only
+  // after its pod is gone.
   await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), uninterruptible: true });
   await remove(jobs, 'PersistentVolumeClaim', old);
   // All pods must stop at once. A new pod that still found an old master would copy its data instead of waiting.

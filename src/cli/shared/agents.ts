@@ -16,8 +16,8 @@ export async function observeRunning(name: string, kubectl: Kubectl): Promise<Ob
 }
 
 /**
- * Finds the master's pod. Its server must report the role `master`, and a Sentinel with the highest configuration epoch
- * must name that server as master.
+ * Finds the master's pod. The pod's server must report the role `master`. In addition, at least one of the Sentinels
+ * with the highest configuration epoch must name that server as master.
  * @param advice a sentence to append to the error message
  * @throws Error if there is no such pod
  */

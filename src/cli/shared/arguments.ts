@@ -6,7 +6,7 @@ export interface ParsedArguments {
   readonly call: Call;
 }
 
-/** The command that an option such as `--help` stands for if the option is the first argument. */
+/** Maps options such as `--help` to the commands that they stand for. Applies only to the first argument. */
 const COMMAND_OPTIONS: Readonly<Record<string, string>> = {
   '-h': 'help',
   '--help': 'help',
@@ -27,7 +27,7 @@ export function parseArguments(
   const [first = 'help', ...others] = words;
   const named = find(COMMAND_OPTIONS[first] ?? first);
   if (named) return parseCall(named, others, commands);
-  // An option or a path starts the default command. Any other word is probably a mistyped command.
+  // If the first word is an option or a path, run the default command. Any other word is probably a mistyped command.
   if (first.startsWith('-') || /[./]/.test(first)) return parseCall(byDefault, words, commands);
   const names = commands.map(({ name }) => name);
   throw new UsageError(`Unknown command '${first}'${suggest(first, names) || '.'} Commands: ${names.join(', ')}.`);

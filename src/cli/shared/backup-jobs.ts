@@ -129,7 +129,7 @@ export class BackupJobs {
 }
 
 function jobFrom({ metadata, spec: { jobTemplate } }: CronJob, request: JobRequest): KubeObject {
-  // The suffix always fits: a CronJob's name has at most 52 characters, and a Job's name may have 63.
+  // The 9-character suffix always fits: a CronJob's name has at most 52 characters, and a Job's name may have 63.
   const name = `${metadata.name}-${randomBytes(4).toString('hex')}`;
   const labels = { [RUN_LABEL]: name };
   const spec = structuredClone(jobTemplate.spec) as JobSpec;

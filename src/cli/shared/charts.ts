@@ -8,7 +8,10 @@ import { UsageError } from './command.js';
 export const CHARTS = 'charts';
 export const DIST = 'dist';
 
-/** Matches the names in charts/ that are not topologies: hidden files, and bases for `extends` (prefix `_`). */
+/**
+ * Matches the names in charts/ that are not topologies: hidden files (prefix `.`), and base files for `extends` (prefix
+ * `_`).
+ */
 const IGNORED = /^[._]/;
 
 /**
@@ -34,7 +37,10 @@ export function belowCharts(folder: string): string | undefined {
   return steps[0] === '..' || isAbsolute(path) ? undefined : steps.join('/');
 }
 
-/** Returns the topology files in a folder, sorted by byte order. Subfolders are searched only within charts/. */
+/**
+ * Returns the topology files in a folder, sorted by name (byte order). Subfolders are searched only if the folder is
+ * charts/ or is inside it.
+ */
 export function findSources(folder = CHARTS): string[] {
   if (!isFolder(folder)) {
     if (existsSync('cdk8s.yaml')) {
@@ -60,7 +66,7 @@ function topologyFilesIn(folder: string): string[] {
     .flatMap((name) => {
       const path = join(folder, name);
       if (/\.ya?ml$/.test(name)) return [path];
-      // Many repositories keep their Helm charts in charts/ too.
+      // Skip Helm charts, which many repositories also keep in charts/.
       const isSearched = belowCharts(folder) !== undefined && !existsSync(join(path, 'Chart.yaml'));
       return isSearched ? topologyFilesIn(path) : [];
     });

@@ -4,8 +4,8 @@ import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import type { ManifestFile } from './manifests.js';
 
 /**
- * Returns one warning for each image in the manifests that is outdated on the date `today`. Unlike the manifests, the
- * warnings can therefore change from one day to the next.
+ * Returns one warning for each image in the manifests that is outdated on the date `today`. The same manifests can
+ * therefore produce different warnings on different days.
  * @param today the date as YYYY-MM-DD
  */
 export function imageWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects'>[], today: string): string[] {

@@ -15,8 +15,8 @@ export interface ManifestFile {
   readonly source: string;
   readonly objects: readonly KubeObject[];
   /**
-   * Synthesizes the topology again under another name. `namespace` is used only if the topology sets a namespace.
-   * Comparing the result with `objects` shows where the name and the namespace occur.
+   * Synthesizes the topology again under another name and namespace. Comparing the result with `objects` shows where
+   * the name and the namespace occur. `namespace` is ignored if the topology file sets no namespace.
    */
   readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
   /** Warnings about settings that are valid, but are unlikely to work as intended. */
@@ -42,7 +42,7 @@ export function topologyManifest({ name, file, props }: Named): ManifestFile {
 
 /**
  * Synthesizes a topology's objects. Each topology gets its own App, because an App's run time grows quadratically with
- * its charts.
+ * the number of its charts.
  */
 function topologyObjects(props: NamedProps): readonly KubeObject[] {
   const chart = new Chart(new App(), props.name, { namespace: props.namespace });

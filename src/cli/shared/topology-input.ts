@@ -12,8 +12,8 @@ import { targetOf } from './target.js';
 /** A topology from a topology file, from manifests or from a cluster. */
 export interface TopologyInput {
   /**
-   * The topology's settings. Manifests and clusters record only the settings for failover and for the proxy sidecar.
-   * With such an input, all other settings have their default values.
+   * The topology's settings. If they come from manifests or a cluster, only the settings for failover and for the proxy
+   * sidecar are known. All other settings then have their default values.
    */
   readonly settings: TopologySettings;
   readonly client: ClientFacts;

@@ -1,7 +1,7 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import type { ObservedPod } from './observe.js';
 
-/** The maximum age at which an agent's observation of a server or Sentinel is still used. */
+/** An agent's report on a server or Sentinel is ignored if it is older than this. */
 const MAX_REPORT_AGE_MS = 5000;
 
 export type AgentView = { readonly pod: ObservedPod; readonly known: TopologyStatus };

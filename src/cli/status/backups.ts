@@ -31,7 +31,7 @@ export interface ObservedSchedule {
 }
 
 interface ObservedArchive extends ArchiveStatus {
-  /** Whether the archiver's pod failed to reply in time. If so, its state is unknown. */
+  /** Whether the pod that continuously uploads writes failed to reply in time. If so, the pod's state is unknown. */
   readonly isSilent?: boolean;
 }
 
@@ -42,7 +42,10 @@ export interface ObservedBackups {
   readonly archive?: ObservedArchive;
 }
 
-/** The error from reading a topology's backup CronJobs. Reported only if the topology has backup pods. */
+/**
+ * The error from reading a topology's backup CronJobs. It is reported only if backup pods exist, which shows that the
+ * topology has backups.
+ */
 export interface BackupsUnreadable {
   readonly error: string;
 }

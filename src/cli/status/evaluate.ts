@@ -200,12 +200,12 @@ function waitsOf({ name, agent }: ObservedPod): Wait[] {
   if (!agent) return [];
   const { waiting, known } = agent;
   return Object.entries(waiting).flatMap(([part, wait]): Wait[] => {
-    // The agent reports all waits of its decision logic under the key `server`. In a pod without a server, those waits
-    // concern the Sentinel.
+    // The agent's failover logic always reports its wait under the key `server`. In a pod without a server, it is the
+    // Sentinel that waits.
     const isDecisionWait = part === 'server';
     const waiter = isDecisionWait && known?.plan.hasServer === false ? 'sentinel' : part;
     if (!known) return [{ pod: name, process: waiter, reason: wait.reason }];
-    // Decisions are timed with a clock that pauses while the agent is stalled. All other waits use real time.
+    // The failover logic uses a clock that pauses while the agent is stalled. All other waits use real time.
     const since = (isDecisionWait ? known.now : known.realNow) - wait.since;
     return [{ pod: name, process: waiter, reason: wait.reason, seconds: Math.max(0, Math.round(since / 1000)) }];
   });

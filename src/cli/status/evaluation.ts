@@ -40,12 +40,12 @@ export interface SentinelRow {
   readonly flags: readonly string[];
 }
 
-/** An agent's report that a process in its pod, such as the server or the Sentinel, is waiting. Includes the reason. */
+/** A process (such as a server or a Sentinel) that is waiting for something, as reported by the agent in its pod. */
 export interface Wait {
   readonly pod: string;
   readonly process: string;
   readonly reason: string;
-  /** How long the wait has lasted. @default - the agent does not report it */
+  /** How long the wait has lasted. @default - the agent does not report the duration */
   readonly seconds?: number;
 }
 
@@ -69,8 +69,8 @@ export interface Finding {
   readonly message: string;
   readonly fix: string;
   /**
-   * The pods, Services or components that this problem concerns. If an earlier problem lists any of them in its
-   * `explains` field, this problem is hidden as a symptom of the earlier one. See `rootCauses`.
+   * The pods, Services or components that this problem affects. `status` hides the problem as a mere symptom if an
+   * earlier problem lists any of these names in `explains`. See `rootCauses`.
    */
   readonly about?: readonly string[];
   readonly explains?: readonly string[];

@@ -90,15 +90,15 @@ export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding>
 }
 
 /**
- * The fewest days of remaining validity that `status` accepts for a certificate. Automatic renewal happens weeks before
- * expiry, so a shorter time means that the renewal has failed.
+ * `status` reports a certificate that expires in fewer than this many days. Automatic renewal happens weeks before
+ * expiry, so the renewal of such a certificate has failed.
  */
 const MIN_VALIDITY_DAYS = 14;
 const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';
 
 /**
- * Reports servers and Sentinels whose TLS certificate is rejected by agents in other pods. An agent does not verify the
- * certificate of its own pod.
+ * Reports servers and Sentinels whose TLS certificate is rejected by agents in other pods. Only those agents can detect
+ * the problem, because an agent does not verify the certificate of its own pod.
  */
 export function* trustFindings(
   agents: readonly AgentView[],

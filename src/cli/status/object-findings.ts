@@ -103,8 +103,9 @@ function* referenceFindings(topology: string, seen: ObservedObjects): Generator<
     if (!problem) continue;
     const components = all.map(({ user }) => componentOf(user));
     const explains = [...unreadyPods(seen, components), ...components.map(componentSubject)];
-    // If the object is in the manifests, `missingFindings` has already reported it. This finding is then hidden itself,
-    // but its `explains` list still hides the unready pods.
+    // `missingFindings` has already reported a missing object that is part of the manifests. In that case, `about`
+    // hides this duplicate finding. It is still yielded, because its `explains` list hides the findings about unready
+    // pods.
     const isReported = isMissing(first, seen) && seen.inventory.some((entry) => isSame(entry, first));
     yield {
       kind: severityOf(components),
@@ -150,8 +151,8 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
 }
 
 /**
- * Reports the kinds of objects that could not be read. A missing permission is only a warning, because the connection
- * tests would still detect an outage.
+ * Reports the kinds of objects that could not be read. A missing RBAC permission is only a warning, because `status`
+ * would still detect an outage with its test connections.
  */
 function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding> {
   const kinds = Object.keys(unreadable).sort();

@@ -64,8 +64,8 @@ export function findObject(objects: readonly KubeObject[], { kind, name }: Inven
 
 /**
  * Returns the objects that a topology should have, as listed in an annotation on the servers' StatefulSet. If that
- * StatefulSet is missing, returns only the StatefulSet and its headless Service. The caller can then tell from the
- * Service whether the topology was ever deployed.
+ * StatefulSet is missing, the list has only the StatefulSet and its headless Service. If the Service still exists, the
+ * topology was deployed and has lost its StatefulSet.
  */
 function inventoryOf(names: Names, sets: readonly KubeObject[]): InventoryEntry[] {
   const servers = { kind: 'StatefulSet', group: 'apps', name: names.servers };

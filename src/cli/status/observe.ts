@@ -63,17 +63,18 @@ export interface Observation {
 }
 
 /**
- * The lower bound of the request timeout that `status` chooses without `--timeout`. A cluster normally replies within a
+ * The shortest request timeout that `status` uses if `--timeout` is not given. A cluster normally replies within a
  * second. The timeout is short because `kubectl exec` hangs for half a minute if the pod's node is gone.
  */
 const MIN_TIMEOUT_MS = 4000;
 /**
- * The request timeout that `status` chooses without `--timeout`, as a multiple of the duration of its first request.
- * The later `kubectl exec` calls are slower, because each takes several round trips and starts a process.
+ * If `--timeout` is not given, `status` times its first request, and multiplies that time by this factor to get the
+ * timeout for later requests. Those are slower, because each `kubectl exec` takes several round trips and starts a
+ * process.
  */
 const SLOW_CLUSTER_FACTOR = 5;
 /**
- * The upper bound of the request timeout that `status` chooses without `--timeout`. `restore` always waits this long,
+ * The longest request timeout that `status` uses if `--timeout` is not given. `restore` always uses this timeout,
  * because it has to work on an overloaded cluster.
  */
 const SLOW_TIMEOUT_MS = 30_000;
@@ -137,7 +138,10 @@ export async function observeMembers(name: string, kubectl: Kubectl, signal?: Ab
   return { ...members, pods: await queryAgents(members.pods, kubectl, options) };
 }
 
-/** Returns the StatefulSets and pods of the servers and Sentinels in `listed`. `allPods` also has all other pods. */
+/**
+ * Picks the StatefulSets and pods of the servers and Sentinels from `listed`. The result's `allPods` has every pod,
+ * including those of other components.
+ */
 export function membersOf(listed: readonly KubeObject[]) {
   const allPods = listed.filter(({ kind }) => kind === 'Pod') as Pod[];
   const sets = (listed.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);

@@ -16,7 +16,7 @@ export function isReady({ status }: Pod): boolean {
   return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 }
 
-/** Returns the pod's problem, or undefined if it has none. If there are several, returns the underlying one. */
+/** Returns the pod's problem, or undefined if it has none. If there are several, returns the root cause. */
 export function podProblem({ metadata, status }: Pod, ready: boolean): PodProblem | undefined {
   if (metadata.deletionTimestamp) return { kind: 'stopping' };
   const unscheduled = status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status !== 'True');
@@ -71,8 +71,8 @@ export function describePodProblem(
 /**
  * The advice for an unschedulable pod, selected by a pattern in the scheduler's message. The first match is used.
  *
- * The message contains a reason for every node. Most clusters have some nodes that exclude the pod on purpose, so
- * taints and selectors are rarely the real cause, and come late in this list.
+ * The message contains a reason for every node. In most clusters, taints and selectors keep the pod off some nodes on
+ * purpose. They are rarely the real cause, so their patterns come late in this list.
  */
 const SCHEDULING: readonly (readonly [RegExp, string])[] = [
   [

@@ -3,9 +3,9 @@ import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
 /**
- * Returns the state of the topology's data set, from the agent that reports the most advanced phase. If
- * one pod is `active`, so is the topology. Within a phase the lowest ordinal wins, because server 0 has the newest
- * state while data is loading.
+ * Returns the state of the topology's data set, such as still loading data or `active` (accepting writes). If the
+ * agents disagree, the most advanced phase is used, so one `active` pod makes the topology `active`. Among agents in
+ * the same phase, the lowest ordinal is used, because server 0 has the newest state while data is loading.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);

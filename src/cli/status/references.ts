@@ -50,9 +50,9 @@ interface Source {
 }
 
 /**
- * Returns references to the objects in `sources` that a pod needs. An optional source counts as needed only if it has
- * `items`. Such sources are passwords and certificates, which are marked optional only so that the agent can start and
- * report that they are missing.
+ * Returns references to the objects in `sources` that a pod needs. A source with `optional: true` is skipped unless it
+ * lists `items`. The sources with `items` are passwords and certificates, which the pod does need. They are marked
+ * optional only so that the agent can start and report that they are missing.
  */
 function required(kind: string, sources: readonly (Source | undefined)[]): Reference[] {
   return sources.flatMap(({ name, optional, key, items } = {}) => {

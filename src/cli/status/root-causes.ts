@@ -18,7 +18,10 @@ export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
-/** The name that stands for servers that are scaled to zero. That explains any state of the pods that are still stopping. */
+/**
+ * The name in a finding's `about` and `explains` lists that means that the servers' StatefulSet is scaled to zero. It
+ * hides the findings about server pods that are still stopping.
+ */
 export const NO_SERVERS = 'servers:none';
 
 /**
@@ -34,7 +37,10 @@ export function rootCauses(findings: readonly Finding[]): Finding[] {
   });
 }
 
-/** Adds `subject` to the `about` list of each finding, so that a finding that explains `subject` hides them. */
+/**
+ * Marks the findings as possible symptoms of `subject`, by adding it to their `about` lists. They are then hidden if an
+ * earlier finding lists `subject` in `explains`.
+ */
 export function asSymptomsOf(subject: string, findings: Iterable<Finding>): Finding[] {
   return [...findings].map((finding) => ({ ...finding, about: [...(finding.about ?? []), subject] }));
 }

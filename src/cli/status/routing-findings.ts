@@ -27,7 +27,7 @@ export function* deploymentFindings({ found, pods }: ObservedObjects): Generator
     const pod = own.find((one) => !isReady(one));
     const problem = pod && podProblem(pod, false);
     const isRunning = pod?.status?.phase === 'Running' && problem?.kind === 'not-ready';
-    // The archiver reports why it is not ready, and the findings about backups include that reason.
+    // Skip a running archiver (the pod that uploads writes). The backup findings already report why it is not ready.
     if (component === 'archive' && isRunning) continue;
     const cause = problem && describePodProblem(pod.metadata.name, problem);
     const subject = [componentSubject(component)];

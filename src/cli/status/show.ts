@@ -69,7 +69,7 @@ function changeKey(shown: Evaluation | Error): string {
     waiting.map((wait) => [wait.pod, wait.process, wait.reason]),
     passwords,
     transferPhase,
-    // Compare only the site's state, because the full site record changes every 10 s.
+    // Of the disaster recovery status, compare only `state`, because the full record changes every 10 s.
     { ...incarnation, site: shown.site?.state },
     shown.findings.map(({ kind, fix }) => [kind, fix]),
   ]);

@@ -19,7 +19,7 @@ import { isGenerated } from '../shared/dist.js';
 export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';
-/** The age at which a staging folder is deleted. No `synth` takes this long, so a killed run must have left it. */
+/** Staging folders older than this are deleted. No `synth` takes this long, so they are leftovers of killed runs. */
 const STAGING_MAX_AGE_MS = 3_600_000;
 
 /**
@@ -27,7 +27,7 @@ const STAGING_MAX_AGE_MS = 3_600_000;
  *
  * `add` writes changed files to a hidden staging folder, so a full disk is detected before anything is replaced.
  * `commit` renames each file into place, and rolls back on failure. A reader therefore never sees a partial file or a
- * missing folder. The staging folder is inside the output folder, because a rename needs both on one file system.
+ * missing folder. The staging folder is inside the output folder, because a rename cannot cross file systems.
  *
  * If the process is killed during the renames, old and new files can be mixed until the next run.
  */
@@ -71,7 +71,8 @@ export class Output {
     const kept = [...this.kept];
     return [...new Set(managed)].sort().filter((folder) => {
       if (!exists(folder)) return false;
-      // A topology's old folder may now be the parent folder of other topologies, as in prod/shop.
+      // Skip the files of nested topologies. The folder of a former topology `prod` may now hold the topology
+      // `prod/shop`.
       const nested = managed.filter((other) => isInside(other, folder));
       const isOwn = (file: string) => isInside(file, folder) && !nested.some((other) => isInside(file, other));
       const files = filesBelow(this.folder, folder, DEPTH).filter(isOwn);

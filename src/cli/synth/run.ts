@@ -37,8 +37,8 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
 
 /**
  * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the
- * other. For example, a topology `x` with separate Sentinel pods has a StatefulSet `x-sentinel`, and so does a topology
- * named `x-sentinel`.
+ * other. For example, the StatefulSet `x-sentinel` could belong to the Sentinels of a topology `x`, and to the servers
+ * of a topology `x-sentinel`.
  *
  * Topologies in different top-level subfolders of charts/ are not compared, because they may be for different clusters.
  */

@@ -6,8 +6,8 @@ import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
 
 /**
- * The `output` folder that is set in cdk8s.yaml. It differs from dist/ because `cdk8s synth` empties its output folder
- * before it starts the app, and the files in dist/ must survive a failed run.
+ * The `output` folder that is set in cdk8s.yaml. `cdk8s synth` empties that folder before it starts the app. If the
+ * folder were dist/, a failed run would delete the existing manifests.
  */
 const CDK8S_STAGING = 'build/synth';
 
@@ -31,7 +31,7 @@ export interface WrittenFolder {
   /** The topology's folder. */
   readonly path: string;
   readonly change: FileChange;
-  /** Set if the folder was removed and the servers in it had volumes. */
+  /** Set if the folder was removed and its manifests had persistent volumes for the servers. */
   readonly hadVolumes?: true;
 }
 
@@ -84,7 +84,9 @@ function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSource
   To remove '${name}', delete ${path} and run synth again`;
 }
 
-/** Returns one change for a whole folder: the change that all its files share, or `changed` if they differ. */
+/**
+ * Summarizes the changes to a folder's files. Returns their common kind of change, or `changed` if the kinds differ.
+ */
 function changeOfAll(changes: readonly FileChange[]): FileChange {
   const [first = 'new', ...others] = changes;
   return others.every((change) => change === first) ? first : 'changed';

@@ -17,8 +17,8 @@ import { manifests } from '../synth/run.js';
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
 /**
- * Matches the hash suffix in the name of an immutable ConfigMap. These ConfigMaps are found by name, because the
- * StatefulSet's annotation that lists the topology's objects omits them.
+ * Matches the hash suffix in the name of an immutable ConfigMap. `validate` recognizes these ConfigMaps by this suffix.
+ * Unlike the topology's other objects, they are not listed in the annotation on the StatefulSet.
  */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
 

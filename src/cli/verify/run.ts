@@ -48,7 +48,7 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
   try {
     options.signal.throwIfAborted();
     const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...missing, run] });
-    // Ctrl-C must not interrupt this, or it would be unknown whether the objects were created.
+    // Ctrl-C must not interrupt this call, because the cleanup needs to know whether the objects were created.
     await kubectl.run(['create', '-f', '-'], { stdin: list, uninterruptible: true });
     options.line(`created job/${name}`);
     const { report, why } = await new JobLogFollower(kubectl, name, options).follow();

@@ -16,7 +16,8 @@ export interface OutputFile {
  * Distributes a topology's objects over files. With `split`, each object gets its own file. Without it, there are two
  * files: one for the bundled programs, and one for the other objects, which stays easy to review.
  * @param texts serializes the objects of one file
- * @param written the objects to write instead of `objects`, in the same order, such as Helm templates
+ * @param written the versions of `objects` to write, such as Helm templates. They must be in the same order as
+ *   `objects`.
  */
 export function objectFiles(
   { name, objects }: Pick<ManifestFile, 'name' | 'objects'>,

@@ -8,10 +8,12 @@ const FIXED = 'fixed.yaml';
  * Generates a Kustomize base for a topology. An overlay can set the namespace, labels, annotations and images, and
  * apply patches.
  *
- * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`: the names and the number of servers also appear in
- * configuration text that Kustomize does not update. Kustomize cannot forbid these three transformers. So the generated
- * fixed.yaml makes them also overwrite the `restartPolicy` of init containers, and the API server rejects the result.
- * Few other StatefulSets set that field, which matters because fixed.yaml applies to the whole overlay.
+ * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because the names and the number of servers also
+ * appear in configuration text that Kustomize does not update.
+ *
+ * Kustomize has no way to forbid these three transformers. Instead, the generated fixed.yaml makes them write an
+ * invalid `restartPolicy` into init containers, so that the API server rejects the result. fixed.yaml affects all
+ * StatefulSets in the overlay. That field was chosen because few other StatefulSets set it.
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
@@ -30,7 +32,8 @@ export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFi
  * Synthesizes the objects without a namespace, and returns the namespace separately for kustomization.yaml. An overlay
  * can then change the namespace, because no text such as a Sentinel's address contains it.
  *
- * If the topology has a Certificate, whose DNS names contain the namespace, the objects are returned unchanged.
+ * If the topology has a Certificate, the objects are returned unchanged, because the Certificate's DNS names must
+ * contain the namespace.
  */
 export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'namespace' | 'objects'> {
   const { name, namespace, renamed, objects } = manifest;

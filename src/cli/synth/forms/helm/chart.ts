@@ -70,7 +70,8 @@ function helpersText(chart: string): string {
 
 /**
  * Adapts an object for Helm. The verification Job becomes a `helm test` hook. Other Jobs get a name that depends on the
- * image registry: a Job's pod template is immutable, so another registry needs a new Job.
+ * image registry. A change of registry then creates a new Job, which is necessary because a Job's pod template is
+ * immutable.
  */
 function adapted(object: KubeObject, all: readonly KubeObject[], chart: string): KubeObject {
   const { kind, metadata } = object;
@@ -81,8 +82,8 @@ function adapted(object: KubeObject, all: readonly KubeObject[], chart: string):
     const name = metadata.name.replace(/[0-9a-f]{8}$/, (hash) => included(`${chart}.hash`, hash));
     return { ...object, metadata: { ...metadata, name } };
   }
-  // Keep mounted ConfigMaps. Helm would otherwise delete the previous one during an upgrade, while old pods still mount
-  // it.
+  // Make Helm keep mounted ConfigMaps. Otherwise an upgrade would delete the previous ConfigMap while old pods still
+  // mount it.
   return kind === 'ConfigMap' && object.immutable === true && isMounted(metadata.name, all)
     ? annotated(object, { 'helm.sh/resource-policy': 'keep' })
     : object;

@@ -92,8 +92,8 @@ function refusals(): Record<string, object> {
 }
 
 /**
- * Returns a JSON schema that rejects a key and explains why. It allows only the text of `reason` as a value, because
- * Helm's error message lists the allowed values.
+ * Returns a JSON schema that rejects a key and explains why. The schema's only allowed value is the text of `reason`.
+ * Helm's error message lists the allowed values, so the user sees the reason.
  */
 function refused(reason: string): { readonly description: string; readonly enum: readonly string[] } {
   return { description: reason, enum: [reason] };

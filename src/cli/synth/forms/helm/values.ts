@@ -79,8 +79,8 @@ function valueExpression(...keys: readonly string[]): string {
 }
 
 /**
- * Expands each field whose value is `{{ with … }}` into a conditional block, so that the field is omitted if the value
- * is empty.
+ * Rewrites each YAML field whose value is `{{ with … }}` as a Helm `with` block around the whole field. Helm then omits
+ * the field if the chart value is empty.
  */
 export function withOptionalLines(text: string): string {
   return text.replaceAll(
