@@ -17,7 +17,7 @@ type OpenBracket = TextPosition & { readonly bracket: string };
 /**
  * Finds the end of a YAML value in brackets or quotes. An unclosed bracket or quote is reported at its opening
  * position.
- * @param ends returns true for a line that cannot continue the value
+ * @param ends returns true for a line that is not part of the value, which stops the scan
  */
 export function scanBrackets(lines: readonly string[], start: TextPosition, ends: (line: string) => boolean): Scan {
   const open: OpenBracket[] = [];
@@ -32,7 +32,10 @@ export function scanBrackets(lines: readonly string[], start: TextPosition, ends
   return stop(last, `this ${last.bracket} is never closed. Add a ${CLOSING[last.bracket]} after its contents.`);
 }
 
-/** Updates `open`, the stack of unclosed brackets, from one line. Returns undefined if the value continues below. */
+/**
+ * Updates `open`, the stack of unclosed brackets, from one line. Returns undefined if the value continues on the next
+ * line.
+ */
 function scanLine(text: string, { line, column: first }: TextPosition, open: OpenBracket[]): Scan | undefined {
   for (let column = first; column < text.length; column++) {
     const letter = text[column] ?? '';

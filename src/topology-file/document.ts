@@ -28,7 +28,7 @@ export class TopologyDocument {
    * @param isKnown returns whether a path is a valid key, so that errors can suggest the right indentation
    */
   constructor(text: string, isKnown?: (path: readonly string[]) => boolean) {
-    // Merge keys (`<<: *default`) are from YAML 1.1, but users expect them.
+    // Enable merge keys (`<<: *default`). They are only part of YAML 1.1, but users expect them.
     this.document = parseDocument(text, { lineCounter: this.lines, prettyErrors: false, merge: true });
     this.errors = this.findErrors(() => findLayoutError(text, isKnown));
     if (this.errors.length === 0) {
@@ -103,8 +103,8 @@ export class TopologyDocument {
   /**
    * Returns errors for keys that schema validation would miss: keys that are not strings, and keys such as `__proto__`.
    *
-   * The same pass reports aliases that have no anchor. The YAML library's `resolve` would be slower, because it
-   * searches the whole document for each alias.
+   * It also reports aliases that have no anchor. Checking them with the YAML library's `resolve` would be slower,
+   * because `resolve` searches the whole document for each alias.
    */
   private findUnsupported(): LayoutError[] {
     const unsupported: LayoutError[] = [];

@@ -10,13 +10,13 @@ import { readTopologyText } from './read.js';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * The maximum number of base files that a topology may include through `extends`. It also stops a cycle that symbolic
- * links hide from the cycle check, as in a malicious file.
+ * The maximum number of base files that a topology may include through `extends`. The limit also stops an `extends`
+ * cycle through symbolic links, which the cycle check cannot detect. A malicious file could contain such a cycle.
  */
 const MAX_FILES = 20;
 /**
- * The key whose value is never merged with the value in an `extends` base file, but replaces it. Merging `engine` would
- * combine a new version with the base's `image` or `digest`, which belong to the old version.
+ * The key whose value replaces the value from an `extends` base file as a whole, instead of being merged with it.
+ * Merging `engine` would combine a new version with the base's `image` or `digest`, which belong to the old version.
  */
 const REPLACED_KEY = 'engine';
 
@@ -46,8 +46,8 @@ export class LayeredTopology {
   }
 
   /**
-   * Returns the file and position of a key or its value. If several files set the key, the one that takes effect is
-   * used. If no file sets the key, returns the location of its nearest ancestor.
+   * Returns the file and position of a key or its value. If several files set the key, returns the location whose value
+   * takes effect. If no file sets the key, returns the location of its nearest ancestor.
    */
   locationOf(part: 'key' | 'value', path: Path): Required<Omit<Problem, 'message'>> {
     const { file, document } = this.layerOf(path);
@@ -81,7 +81,7 @@ export class LayeredTopology {
       if (chain.some((other) => resolve(other) === resolve(baseFile))) {
         throw fail(`forms a cycle: ${[...chain, baseFile].join(' → ')}. Remove one of these references.`);
       }
-      // If two bases extend the same file, apply that file only once. A second time would undo the first base's
+      // If two bases extend the same file, apply that file only once. Applying it again would undo the first base's
       // overrides.
       if (this.layers.some((layer) => resolve(layer.file) === resolve(baseFile))) continue;
       this.add(baseFile, readBase(baseFile, fail), chain);
@@ -116,7 +116,7 @@ function readDocument(file: string, text: string): TopologyDocument {
  */
 function merge(base: Values, override: Values, layer: Layer, path: readonly string[]): Values {
   const merged = new Map(Object.entries(base));
-  // Alternatives such as `auth.secret` and `auth.generated` exclude each other, so the later choice wins.
+  // Keys such as `auth.secret` and `auth.generated` exclude each other. If this file sets one, drop the base's others.
   const alternatives = alternativesAt(path);
   if (alternatives.some((key) => key in override && override[key] !== null)) {
     for (const key of alternatives) if (!(key in override)) merged.delete(key);

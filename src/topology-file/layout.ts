@@ -22,8 +22,8 @@ interface Level {
 const SPACES = ['no spaces', '1 space'];
 
 /**
- * Finds the first error in indentation, colons, quotes or brackets, in text that the YAML parser has rejected. This
- * line-by-line scan gives better messages than the parser, which notices most such errors several lines too late, and
+ * Scans text that the YAML parser has rejected for the first error in indentation, colons, quotes or brackets. This
+ * scan gives better messages than the parser. The parser notices most of these errors several lines too late, and
  * describes them in terms of its grammar.
  * @param isKnown returns whether a path is a valid key, so that the error can suggest the right indentation
  * @returns undefined if no error is found, in which case the parser's message is used
@@ -109,7 +109,7 @@ function place(
   return layoutError(first.line, first.indent, message);
 }
 
-/** Returns the error for an entry that is indented more than its outer block, but less than the inner block. */
+/** Returns the error for a key or list item whose indentation lies between those of an outer and an inner block. */
 function between(
   { line, indent, name, isItem }: Entry,
   outer: Level,

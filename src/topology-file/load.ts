@@ -46,7 +46,7 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   return topologies;
 }
 
-/** Merges identical errors from a shared base file into one error, which names the affected topologies. */
+/** Merges identical errors into one that names all affected topologies. Such errors come from a shared base file. */
 function withoutDuplicates(problems: readonly (Problem & { topology?: string })[]): Problem[] {
   const affected = new Map<string, { problem: Problem; topologies: string[] }>();
   for (const { topology, ...problem } of problems) {
@@ -84,7 +84,7 @@ function labelOf(file: string): string {
 
 /**
  * Parses and validates the text of a topology file.
- * @param named whether the file's name is the default for the topology's name. It is false for standard input.
+ * @param named whether the topology's name defaults to the file's name. Pass false for standard input.
  * @throws TopologyFileError if the file is invalid. The error lists all problems, sorted by position.
  */
 export function parseTopology(file: string, text: string, { named = true } = {}): LoadedTopology {
