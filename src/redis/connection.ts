@@ -69,9 +69,10 @@ export class Connection {
   private outbox = '';
   private flushing = false;
   /**
-   * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user. Waiting also
-   * preserves the error from a server at `maxclients`: that server closes the connection at once, so a second write
-   * would fail before the error is read.
+   * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user.
+   *
+   * Holding them back also helps with a server that has reached `maxclients`. That server sends an error and closes the
+   * connection at once, so a second write would fail before the error is read.
    */
   private held = false;
   private subscribed = false;
@@ -106,9 +107,9 @@ export class Connection {
   }
 
   /**
-   * The time at which the oldest pending command began to wait, by `performance.now()`. Time spent connecting is
-   * excluded, because it does not reflect the server's health. A command that timed out stays pending until its reply
-   * arrives.
+   * The time at which the oldest pending command began to wait for its reply, by `performance.now()`. Time spent
+   * connecting is excluded, because it does not reflect the server's health. A command that timed out stays pending
+   * until its reply arrives.
    */
   get oldestPendingSince(): number | undefined {
     const [oldest] = this.pending;

@@ -72,9 +72,9 @@ export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): F
 }
 
 /**
- * Classifies the errors for a hostname with several addresses. The result is `refused` only if every usable address
- * refused the connection. The errors are examined one by one, because Node's `AggregateError` has only the first
- * error's code, and no message.
+ * Converts the socket errors for a hostname with several IP addresses to one outcome. The outcome is `refused` only if
+ * every usable address refused the connection. Node's `AggregateError` cannot be used as it is, because it has only the
+ * first error's code, and no message.
  */
 function outcomeOfAll(errors: readonly NodeJS.ErrnoException[], afterMs: number): Failure {
   const message = errors.map((error) => error.message).join('; ');

@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
 
 /**
- * The ACL users of the topology's own processes. They are used if the topology sets `users`. Each has only the
- * permissions that it needs.
+ * The ACL users of the topology's own processes. They are used if the topology sets the prop `users`. Each user has
+ * only the permissions that its process needs.
  */
 export const INTERNAL_USERS = ['agent', 'replication', 'sentinel', 'exporter', 'mover', 'gateway'] as const;
 export type InternalUser = (typeof INTERNAL_USERS)[number];
@@ -14,8 +14,8 @@ export type InternalUser = (typeof INTERNAL_USERS)[number];
 export const BACKUP_USER = 'backup';
 
 /**
- * Derives an internal user's password from the topology's password. The result reveals neither the topology's password
- * nor that of another user. It has 256 bits and needs no quoting.
+ * Derives an internal user's password from the topology's password. The result has 256 bits and needs no quoting. It
+ * reveals neither the topology's password nor that of another user.
  */
 export function derivedPassword(password: string, user: InternalUser): string {
   return createHmac('sha256', password).update(`redis-sentinel user ${user}`).digest('base64url');

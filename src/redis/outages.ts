@@ -10,9 +10,9 @@ export interface Gap extends Window {
 }
 
 /**
- * Measures an outage: the longest gap between acknowledgements that overlaps the window. A gap that crosses an edge of
- * the window counts in full. If no acknowledgement comes before or after the window, the window's edge takes its place,
- * so an ongoing outage is counted too.
+ * Measures an outage: the longest time between two acknowledged writes. Only gaps that overlap `window` count, but they
+ * count in full. If there is no acknowledgement before the window, the first gap starts at the window's start. If there
+ * is none after it, the last gap ends at the window's end, so an ongoing outage is counted too.
  * @param acknowledgedAt the times of the acknowledgements, in any order
  */
 export function longestGap(acknowledgedAt: readonly number[], window: Window): Gap {

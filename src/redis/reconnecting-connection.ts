@@ -20,8 +20,8 @@ export interface ReconnectOptions {
    */
   readonly retryMs?: number;
   /**
-   * Whether to reconnect when a command times out. Clients without Sentinel support need this, because a timeout is
-   * their only sign that a proxy has disappeared.
+   * Whether to reconnect when a command times out. Clients that connect through a proxy instead of the Sentinels need
+   * this, because a timeout is their only sign that the proxy has disappeared.
    * @default false
    */
   readonly closeOnTimeout?: boolean;
@@ -39,9 +39,9 @@ export class ReconnectingConnection {
   private cleanUp = () => {};
 
   /**
-   * Connects to the master through the Sentinels, as an application does. Reconnects after `READONLY`, and when a
-   * Sentinel announces another master. Without that announcement, the client would stay connected to a master that
-   * hangs.
+   * Connects to the master through the Sentinels, as an application does. Reconnects after a `READONLY` error, and when
+   * a Sentinel announces another master. The announcement is needed to leave a master that hangs, because a hung master
+   * sends no error.
    *
    * `options.first` is the index of the Sentinel to ask first. Vary it between clients, so that they do not all wait
    * for the same dead node.

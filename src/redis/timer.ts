@@ -2,8 +2,8 @@
 const STALL_THRESHOLD_MS = 50;
 
 /**
- * A timeout that allows for stalls of this process. If the timer fires late, the timeout is extended by that delay, up
- * to another `ms`. This leaves time to read replies that arrived during the stall.
+ * A timeout that allows for stalls of this process. If the timer fires late, the timeout is extended by the length of
+ * that delay, but at most doubled. This leaves time to read replies that arrived during the stall.
  */
 export class Timer {
   private readonly dueAt: number;

@@ -4,13 +4,16 @@ import type { Discovery, SentinelSender } from './find-master.js';
 import { reportedAddress } from './sentinel.js';
 
 const RESUBSCRIBE_DELAY_MS = 200;
-/** The interval and timeout of the pings on each subscription. They detect a dead node, which closes no connections. */
+/**
+ * The interval and timeout of the pings on each Sentinel subscription. Pings are needed because a node that dies does
+ * not close its connections.
+ */
 const PING_INTERVAL_MS = 1000;
 
 /**
  * Subscribes to all Sentinels, and emits `change` when a Sentinel reports a different master than it did before. All
- * clients of a program share one instance. Each Sentinel's reports are compared only with its own, because some
- * Sentinels still report the old master for a second after a failover.
+ * clients of a program share one instance. Reports from different Sentinels are not compared with each other, because
+ * some Sentinels still report the old master for a second after a failover.
  */
 export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   private readonly connections = new Map<number, Connection>();
@@ -28,8 +31,8 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   }
 
   /**
-   * Queries a Sentinel over a persistent connection that all clients share. Otherwise each attempt of each client would
-   * need a TLS handshake, which would take CPU away from the failover.
+   * Queries a Sentinel over a persistent connection that all clients share. A new connection for each query would need
+   * a TLS handshake, which would take CPU away from a running failover.
    */
   readonly ask: SentinelSender = async (index, command, timeoutMs) => {
     const sentinel = this.discovery.sentinels()[index];
