@@ -44,8 +44,8 @@ export async function runBackup(source: DumpSource, root: Store, options: Backup
 }
 
 /**
- * Deletes old backups, and returns a warning if that fails. The backup still succeeds then, because deletion may be
- * blocked on purpose, by an object lock or by the access key's permissions.
+ * Deletes old backups, and returns a warning if that fails. A failed deletion does not fail the backup, because an
+ * object lock or the access key's permissions may block deletion on purpose.
  */
 async function applyRetention(
   root: Store,

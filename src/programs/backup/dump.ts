@@ -19,8 +19,9 @@ async function openDump(source: BackupSource): Promise<Dump> {
   const { name: engine, modules } = engineOf(info);
   const link = await SourceLink.open(replica, { dumpOnly: true });
   const { replicationId, offset } = link.position;
-  // The key count is exact only if no write happened between INFO and the dump. An unchanged offset is not enough
-  // proof: a server without a backlog never advances its offset, but it gets a new replication ID for the dump.
+  // The key count is exact only if no write happened between INFO and the dump. A server without a backlog never
+  // advances its offset, so comparing offsets is not enough. Such a server gets a new replication ID for the dump, so
+  // the IDs are compared too.
   const exactKeys = info.get('master_replid') === replicationId && Number(info.get('master_repl_offset')) === offset;
   const databases = Math.max(-1, ...keyCounts(info).keys()) + 1;
   const usedMemory = Math.max(0, dataMemory(info));

@@ -99,7 +99,7 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Segment[], sele
     const plan = planFor(second, parts, backups);
     if (!plan) throw notCovered(time, parts, backups);
     const [before, last] = plan.parts.slice(-2) as [Segment, Segment];
-    // Writes during an outage of the archiver carry the later time at which they were received.
+    // Writes that were made while the archiver was down are stamped with the time at which it later received them.
     const point =
       last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
     return { ...plan, until: second, point };
@@ -119,8 +119,9 @@ function notCovered(time: string, parts: readonly Segment[], backups: readonly B
 }
 
 /**
- * Throws if the topology being restored has itself taken a backup that is newer than the selected backup. Without this
- * check, a `restore` key that was left in the topology file would bring back old data after a second disaster.
+ * Throws if the topology that is being restored already has a backup of its own that is newer than the selected one.
+ * This protects users who leave `restore` in the topology file: after a second disaster, that setting would bring back
+ * old data.
  */
 async function refuseStaleRestore(
   selector: RestoreSelector,

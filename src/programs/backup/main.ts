@@ -30,8 +30,8 @@ const TERMINATION_LOG = '/dev/termination-log';
  */
 const MAX_TERMINATION_TEXT = 900;
 /**
- * The retry policy for use while the topology is unavailable. A failover takes seconds, and the kubelet needs up to two
- * minutes to mount the backup user's new Secret.
+ * How to retry while the topology is unavailable. The timeout covers a failover, which takes seconds. It also covers
+ * the two minutes that the kubelet may need to mount a new Secret for the backup user.
  */
 const SOURCE_RETRY = { delayMs: 1000, timeoutMs: 150_000 };
 

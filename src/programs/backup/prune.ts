@@ -7,7 +7,9 @@ import { backupNameOf, dumpOf, manifestOf, nameAt, testOf } from './manifest.js'
 import { planRetention, type RetentionPlan } from './retention.js';
 import type { Store } from './store.js';
 
-/** A dump without a manifest is left alone for this long, because another Job may still be uploading it. */
+/**
+ * How long a dump without a manifest is kept before it is deleted. Until then, another Job may still be uploading it.
+ */
 const UNFINISHED_UPLOAD_GRACE_MS = 24 * 60 * 60 * 1000;
 /**
  * How much of the archive is kept from before a backup's time. A backup from just after midnight may need an archive
@@ -38,8 +40,8 @@ export async function prune(root: Store, taken: BackupManifest, policy: Retentio
 }
 
 /**
- * Returns the names of old uploads that never got a manifest. An upload must be old compared with both of the two
- * newest backups, so that one wrong clock cannot make an upload look old.
+ * Returns the names of old uploads that never got a manifest. An upload's age is measured against the two newest
+ * backups. Both must show it as old, so that a single wrong clock cannot get it deleted.
  */
 function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
   if (backups.length < 2) return [];
@@ -50,9 +52,10 @@ function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[
 }
 
 /**
- * Deletes the archive's daily folders that are no longer needed, and returns their names. It keeps the newest day,
- * every day since the oldest backup in `recent`, and the days around each sudden drop in the amount of data
- * (`collapses`).
+ * Deletes the archive's daily folders that are no longer needed, and returns their names. These days are kept:
+ * - the newest day
+ * - every day since the oldest backup in `recent`
+ * - the days around each sudden drop in the amount of data (`collapses`)
  */
 async function pruneArchive(archive: Store, { recent, collapses }: RetentionPlan): Promise<string[]> {
   const firstDayOf = ({ time }: Backup) => new Date(Date.parse(time) - SEGMENT_MARGIN_MS).toISOString().slice(0, 10);

@@ -8,8 +8,8 @@ import { type Store, type StoredFile, textOf } from './store.js';
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 
 /**
- * The size of the blocks that are sent to rclone. A server sends its dump in pieces of 16 KiB. Larger blocks wake
- * rclone less often.
+ * The size of the blocks that are sent to rclone. A server sends its dump in pieces of 16 KiB. They are joined into
+ * larger blocks, so that rclone wakes up less often.
  */
 const BLOCK_BYTES = 512 * 1024;
 const START_TIMEOUT_MS = 30_000;

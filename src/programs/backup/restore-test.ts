@@ -10,11 +10,10 @@ import { type Store, writeJson } from './store.js';
 export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number }>;
 
 /**
- * Tests a restore of the newest backup of `owner` and of all writes archived after it. Stores the result next to the
- * backup.
+ * Tests a restore of a topology's newest backup and of all writes that were archived after it. Stores the result next
+ * to the backup.
  * @param root the bucket folder for all topologies with this name
- * @throws Error if the test failed. No result is stored if the failure has another cause than the backup, such as a
- * bucket outage.
+ * @throws Error if the test failed. If the backup is not to blame, as in a bucket outage, no result is stored.
  */
 export async function testLatest(root: Store, owner: FolderOwner, load: TestLoader): Promise<BackupEvent> {
   const backup = await findInIncarnation(root, await readIncarnation(root, owner), {});

@@ -35,7 +35,7 @@ export function planRetention(
   policy: RetentionPolicy,
 ): RetentionPlan {
   const sorted = backups.toSorted(newestFirst);
-  // Backups from the future, by sequence or by time, are neither counted nor deleted.
+  // Backups with a later sequence number or time than the one just taken are neither counted nor deleted.
   const past = sorted.filter((one) => newestFirst(taken, one) <= 0 && one.time <= taken.time);
   const counted = past.filter((one) => !one.forArchive && !hasFailedTest(one));
   const recent = counted.slice(0, policy.last);
@@ -48,8 +48,8 @@ export function planRetention(
     ...newestPerPeriod(counted, PERIODS.daily, policy.daily),
     ...newestPerPeriod(counted, PERIODS.weekly, policy.weekly),
     ...newestPerPeriod(counted, PERIODS.monthly, policy.monthly),
-    // The two newest backups that passed a restore test stay. One is not enough, because a concurrent Job that has not
-    // seen the latest test result may be deleting that backup.
+    // The two newest backups that passed a restore test are kept. Keeping only the newest is not enough: a concurrent
+    // Job that has not seen its test result may be deleting it.
     ...sorted.filter((one) => one.tested && !hasFailedTest(one)).slice(0, 2),
     // The backup after a collapse stays as well, because later runs detect the collapse by comparing the two.
     ...collapses.flatMap(({ before, after }) => [before, after]),

@@ -31,7 +31,8 @@ export interface SentinelSourceOptions {
   readonly sentinels: readonly Address[];
   readonly agentPort: number;
   /**
-   * The address of server 0. It takes the place of the master while the topology is the standby of another site.
+   * The address of server 0. While the topology is the standby of another site, server 0 is used instead of the
+   * master.
    * @default - the topology is never a standby
    */
   readonly standbyHead?: Address;
@@ -44,7 +45,7 @@ export class SentinelSource implements BackupSource {
 
   /**
    * Returns the ID of the topology's data set. The ID is read from the master's agent, because the replicas' agents
-   * adopt a new ID slightly later.
+   * learn of a change slightly later.
    */
   async incarnation(): Promise<string> {
     const { host } = await this.master();

@@ -36,7 +36,8 @@ const SITE_POLL_MS = 500;
  */
 const REQUEST_POLL_MS = 10;
 /**
- * The timeout for a status request to the other site's bridge. A reply takes a second if a pod of that site is down.
+ * The timeout for a status request to the other site's bridge. It must allow for the second that the other bridge waits
+ * if one of its pods is down.
  */
 const PEER_TIMEOUT_MS = 3000;
 /**
@@ -193,8 +194,8 @@ export class Bridge {
     if (step.do === 'refuse') open.outcome.reject(new Error(step.text));
     if (step.do !== 'save' || this.open !== open) return step;
     if (step.needsDump) open.report({ event: 'progress', message: await this.local.keepDump(observed) });
-    // After a dump, the agents' nonces are stale and must be read again. The version of the site's record is still the
-    // old one, so a change of the site in the meantime is detected.
+    // After a dump, the agents are polled again, because their nonces are outdated. The site's record keeps the version
+    // from before the dump, so the save fails if the site has changed since then.
     const { agents } = step.needsDump ? await this.local.observe() : observed;
     if (this.open !== open) return step;
     await this.save({ ...observed, agents }, step.record);

@@ -6,9 +6,9 @@ import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
 /**
- * The number of replication IDs whose last heartbeat (a timestamp in the data) is kept. Each failover or restart of the
- * master creates a new ID. If a disconnected standby misses more IDs than this, a user must decide whether it may
- * replicate again.
+ * How many heartbeats (timestamps in the data) are kept. There is one for each replication ID, and each failover or
+ * restart of the master creates a new ID. If more IDs than this are created while the standby is disconnected, a user
+ * must decide whether the standby may replicate again.
  */
 const MAX_STREAMS = 16;
 const STREAM_ID_LENGTH = 8;
@@ -19,16 +19,16 @@ export async function readHeartbeats(server: PolledConnection): Promise<SiteHear
 }
 
 /**
- * Writes the current time into the master's data as a heartbeat, and keeps the earlier heartbeats. They are read and
- * written over one connection, so that a master that restarts in between with older data is not given the newer
- * heartbeats.
+ * Writes the current time into the master's data as a heartbeat, and keeps the earlier heartbeats. The earlier
+ * heartbeats are read and written back over the same connection. Otherwise, a master that restarted with older data
+ * between the two steps would receive heartbeats that are newer than its data.
  */
 export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   const stream = infoIn(await master.ask('INFO', 'replication'))
     .get('master_replid')
     ?.slice(0, STREAM_ID_LENGTH);
   const before = await readHeartbeats(master);
-  // The time keeps rising if the clock is set back.
+  // Heartbeats must keep increasing even if the clock is set back.
   const second = Math.max(Math.floor(Date.now() / 1000), lastSecond(before) + 1);
   const heartbeats = [...before.filter(([id]) => id !== stream), [stream, second]].slice(-MAX_STREAMS);
   const comments = heartbeats.map((heartbeat) => `-- ${heartbeat.join(' ')}\n`).join('');

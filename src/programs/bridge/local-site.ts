@@ -85,8 +85,8 @@ export class LocalSite {
   }
 
   /**
-   * Sends the site's new role and term (promotion counter) to one agent. The other agents copy both from there. The
-   * agent refuses if the site has changed since it was observed.
+   * Sends the site's new role and term (promotion counter) to one agent, from which the other agents copy them. The
+   * agent refuses the change if the site has changed since it was polled.
    */
   async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
     const { version, role } = status.record;
@@ -130,8 +130,8 @@ function masterIn(infos: SiteReplies['infos']): number {
 }
 
 /**
- * Orders two servers by how much data they have. The replication offset decides first. The number of keys breaks a tie,
- * because servers have no offset after a restart.
+ * Compares how much data two servers have, for sorting. The replication offsets are compared first. If they are equal,
+ * or both missing as after a restart, the numbers of keys are compared.
  */
 function compareData(one: Info | undefined, other: Info | undefined): number {
   const offset = (info?: Info) => positionOf(info)?.offset ?? -1;

@@ -47,8 +47,8 @@ export class PeerServer {
   }
 
   /**
-   * Accepts replication links from the other site. Each new link closes the previous link, which a network fault may
-   * have left open. That is safe because there is only one standby.
+   * Accepts replication links from the other site. Each new link closes the previous one, which a network fault may
+   * have left open. There is only one standby, so the previous link cannot still be needed.
    */
   private async accept(server: FeedServer, { signal }: Task): Promise<void> {
     for (;;) {
@@ -83,8 +83,8 @@ export class PeerServer {
 /**
  * Returns the ordinal of the replica that should serve the other site. Only replicas that are connected to their master
  * qualify. A replica that can serve a partial resync from `requested` is preferred.
- * @param mayWait whether to return undefined, instead of settling for a full sync, if a replica may soon be able to
- * serve the partial resync
+ * @param mayWait what to do if no replica can serve a partial resync yet, but one soon may. If true, the result is
+ *   undefined, so that the caller can retry. If false, a replica is chosen for a full sync.
  */
 export function chooseReplica(
   infos: readonly (Info | undefined)[],

@@ -60,8 +60,8 @@ export function summarize(
 }
 
 /**
- * Returns the site's role and term (promotion counter) as stored at an agent. If the bridge has not stored any yet, the
- * role is `standby` if the topology is receiving data, and `active` otherwise.
+ * Returns the site's role and term (promotion counter) as stored by an agent. Until the bridge has stored them, the
+ * role is derived from the topology's phase: `standby` while it is receiving data, and `active` otherwise.
  */
 export function recordOf({ site, phase }: IncarnationStatus): SiteRecord {
   return site ?? { version: 0, role: phase === 'receiving' ? 'standby' : 'active', term: 0 };
@@ -72,8 +72,8 @@ function isActive({ role }: SiteRecord): boolean {
 }
 
 /**
- * Whether this pod's missing Sentinel keeps the site from being ready. True only on a standby. On a demoted site, the
- * restart of its Sentinels must not delay the promotion of the other site.
+ * Whether the site is not ready because this pod's Sentinel is missing. This applies only to a standby. A demoted site
+ * counts as ready without its Sentinels, so that their restart does not delay the promotion of the other site.
  */
 function needsSentinel({ role }: SiteRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
   return role === 'standby' && lacksSentinel;

@@ -1,9 +1,11 @@
 /**
  * The init container of pods that get their programs from an image: `install.cjs DIGEST SOURCES TARGETS`.
  *
- * Each directory in TARGETS is a volume. The program copies two things into it: the configuration from the directory of
- * the same name in SOURCES, and all files in the program's own directory. DIGEST is the expected SHA-256 of the
- * checksums of the files in the program's directory. If it does not match, the program copies nothing and exits with 1.
+ * Each directory in TARGETS is a volume. Into each volume, the installer copies the configuration from the directory of
+ * the same name in SOURCES, and the programs from the installer's own directory.
+ *
+ * DIGEST is the expected SHA-256 of the list of the programs' checksums. If it does not match, the installer copies
+ * nothing and exits with 1.
  */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -5,8 +5,8 @@ import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
 
 /**
- * One attempt to keep a migration's copy in sync with the side (source or target) that accepts writes. The attempt
- * lasts until something fails, or until a cutover swaps the roles of the two sides.
+ * One attempt to keep a migration's copy in sync with the side that accepts writes, which can be the source or the
+ * target. The attempt lasts until something fails, or until a cutover swaps the roles of the two sides.
  */
 export class Attempt {
   readonly task = new Task();

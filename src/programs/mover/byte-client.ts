@@ -17,7 +17,7 @@ export class ServerError extends Error {}
 
 const SCAN_COUNT = 500;
 
-/** A client for binary keys and values. Commands that are not awaited one by one are pipelined. */
+/** A Redis client for binary keys and values. Commands are pipelined if the caller sends several without waiting. */
 export class ByteClient {
   private readonly pipe: Pipe;
   private readonly waiting = new Set<(reason: Error) => void>();
@@ -28,8 +28,8 @@ export class ByteClient {
   }
 
   /**
-   * Sends a command and returns the reply, whose strings are `Bytes`. Throws a `ServerError` for an error reply, or the
-   * reason why the connection has closed.
+   * Sends a command and returns the reply, whose strings are `Bytes`. Throws a `ServerError` for an error reply. If the
+   * connection has closed, throws the error that closed it.
    */
   ask<T extends Reply = Reply>(...command: Argument[]): Promise<T> {
     return this.send(command) as Promise<T>;

@@ -107,7 +107,7 @@ export class CutoverSteps {
     const { session } = this;
     const verify = async () => {
       await session.sync.catchUp(writer);
-      // If two migrations start a cutover at once, at least one of them sees the other's ACL user by now.
+      // If two migrations start a cutover at the same time, at least one of them finds the ACL user of the other here.
       await Promise.all([hold.assertHeld(), this.context.roles.fence.assertNoOther(writer)]);
       if (session.sync.refusals.length > 0) throw new Error(session.sync.refusals[0]);
       await session.follower.verify();

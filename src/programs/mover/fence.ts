@@ -24,8 +24,8 @@ export const USER_PREFIX = 'cdk8s-redis-sentinel:';
 const PASSWORD = randomBytes(32).toString('hex');
 
 /**
- * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved in
- * disabled placeholder users on that server, so that a restarted mover can restore them.
+ * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved on
+ * the same server, in disabled placeholder users. The mover can therefore restore them even after it has restarted.
  */
 export class Fence {
   /** The name of the mover's own ACL user, which can still write when the other users are read-only. */
@@ -83,8 +83,8 @@ export class Fence {
   }
 
   /**
-   * Throws if another migration has made the server read-only, or is about to. The other migration moves the writes to
-   * its own target, so a second cutover from this server would leave two writable targets.
+   * Throws if another migration has made the server read-only, or is about to. That migration moves the writes to its
+   * own target. If this migration did the same, two targets would accept writes.
    */
   async assertNoOther(server: ServerConnection): Promise<void> {
     const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);

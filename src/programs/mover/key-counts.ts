@@ -9,7 +9,7 @@ import { hashesWithFieldTtls } from './sync/start-command-sync.js';
  */
 export async function assertSameKeyCounts(writer: ServerConnection, follower: ServerConnection): Promise<number> {
   const [atWriter, atFollower] = await Promise.all([countKeys(writer), countKeys(follower)]);
-  // A hash disappears with its last field, so it can expire without having a TTL.
+  // A hash without a TTL can still expire, if all its fields have TTLs.
   const tolerance = Math.max(hashesWithFieldTtls(atWriter.info), hashesWithFieldTtls(atFollower.info));
   for (const database of new Set([...atWriter.counts.keys(), ...atFollower.counts.keys()])) {
     const [expected, found] = [atWriter.counts.get(database) ?? 0, atFollower.counts.get(database) ?? 0];

@@ -53,8 +53,8 @@ export class Ledger {
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
-    // Wait until the agent of server 0 has stored the record. Otherwise the promotion would wait for that while
-    // applications are paused.
+    // Wait now until the agent of server 0 has stored the record. Otherwise the promotion would have to wait for it,
+    // while writes are paused.
     if (ownership.isReceiving) await this.lastOrders.get(HEAD_ORDINAL);
     return { ...ownership, record };
   }
@@ -81,8 +81,8 @@ export class Ledger {
     if (ownership.kind !== 'known') throw new Error("The topology's agents do not report which side accepts writes.");
     if (!ownership.record.isPending) return ownership;
     const record = aborted(ownership.record);
-    // The first round stores the unchanged record, which only changes the agents' nonces. That invalidates a delayed
-    // commit before any agent stores the abort in the second round.
+    // The first round stores the record unchanged. This renews the agents' nonces, so they refuse a commit request that
+    // is still on its way. Only then is it safe to store the abort, in the second round.
     for (const step of [ownership.record, record]) {
       const order = { order: 'migration', record: step } as const;
       await Promise.all(ownership.witnesses.map((ordinal) => this.send(ordinal, ownership, step.version, order)));
@@ -107,9 +107,9 @@ export class Ledger {
   }
 
   /**
-   * Sends a request (`order`) to one agent, after checking that the agent's state has not changed. The request carries
-   * the nonce from that check, and the agent refuses a stale nonce. A mover that was replaced therefore cannot undo a
-   * newer decision.
+   * Sends a request (`order`) to one agent, after checking that the agent's state has not changed. The request includes
+   * the nonce that the agent returned for that check, and the agent refuses outdated nonces. An old mover that is still
+   * running therefore cannot undo a decision of its replacement.
    */
   private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {

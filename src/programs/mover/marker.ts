@@ -18,8 +18,8 @@ export interface MarkerScope extends Migration {
 }
 
 /**
- * Signs and verifies the checkpoint that is stored in the Redis key `MARKER_KEY`. The checkpoint determines where
- * copying resumes, but never the direction of the copy, which the agents record.
+ * Signs and verifies the checkpoint (the position from which copying resumes) in the Redis key `MARKER_KEY`. The
+ * checkpoint never determines the direction of the copy. The agents store the direction.
  */
 export class Marker {
   /** @param secret returns the signing key, which changes with the topology's password */

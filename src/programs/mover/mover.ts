@@ -61,7 +61,7 @@ export class Mover {
   }
 
   async run(): Promise<void> {
-    // A full sync makes the server that is copied from fork, so it is retried more slowly than a failed connection.
+    // A failed full sync is retried more slowly than a failed connection, because each full sync makes a server fork.
     const backoffs = { connecting: new Backoff(50, 1000), copying: new Backoff(1000, 60_000) };
     while (!this.isStopped) {
       const attempt = this.nextAttempt;
@@ -156,7 +156,10 @@ export class Mover {
     }
   }
 
-  /** Completes or undoes an interrupted cutover, and makes sure that the side that should accept writes does so. */
+  /**
+   * Completes or undoes an interrupted cutover. Then restores the write permissions on the side that should accept
+   * writes.
+   */
   private async recover(): Promise<Roles> {
     const ownership = await this.ledger.read();
     if (!isSameEpoch(ownership, this.roles)) this.roles = undefined;
@@ -209,8 +212,8 @@ export class Mover {
   }
 
   /**
-   * Asks the agents again which side accepts writes, and throws if the answer has changed. The result has the current
-   * version number of the agents' record, which an aborted cutover may have raised since the sync started.
+   * Asks the agents again which side accepts writes, and throws if that has changed. The result has the current version
+   * number of the agents' record. That number can be higher than in `before`, because an aborted cutover raises it.
    */
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.ledger.read();

@@ -36,9 +36,7 @@ export class Roles {
     this.fence = new Fence(ownership.id);
   }
 
-  /**
-   * The object that signs and verifies the checkpoint (the position from which copying resumes) of the current copy.
-   */
+  /** Signs and verifies the current copy's checkpoint, the position from which copying resumes. */
   get marker(): Marker {
     const { migration, topology } = this.options;
     const { id, record } = this.ownership;
@@ -48,7 +46,7 @@ export class Roles {
 
   /**
    * Restores the write permissions on the side that should accept writes, and deletes the mover's checkpoint key there.
-   * Does nothing until a cutover has been started.
+   * Does nothing if no cutover has ever been started.
    */
   async openWriter(): Promise<void> {
     const { id, record } = this.ownership;

@@ -77,9 +77,10 @@ export class SideConnection {
   }
 
   /**
-   * Chooses the server to replicate from. Successive calls rotate through the replicas that are in sync. If there is
-   * none, the master is chosen, unless the side has Sentinels. In that case the method throws, because Sentinels would
-   * treat a replica of the master, here the mover, as a failover candidate.
+   * Chooses the server for the mover to replicate from. Successive calls rotate through the replicas that are in sync.
+   * If no replica is in sync, the master is chosen.
+   * @throws Error if no replica is in sync and the side has Sentinels. The Sentinels would treat the mover as a
+   *   failover candidate if it replicated from the master.
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {
@@ -104,8 +105,8 @@ export class SideConnection {
   }
 
   /**
-   * Connects to every Sentinel, even if the settings name only one address, such as a Service. The caller must close
-   * the connections.
+   * Connects to every Sentinel. If the settings name only one address, such as a Service, the other Sentinels are
+   * discovered through it. The caller must close the connections.
    */
   async sentinels(): Promise<ServerConnection[]> {
     const { sentinels, masterName } = this.options;
@@ -142,8 +143,8 @@ export class SideConnection {
 }
 
 /**
- * Returns the master's replicas that accept connections. In a `durable` topology, the servers' own ports are not
- * reachable, so each replica is returned with the port of its gateway (the relay).
+ * Returns the master's replicas that accept connections. In a `durable` topology, each replica is returned with the
+ * port of its gateway sidecar, because the servers' own ports are not reachable.
  */
 async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
   const [info, isRelayed] = await Promise.all([master.info('replication'), master.isRelayed()]);

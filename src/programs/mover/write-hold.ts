@@ -13,11 +13,14 @@ export interface WriteHold {
   pause(): Promise<void>;
   fence(): Promise<void>;
   /**
-   * Throws if the master has accepted writes since `pause()`. Only needed with `--writers-stopped`, because the mover
-   * then does not block writes itself.
+   * Throws if the master has accepted writes since `pause()`. This check matters only with `--writers-stopped`, where
+   * the mover does not block writes itself.
    */
   assertHeld(): Promise<void>;
-  /** Disconnects the clients, so that they reconnect. Otherwise their paused writes would fail when the pause ends. */
+  /**
+   * Disconnects the clients, so that they reconnect. If they stayed connected, their blocked writes would fail when the
+   * pause ends.
+   */
   disconnect(): Promise<void>;
   unpause(): Promise<void>;
 }

@@ -29,8 +29,8 @@ export class Untranslatable extends Error {
 }
 
 /**
- * The RDB versions at which Redis and Valkey diverge. Both share the versions up to 11. Redis continues with 12, and
- * Valkey with 80.
+ * The RDB versions at which Redis and Valkey diverge. Both engines use the same versions up to 11. After that, Redis
+ * continues with 12, and Valkey with 80.
  */
 export const RDB_VERSION = { fork: 11, valkey: 80 } as const;
 
@@ -50,8 +50,8 @@ const FORMATS = {
 const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
 
 /**
- * Identifies the engine and version from the two versions in `INFO` or in a dump. Valkey also reports a Redis version
- * for old clients, so `valkeyVersion` takes precedence.
+ * Identifies the engine and its version from the version fields in `INFO` or in a dump. `valkeyVersion` takes
+ * precedence, because Valkey also reports a Redis version for old clients.
  */
 export function releaseOf(redisVersion: string, valkeyVersion?: string): EngineRelease {
   return valkeyVersion === undefined
@@ -93,7 +93,7 @@ export function readsRdbVersion(target: RunningEngine, version: number): boolean
   return !isForeign && version <= target.rdbVersion;
 }
 
-/** Whether the target runs every command that the source can replicate, so that none needs translation. */
+/** Whether the target supports every command that the source can replicate, so that no command needs translation. */
 export function sameDialect(source: EngineRelease, target: EngineRelease): boolean {
   if (source.family === target.family) return isSameOrNewer(source, target);
   return source.family === 'redis' ? !isAtLeast(source, '7.3') : !isAtLeast(source, '8.1') && isAtLeast(target, '7.2');

@@ -51,8 +51,8 @@ export class FeedServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
   /**
-   * The remote address and port of each connection that has logged in. The address is the only way to match a TLS
-   * socket with its underlying TCP socket.
+   * The remote address and port of each connection that has logged in. Addresses are stored instead of sockets, because
+   * only the address links a TLS socket to its underlying TCP socket.
    */
   private readonly loggedIn = new Set<string>();
   private readonly events = new EventEmitter();

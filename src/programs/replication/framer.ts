@@ -95,8 +95,8 @@ export class CommandFramer {
   }
 
   /**
-   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. The checks are as strict as a server's,
-   * so that a command filter and the server never interpret the same bytes differently.
+   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. The syntax checks are as strict as a
+   * server's. Otherwise, malformed input could hide a command from this program that the server would then run.
    * @param position the offset after the byte in the current frame
    * @returns whether the byte ends a frame
    */

@@ -51,9 +51,9 @@ export function databaseProblem(needed: number, available: number): string | und
 }
 
 /**
- * Returns an error message if `needed` bytes exceed the target's `maxmemory`. The target cannot enforce that limit
- * itself, because replicas ignore it. With too much data, it would be killed for lack of memory, or evict keys after
- * its promotion.
+ * Returns an error message if `needed` bytes exceed the target's `maxmemory`. The target is a replica while it loads
+ * the data, and replicas ignore `maxmemory`. Without this check, the target could be killed for lack of memory, or
+ * evict keys after its promotion.
  */
 export function memoryProblem(needed: number, target: Info): string | undefined {
   const maxmemory = Number(target.get('maxmemory'));

@@ -40,8 +40,8 @@ const MAX_PROBLEM_LENGTH = 1000;
  */
 export class ReceivingTopology {
   /**
-   * The last reply from the agent of server 0. The next request repeats the nonce in this reply, so the agent refuses
-   * that request if another program has sent one in between.
+   * The last reply from the agent of server 0. The next request includes the nonce from this reply. If another program
+   * has sent a request in between, the nonce is outdated and the agent refuses the request.
    */
   private last?: IncarnationStatus;
 

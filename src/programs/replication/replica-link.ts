@@ -49,8 +49,8 @@ export class ReplicaLink {
   }
 
   /**
-   * Replaces the replica's data with a dump, and waits until the replica has loaded it. The replica loads nothing
-   * before the end of the transfer, so it keeps its old data if reading `dump` throws.
+   * Replaces the replica's data with a dump, and waits until the replica has loaded it. If reading `dump` throws, the
+   * replica keeps its old data, because it starts loading only after the transfer is complete.
    */
   async fullSync(position: ReplicationPosition, dump: Chunks): Promise<void> {
     const mark = randomBytes(END_MARK_BYTES / 2).toString('hex');

@@ -7,8 +7,8 @@ export interface RewriteContext {
   readonly target: RunningEngine;
   readonly known: ReadonlySet<string>;
   /**
-   * Whether the rewrite receives all arguments of the command. For a very large command, it receives only the leading
-   * arguments.
+   * Whether the rewrite receives all arguments of the command. False for a very large command, of which only the
+   * leading arguments are passed.
    */
   readonly isWhole: boolean;
 }
@@ -23,8 +23,8 @@ export type Rewrite = (args: readonly Buffer[], context: RewriteContext) => Argu
 const LATEST_FIELD_DEADLINE = String(2 ** 46 - 1);
 
 /**
- * The translations for commands that differ between engines or versions, by command name. Conditions such as `NX` can
- * be dropped, because a conditional command is not replicated unless its condition was true.
+ * The translations for commands that differ between engines or versions, by command name. A translation may drop
+ * conditions such as `NX`, because a master replicates a conditional command only if the condition was true.
  */
 export const REWRITES: Readonly<Record<string, Rewrite>> = {
   SET(args) {

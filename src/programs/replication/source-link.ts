@@ -42,9 +42,9 @@ const MAX_LINE_BYTES = 64 * 1024;
 const VALKEY_VERSION = '9.0.0';
 
 /**
- * A connection on which this program acts as a replica. The source's `WAIT` counts this link like any replica, so an
- * offset is not acknowledged until the caller passes it to `acknowledge()`. If the caller reads slowly, the source
- * sends slowly (backpressure).
+ * A connection on which this program acts as a replica. An offset is acknowledged only after the caller has passed it
+ * to `acknowledge()`, because the source's `WAIT` counts this link like any replica. If the caller reads slowly, the
+ * source sends slowly (backpressure).
  */
 export class SourceLink {
   /** The position of the dump, or the position at which a partial resync continues. */

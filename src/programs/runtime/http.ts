@@ -34,8 +34,8 @@ export interface HttpServerOptions {
   /** The POST handlers, by path. Any client can call them, so they must authenticate the request themselves. */
   readonly signedPost?: Readonly<Record<string, HttpHandler>>;
   /**
-   * Handles POST requests to paths that are not in `signedPost`. Only loopback clients are accepted. There is no
-   * timeout.
+   * Handles POST requests to paths that are not in `signedPost`. Only loopback clients are accepted, and their requests
+   * have no timeout.
    */
   readonly post?: HttpHandler;
 }

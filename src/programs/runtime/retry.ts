@@ -32,7 +32,8 @@ export interface RetryOptions {
    */
   readonly maxDelayMs?: number;
   /**
-   * The time after which a failed attempt is no longer retried. A running attempt is not interrupted.
+   * How long to keep retrying, counted from the first attempt. An attempt that is still running then is not
+   * interrupted.
    * @default - no timeout
    */
   readonly timeoutMs?: number;

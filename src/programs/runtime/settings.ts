@@ -29,7 +29,8 @@ export function readPasswordFile(file: string): string {
 }
 
 /**
- * Reads and validates environment variables. For an invalid variable, it adds to `problems` and returns a placeholder.
+ * Reads and validates environment variables. If a variable is invalid, the methods add a message to `problems` and
+ * return a placeholder value instead of throwing.
  */
 export class EnvironmentReader {
   readonly problems: string[] = [];

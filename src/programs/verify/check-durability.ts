@@ -13,14 +13,14 @@ import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /**
- * The number of reads with which `heldReplies` tests that replies wait for the replicas. Without the relay, replicas
- * acknowledge only about five times a second, so this many reads cannot all pass by chance.
+ * The number of reads with which `heldReplies` tests that replies wait for the replicas. If replies are not held, one
+ * read can still pass by chance, but this many cannot: replicas then acknowledge only about five times a second.
  */
 const READS = 20;
 
 /**
- * Checks that every Sentinel sends clients to the relay, the proxy that holds replies in the `durable` profile, and not
- * to a server's own port.
+ * Checks that every Sentinel sends clients to the relay instead of a server's own port. The relay is the proxy that
+ * holds replies in the `durable` profile.
  */
 export async function relayAddresses({ settings }: CheckContext): Promise<string> {
   const login = { ...settings, password: settings.sentinelPassword };
@@ -46,8 +46,9 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
 }
 
 /**
- * Checks that the master's replies are held back until the replicas confirm them. By the time a reply arrives, enough
- * replicas must have acknowledged a higher offset than the master had when the command ran.
+ * Checks that the master's replies are held back until the replicas confirm them. The check reads the master's
+ * replication offset as a client. When that reply arrives, enough replicas must already have acknowledged a higher
+ * offset.
  */
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');
@@ -68,8 +69,8 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
 }
 
 /**
- * Checks that no application bypasses the gateway by connecting to a server's own port. Only an enforced NetworkPolicy
- * prevents such connections.
+ * Checks that no application bypasses the gateway by connecting to a server's own port. Such connections are possible
+ * if the cluster does not enforce NetworkPolicies.
  */
 export async function noBypass({ survey, settings }: CheckContext): Promise<string> {
   await checkEach(

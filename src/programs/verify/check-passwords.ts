@@ -56,7 +56,9 @@ function summarize(
   return withPassword === 0 ? `all ${unprotected}` : `refused on ${withPassword}; ${unprotected}`;
 }
 
-/** Sends a command without logging in, and describes the reply unless it is the expected one. */
+/**
+ * Sends a command without logging in. Returns a description of the reply if it is unexpected, and undefined otherwise.
+ */
 async function unexpectedReply(
   address: Address,
   { settings }: CheckContext,

@@ -45,8 +45,8 @@ function onlyMaster(survey: Survey) {
 function replicaProblems(survey: Survey, master: string): string[] {
   return survey.servers.flatMap(({ address, view, failure }) => {
     if (address === master) return [];
-    // This server either replied during the readiness wait or is a stale entry. Both cases are failures, not unknown
-    // results.
+    // A server that does not reply is a failure here, not an unknown result. Either it replied during the readiness
+    // wait and has failed since, or it is a stale entry in a Sentinel's list.
     if (view === undefined) return [`${address} does not reply (${failure})`];
     if (view.role !== 'replica') return [`${address} is a second ${view.role}`];
     if (view.follows !== master) return [`${address} replicates from ${view.follows}`];

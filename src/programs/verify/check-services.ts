@@ -7,8 +7,8 @@ import type { ClientService, ProgramSettings } from './job-settings.js';
 
 /**
  * Checks that each Service that applications use routes to the right kind of server. Retries until `deadline`, because
- * new proxies and endpoints need time. A Service that is still unreachable at the deadline counts as unhealthy instead
- * of unknown, because the servers behind it are known to be ready.
+ * new proxies and endpoints need time. If a Service is still unreachable then, the verdict is unhealthy instead of
+ * unknown, because the servers behind it are known to be ready.
  */
 export async function clientServices(settings: ProgramSettings, deadline: number, stop: AbortSignal): Promise<string> {
   const check = async (service: ClientService) => {
@@ -28,8 +28,8 @@ export async function clientServices(settings: ProgramSettings, deadline: number
 function problemOf({ address, target }: ClientService, settings: ProgramSettings): Promise<string | undefined> {
   const { user, tls } = settings;
   const password = target === 'sentinel' ? settings.sentinelPassword : settings.password;
-  // A user's certificate need not have the full name of these Services. The `certificates` check verifies the members'
-  // names.
+  // A certificate that the user supplies need not include the full names of these Services. The `certificates` check
+  // verifies the names of the servers and Sentinels.
   const login = { user, password, tls: tls && { ...tls, checkServerIdentity: () => undefined } };
   return withConnection(CheckConnection.to(address, login), async (connection) => {
     const [role] = (await connection.call('ROLE')) as readonly unknown[];

@@ -20,7 +20,7 @@ export interface DrillTimeline {
   readonly ended: number;
 }
 
-/** If a drill ends with this long a period without an acknowledged write, the outage counts as ongoing. */
+/** If no write was acknowledged for this long before a drill ended, the outage counts as ongoing. */
 const OPEN_OUTAGE_MS = 2000;
 
 export function measure(
@@ -59,8 +59,8 @@ export interface DrillFailure {
 }
 
 /**
- * Returns the reasons why the drill has failed: the loss of a write that must survive a failover, an ongoing outage, or
- * no recovery in time.
+ * Returns the reasons why the drill has failed, or an empty list. A drill fails if it lost a write that must survive a
+ * failover, if writes have not resumed, or if the topology did not recover in time.
  */
 export function evaluateDrill(
   timeline: DrillTimeline,

@@ -13,8 +13,8 @@ import { type Survey, takeSurvey } from './survey.js';
 const FINAL_POLL_MS = 1000;
 
 /**
- * A condition on the state of the servers and Sentinels. Returns descriptions of its unmet parts, or an empty list if
- * it is met.
+ * A condition on the state of the servers and Sentinels. Returns a description of each requirement that is not met yet,
+ * or an empty list if all are met.
  */
 export type Condition = (survey: Survey) => string[];
 
@@ -35,7 +35,7 @@ export function health(settings: ProgramSettings): Condition {
   };
 }
 
-/** The condition that a majority of the Sentinels report a different master. */
+/** The condition that a majority of the Sentinels report a master other than `from`. */
 export function moved(from: string): Condition {
   return (survey) => {
     const others = survey.sentinels.filter(({ view }) => view !== undefined && view.named !== from);
@@ -45,7 +45,7 @@ export function moved(from: string): Condition {
 
 /**
  * Polls the servers and Sentinels until a condition is met, and returns their state. After the timeout, returns a
- * description of the unmet parts instead.
+ * description of what is still missing instead.
  */
 export async function waitFor(
   settings: ProgramSettings,

@@ -65,7 +65,7 @@ export interface ProgramSettings {
   readonly externalHost?: string;
   readonly readyTimeoutSeconds: number;
   /**
-   * The settings for checking a topology that starts by receiving data, for example from a migration or a restore.
+   * The settings for checking a topology that gets its initial data from elsewhere, such as a migration or a restore.
    * Undefined for other topologies.
    */
   readonly receiving?: {

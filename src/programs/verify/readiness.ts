@@ -14,7 +14,7 @@ export function missing(survey: Survey, settings: ProgramSettings): string[] {
     failure === undefined ? [] : [`Sentinel ${address}: ${failure}`],
   );
   const [master, ...otherMasters] = mastersOf(survey);
-  // Sentinels that disagree count as unsettled, not as missing. If they still disagree later, a check fails.
+  // If the Sentinels disagree, `unsettled()` reports that. If they still disagree later, a check fails.
   if (master === undefined || otherMasters.length > 0) return silent;
   return [...silent, ...missingServers(survey, master, settings.servers - 1)];
 }
@@ -56,8 +56,8 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
 }
 
 /**
- * Lists the peers that a Sentinel does not yet see as up. Stale peers in the Sentinel's lists are not reported here,
- * because waiting does not remove them.
+ * Lists the servers and Sentinels that one Sentinel does not yet see as up. Stale entries in that Sentinel's lists are
+ * not reported here, because waiting does not remove them.
  */
 function unsettledView(view: SentinelReplies, settings: ProgramSettings): string[] {
   const up = (peers: readonly SentinelPeer[]) => peers.filter((one) => downFlags(one) === '').length;
@@ -72,9 +72,9 @@ function unsettledView(view: SentinelReplies, settings: ProgramSettings): string
 }
 
 /**
- * Waits until `missing()` and `unsettled()` report nothing, and returns the state of the servers and Sentinels. If only
- * `unsettled()` reports problems at the deadline, the state is still returned, so that the checks can report the
- * details.
+ * Waits until the topology is ready for the checks, and returns the state of the servers and Sentinels. The topology is
+ * ready once `missing()` and `unsettled()` report no problems. If only problems from `unsettled()` remain at the
+ * deadline, the state is returned anyway, so that the checks can report the details.
  * @throws Unknown if `missing()` still reports problems at the deadline
  */
 export async function waitUntilReady(
@@ -108,8 +108,8 @@ export async function waitUntilReady(
 }
 
 /**
- * Returns the state of the servers and Sentinels. While `unsettled()` reports problems, it polls again for up to
- * `SETTLE_MS`, so that a brief disturbance does not fail a check.
+ * Returns the state of the servers and Sentinels. If they show a problem that is normally temporary (see
+ * `unsettled()`), they are polled again for up to `SETTLE_MS`. A brief disturbance therefore does not fail a check.
  */
 export async function settledSurvey(
   settings: ProgramSettings,

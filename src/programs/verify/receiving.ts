@@ -25,7 +25,8 @@ export async function waitWhileReceiving(
 ): Promise<string | undefined> {
   if (!settings.receiving) return undefined;
   const { agent, awaitsCutover } = settings.receiving;
-  // Server 0 may be down in an active topology. Sentinels only run after the promotion.
+  // If the agent of server 0 does not reply, the Sentinels show whether the topology is active. They do not run before
+  // the promotion.
   const isActive = async () => mastersOf(await takeSurvey(settings)).length > 0;
   let reported: string | undefined;
   for (;;) {

@@ -59,7 +59,7 @@ export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
 
 /**
  * Rewrites the master address that each replica reports to the form that the Sentinels use. While TLS is being enabled
- * or disabled, one side may name a server by its hostname, and the other by its IP address.
+ * or disabled, a replica may use the master's hostname while the Sentinels use its IP address, or the reverse.
  */
 async function normalizeAddresses(servers: readonly Observed<SurveyedServer>[]): Promise<Observed<SurveyedServer>[]> {
   const known = servers.map(({ address }) => address);

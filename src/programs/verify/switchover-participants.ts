@@ -49,8 +49,8 @@ export class Participants {
 
   /**
    * Pauses writes on the master. The pause expires by itself if this process dies. In the `durable` profile, the
-   * gateway is first asked to deliver its held replies, because replies cannot be confirmed by the replicas during the
-   * pause.
+   * gateway is first asked to deliver the replies that it still holds. It could not deliver them during the pause,
+   * because the replicas cannot confirm them then.
    */
   pause(ms: number): Promise<unknown> {
     return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {
@@ -66,8 +66,8 @@ export class Participants {
   }
 
   /**
-   * Waits until all replicas have reached the master's offset, and returns a message if time runs out. The replicas are
-   * queried directly, because the master's view can be a second old.
+   * Waits until all replicas have reached the master's offset. Returns an error message if time runs out. The replicas
+   * are queried directly, because the offsets that the master reports for them can be a second old.
    */
   async awaitCatchUp(inTime: () => boolean): Promise<string | undefined> {
     const target = Number((await this.info(this.master)).get('master_repl_offset'));
@@ -131,7 +131,7 @@ export class Participants {
 
   /**
    * Makes the old master a replica of the new one, and disconnects its clients so that they find the new master.
-   * Returns whether that succeeded. After a failure, the agent and the Sentinels demote the old master later, and the
+   * Returns whether that succeeded. If it did not, the agent and the Sentinels demote the old master later, and the
    * drill detects any lost writes.
    */
   demote(newMaster: Address): Promise<boolean> {

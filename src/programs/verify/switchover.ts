@@ -83,7 +83,7 @@ async function attemptSwitch(participants: Participants, sentinel: Address): Pro
     if (!newMaster) return 'gave up without promoting a replica';
     return { to: formatAddress(newMaster), orderedAt, pausedMs: since() };
   } finally {
-    // If the old master may still be a master next to the new one, leave it paused, because its writes would be lost.
+    // Leave the old master paused if it was not demoted and a new master may exist. Its writes would be lost.
     if (mayUnpause) await participants.unpause();
   }
 }

@@ -17,8 +17,9 @@ import { WindowKeeper } from './window.js';
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
 /**
- * How often the archiver checks whether it must take a dump. It also waits this long before the first check. Replicas
- * can be 2 s apart, so a dump that is taken sooner could be older than the first archived write.
+ * How often the archiver checks whether it must take a dump. It also waits this long before the first check, because
+ * the dump may come from a replica that lags by 2 s. Without the wait, the dump could be older than the first archived
+ * write.
  */
 const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;
@@ -109,8 +110,8 @@ export class Archiver {
     if (!this.position) await this.resumeFromBucket();
     if (this.uploads.isFull) await this.uploads.drain();
     const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
-    // The data set ID is checked after the replication ID is known. This keeps the writes of a recreated topology
-    // out of the old topology's folder.
+    // The data set ID changes when the topology is recreated. It is checked after the replication ID is known, so that
+    // the new topology's writes never end up in the old topology's folder.
     if ((await source.incarnation()) !== incarnation) this.isStopped = true;
     if (this.isStopped) return;
     const link = await SourceLink.open(endpoint, { from: position });

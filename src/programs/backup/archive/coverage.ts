@@ -19,9 +19,11 @@ const isIn = (segment: Segment) => (base: BaseDump) =>
 export const timeText = (second: number): string => new Date(second * 1000).toISOString().replace('.000', '');
 
 /**
- * Groups the archive's segments (files) into chains, which are runs without gaps. The newest chain comes first, and
- * each chain starts with its oldest segment. Chains are built backwards, because a split brain can give a segment two
- * successors, but never two predecessors.
+ * Groups the archive's segments (files) into chains. A chain is a sequence of segments without a gap. The newest chain
+ * comes first, and each chain starts with its oldest segment.
+ *
+ * Chains are built from the end, because each segment has only one predecessor. After a split brain, a segment can have
+ * two successors.
  */
 function chainsOf(segments: readonly Segment[]): Segment[][] {
   const newestFirst = segments.toSorted((one, other) => other.begin - one.begin || other.to - one.to);
@@ -46,8 +48,8 @@ function chainsOf(segments: readonly Segment[]): Segment[][] {
 }
 
 /**
- * Returns the earliest restorable time in the gapless run of segments that contains `last`, in seconds since 1970.
- * Returns undefined if no dump was taken during that run.
+ * Returns the earliest restorable time, in seconds since 1970. Only the segment `last` and the segments that are
+ * connected to it without a gap count. Returns undefined if no dump was taken while they were recorded.
  */
 export function windowStart(
   last: Segment,
@@ -59,8 +61,8 @@ export function windowStart(
 }
 
 /**
- * Returns the earliest restorable time in a gapless run of segments, in seconds since 1970. The result is the end of
- * the first segment during which a dump was taken, because the dump's exact time is not known.
+ * Returns the earliest restorable time in a sequence of segments without a gap, in seconds since 1970. The exact time
+ * of a dump is not known, so the result is the end of the first segment that contains a dump's offset.
  */
 function firstSecond(chain: readonly Segment[], bases: readonly BaseDump[]): number | undefined {
   return chain.find((segment) => bases.some(isIn(segment)))?.end;
@@ -107,9 +109,9 @@ export function planFor<B extends BaseDump>(second: number, segments: readonly S
 }
 
 /**
- * Chooses the dump and the segments for a restore that stops just before the first `FLUSHALL` or `FLUSHDB` in `second`,
- * a Unix time.
- * @returns undefined if that is not possible
+ * Chooses the dump and the segments for a restore that stops just before a `FLUSHALL` or `FLUSHDB`. `second` is the
+ * Unix time of the flush. If that second has several flushes, the restore stops before the first.
+ * @returns undefined if no flush at that time can be undone
  */
 export function planBeforeFlush<B extends BaseDump>(second: number, segments: readonly Segment[], bases: readonly B[]) {
   for (const chain of chainsOf(segments)) {
@@ -143,8 +145,8 @@ export function planLatest(
 }
 
 /**
- * Plans a restore to the end of `chain`, a gapless run of segments. The plan starts from the latest dump that was taken
- * during that run, so that as little as possible is replayed.
+ * Plans a restore to the end of `chain`, a sequence of segments without a gap. The plan starts from the latest dump
+ * whose offset is in these segments, so that as little as possible is replayed.
  */
 function planUpTo<B extends BaseDump>(chain: readonly Segment[], bases: readonly B[]): RestorePlan<B> | undefined {
   for (let index = chain.length - 1; index >= 0; index--) {

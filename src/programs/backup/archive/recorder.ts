@@ -4,8 +4,8 @@ import { OpenSegment } from './open-segment.js';
 import type { Segment } from './segments.js';
 
 /**
- * How long after its first write a segment is closed and queued for upload. Shorter segments would mean more requests,
- * which cost money.
+ * The time from a segment's first write until the segment is closed and queued for upload. A shorter time would mean
+ * more requests to the bucket, which cost money.
  */
 const SEGMENT_MS = 5000;
 /** How long a segment (a file of the archive) stays open if it holds no writes, only messages such as `PING`. */

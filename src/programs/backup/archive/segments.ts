@@ -4,8 +4,8 @@ import { nameAt } from '../manifest.js';
 /** One file of the archive, which holds a part of the replication stream. All fields are encoded in the file's name. */
 export interface Segment {
   /**
-   * The times at which recording started (`begin`) and ended (`end`), in seconds since 1970. The writes of the second
-   * `end` may continue in the next segment.
+   * The times at which recording started (`begin`) and ended (`end`), in seconds since 1970. Writes that arrived during
+   * the last second may be split between this segment and the next.
    */
   readonly begin: number;
   readonly end: number;

@@ -12,9 +12,11 @@ export interface StartPoint {
 }
 
 /**
- * Chooses the replica and the position from which to record writes. It prefers a replica whose backlog still covers
- * `previous`, and otherwise starts at any replica's current offset. The backlog's range is checked with `INFO` first,
- * because requesting a position outside it would make the replica fork for a full sync.
+ * Chooses the replica and the position from which to record writes. It prefers a replica whose backlog still contains
+ * the position `previous`. Otherwise, recording starts at the current offset of any replica.
+ *
+ * The backlog is checked with `INFO` first, because a request for a missing position would make the replica fork for a
+ * full sync.
  * @throws Error if no replica can be used at the moment
  */
 export async function findStartPoint(

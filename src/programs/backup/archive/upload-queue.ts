@@ -10,7 +10,10 @@ const FIRST_RETRY_MS = 500;
 const MAX_RETRY_MS = 10_000;
 const EMPTY_POLL_MS = 50;
 
-/** Uploads segments one at a time and in order, so that the archive never has a hole. */
+/**
+ * Uploads segments (the files of the archive) one at a time and in order, so that no file is ever missing between two
+ * others.
+ */
 export class UploadQueue {
   uploaded?: Segment;
   problem?: string;

@@ -14,7 +14,7 @@ const MIN_DUMP_INTERVAL_MS = 10 * 60_000;
 
 /**
  * Tracks the earliest time to which a point-in-time recovery is possible. Only the writes since the archive's last gap
- * count. They must be replayed on top of a dump, so this class takes a dump if there has been none since the gap.
+ * count. A restore replays these writes on top of a dump, so this class takes a dump if none was taken since the gap.
  */
 export class WindowKeeper {
   /**

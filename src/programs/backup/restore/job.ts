@@ -34,7 +34,9 @@ export type RestoreResult =
   | { readonly outcome: 'restored'; readonly backup: string; readonly keys: number }
   | { readonly outcome: 'skipped' };
 
-/** How many times the restore is tried. A restarted pod or an interrupted download makes an attempt fail. */
+/**
+ * The maximum number of attempts at a restore. An attempt can fail because a pod restarts or a download is interrupted.
+ */
 const MAX_ATTEMPTS = 5;
 const CONNECT_TIMEOUT_MS = 30_000;
 const STATUS_POLL_MS = 250;
@@ -46,7 +48,7 @@ class RestoreRefused extends Error {}
 /**
  * Loads a backup into a topology that is waiting for its data, and then promotes the topology so that it accepts
  * writes. Waits indefinitely for the topology to start. A topology that already accepts writes is never changed.
- * @throws Error - if the topology does not hold the requested backup at the end
+ * @throws Error - if the requested backup could not be restored
  */
 export async function runRestoreJob(options: RestoreJobOptions): Promise<RestoreResult> {
   const job = new RestoreJob(options);
@@ -141,8 +143,8 @@ class RestoreJob {
   }
 
   /**
-   * Reports the failure to the agents, so that `cdkrs status` shows it. Does nothing if the agents already record a
-   * completed load, or if another restore or migration has taken over.
+   * Reports the failure to the agents, so that `cdkrs status` shows it. Does nothing if the agents report that the data
+   * was loaded completely, or if another restore or migration has taken over.
    */
   private async recordFailure(topology: ReceivingTopology, { message }: Error): Promise<void> {
     try {

@@ -40,7 +40,10 @@ export interface Loadable {
 export interface LoadOptions extends VerifyCopyOptions {
   /** The server that loads the backup, followed by its replicas. */
   readonly servers: readonly Endpoint[];
-  /** Makes the first server a replica of this program. Not called until the preflight checks have passed. */
+  /**
+   * Makes the first of `servers` replicate from this program, and returns the link. It is called only after the
+   * preflight checks have passed.
+   */
   connect(): Promise<ReplicaLink>;
   /** Whether the archived writes may include `FUNCTION LOAD` and `FUNCTION RESTORE`. */
   readonly allowFunctions: boolean;
@@ -102,9 +105,9 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
 }
 
 /**
- * Prepares a backup's dump for the target server. A dump with a manifest normally passes through unparsed, and the
- * target checks its CRC. The dump is parsed and checked here if it has no manifest, or if it lists a module that the
- * target lacks. The reason is that a server exits on data that it cannot load.
+ * Prepares a backup's dump for the target server. A server exits on data that it cannot load, so doubtful dumps are
+ * parsed and checked here first. A dump is doubtful if it has no manifest, or if its manifest lists a module that the
+ * target lacks. Other dumps normally pass through unparsed, and the target checks their CRC.
  */
 function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
@@ -122,9 +125,11 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
 }
 
 /**
- * Throws unless the server has loaded exactly as many keys as the backup has. Expired keys make no difference, because
- * a replica loads them too. The check is skipped for a dump that has no manifest and was not converted to another RDB
- * version: old dumps can contain empty keys, which engines do not load.
+ * Throws unless the server has loaded exactly as many keys as the backup has. Expired keys are included, because a
+ * replica loads them too.
+ *
+ * A dump without a manifest may be old and contain empty keys, which servers do not load. Such a dump is therefore
+ * checked only if it was converted to another RDB version.
  */
 function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: number): void {
   const counted = manifest || dump.isTranslated ? dump.keys() : undefined;

@@ -25,11 +25,12 @@ const SKIPPED_COMMANDS = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']
 const CONTROL_COMMANDS = new Set(['SELECT', 'MULTI', 'EXEC']);
 
 /**
- * Reads the archived writes from the dump's offset up to the requested time. Commands that do not write data are never
- * passed on: the bucket is not trusted, and a server executes any command that arrives on its replication link.
+ * Reads the archived writes from the dump's offset up to the requested time. Only commands that write data are passed
+ * on. This protects against a forged archive, because a server executes any command that arrives on its replication
+ * link.
  */
 export class Replay {
-  /** False while the bytes that were returned so far end inside a command. */
+  /** True if the output so far ends with a complete command. */
   isAtBoundary = true;
   private isPastEnd = false;
   private isInTransaction = false;

@@ -9,8 +9,8 @@ import { type Loadable, type LoadResult, loadBackup } from './load.js';
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
 /**
- * The `repl-timeout` of the disposable server. The value is so high that a slow download never causes a timeout. A
- * closed replication link therefore means that the server has exited.
+ * The `repl-timeout` of the restore test's disposable server. It is high enough that a slow download never times out.
+ * If the replication link closes, the server must therefore have exited.
  */
 const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
 

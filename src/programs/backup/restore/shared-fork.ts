@@ -2,8 +2,8 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { query } from '../../replication/query.js';
 
 /**
- * The longest time that server 0 waits for all its replicas to request a full sync before it forks. Replicas reconnect
- * once a second, so the full time passes only if a replica is down.
+ * The longest time that server 0 delays its fork while it waits for all its replicas to request a full sync. Replicas
+ * reconnect once a second, so the wait is shorter unless a replica is down.
  */
 const MAX_DELAY_SECONDS = 5;
 

@@ -1,8 +1,8 @@
 import { includesPosition, type SitePosition } from '../../../contract/site.js';
 
 /**
- * One observation of the other site: at the time `askedAt` (ms since 1970), its replication stream had not gone beyond
- * `position`.
+ * The other site's replication position at one point in time. `position` includes every write that the other site had
+ * accepted when it was polled at `askedAt` (ms since 1970).
  */
 export interface LagSample {
   readonly askedAt: number;
@@ -28,7 +28,10 @@ export function withSample({ syncedAt, pending }: LagMemory, sample: LagSample):
   return { syncedAt, pending: [...kept, sample] };
 }
 
-/** Advances `syncedAt` to the time of the newest sample that this site has reached, now that it is at `position`. */
+/**
+ * Updates the lag after this site has replicated up to `position`. `syncedAt` becomes the time of the newest sample of
+ * the other site's position that this site has reached.
+ */
 export function withPosition(memory: LagMemory, position: SitePosition | undefined): LagMemory {
   const reached = memory.pending.findLastIndex((sample) => includesPosition(position, sample.position));
   if (reached < 0) return memory;

@@ -2,8 +2,8 @@ import { type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../co
 import { fenced, following, outranks, riskOfFollowing, type SiteChange } from './routine.js';
 
 /**
- * The next step of a user's command, such as `promote`. For `save`, the caller stores the site's new role and term
- * (promotion counter), and then calls `decideRequest` again.
+ * The next step of a user's command, such as `promote`. If the step is `save`, the caller stores the site's new role
+ * and term (promotion counter), and then calls `decideRequest` again.
  */
 export type RequestStep =
   | { readonly do: 'finish' | 'wait' | 'refuse'; readonly text: string }
@@ -14,26 +14,26 @@ const BOTH_ACTIVE =
   "The other site is still active too. Check with 'cdkrs status' that it gets fenced (made read-only).";
 
 /**
- * Decides the next step of a user's command. To switch sites in a planned way, the user runs `promote` on one site and
+ * Decides the next step of a user's command. For a planned switch of sites, the user runs `promote` on one site and
  * `demote` on the other, in any order.
  *
- * A term is a counter that orders promotions. `demote` makes a site read-only and raises its term. `promote` waits
- * until the other site is read-only and has the higher term, and then copies that term. With equal terms, a `promote`
- * on the other site has to wait until this site is demoted.
+ * Each site has a term, a counter that orders promotions. `demote` makes a site read-only and raises its term.
+ * `promote` waits until the other site is read-only and has the higher term, and then adopts that term. Both sites then
+ * have the same term, so the demoted site cannot be promoted again until the active site is demoted.
  *
  * | Request | Condition | Action |
  * |---|---|---|
  * | `demote` | This site is active, and the standby is not ready | Refuse |
- * | `demote` | This site is active, and the standby is ready | Become `demoted` in a new term |
- * | `demote` | Both sites are read-only, and this site's term is not the higher one | Start a new term |
- * | `promote` | The other site is not yet read-only in a higher term | Wait |
+ * | `demote` | This site is active, and the standby is ready | Become `demoted`, and raise the term |
+ * | `demote` | Both sites are read-only, and this site's term is not the higher one | Raise the term |
+ * | `promote` | The other site is still active, or its term is not the higher one | Wait |
  * | `promote` | This site lacks some of the other site's writes | Wait |
- * | `promote` | Otherwise | Become `active` in the other site's term |
- * | `force-promote` | This site is empty, and the other site is not | Refuse |
- * | `force-promote` | Otherwise | Become `active` in a new term |
- * | `follow` | The other site is not active, or is about to be fenced | Refuse |
+ * | `promote` | In any other case | Become `active`, and adopt the other site's term |
+ * | `force-promote` | This site is empty, and the other site has keys | Refuse |
+ * | `force-promote` | In any other case | Become `active`, and raise the term |
+ * | `follow` | The other site is not active, or is about to be fenced (made read-only) | Refuse |
  * | `follow` | This site is active | Become `fenced` |
- * | `follow` | This site is read-only, and a server that is needed for the dump is missing | Wait |
+ * | `follow` | This site is read-only and must save a dump, but one of its servers is not ready | Wait |
  * | `follow` | This site is read-only, in any other case | Save a dump, then become `standby` |
  *
  * @param now in ms since 1970

@@ -20,10 +20,11 @@ export interface RoutineStep {
 }
 
 /**
- * How many seconds of writes the active site may lack, compared with the standby. Up to this limit, the standby
- * discards those writes too. Above it, the standby stops replicating and keeps its data. The value allows for the 2 s
- * that a failover or crash can lose (`appendfsync everysec`), plus up to 1.5 s between the heartbeats that measure the
- * loss.
+ * How many seconds of writes the active site may lose before the standby stops replicating to protect its own copy.
+ * After a smaller loss, the standby discards the same writes and continues.
+ *
+ * A failover or crash can lose 2 s (`appendfsync everysec`). The loss is measured with timestamps that are up to 1.5 s
+ * apart. The value allows for both.
  */
 const MAX_LOST_SECONDS = 5;
 
@@ -32,18 +33,18 @@ const HOW_TO_DECIDE =
 
 /**
  * Decides the bridge's next automatic action from the status of both sites. The bridge never promotes a site by itself.
- * If the other site has lost data, the bridge waits for a user to decide.
+ * If the other site has lost data, the bridge waits for a user to decide. A term is a counter that orders promotions.
  *
- * | This site | Other site | Action |
- * |---|---|---|
- * | Is active, and has no site record | Any | Record term 1 |
- * | Is active | Is active, and takes precedence | Become `fenced` |
- * | Is active | Is active, and does not take precedence | Report split brain |
- * | Is active, and all its servers are down | Is read-only | Allow the servers to start |
- * | Is read-only | Is unreachable, is read-only, or has no master | Wait |
- * | Is read-only | Is active, and may lack data that this site has | Wait for an operator |
- * | Is read-only | Is active, and is not recorded as the source yet | Become `standby` in the other site's term |
- * | Is the standby | Is active | Replicate from the other site |
+ * | Condition | Action |
+ * |---|---|
+ * | This site is active, and has not stored its role yet | Store the role `active` and term 1 |
+ * | Both sites are active, and the other site takes precedence | Become `fenced` (read-only) |
+ * | Both sites are active, and the other site does not take precedence | Report a split brain |
+ * | Only this site is active, and all its servers are down | Allow the servers to start |
+ * | This site is read-only, and the other site is unreachable, is read-only or has no master | Wait |
+ * | Only the other site is active, and it may lack data that this site has | Wait for a user to decide |
+ * | Only the other site is active, and this site is not its standby yet | Become `standby`, and adopt its term |
+ * | This site is the standby of the active site | Replicate from the active site |
  *
  * @param peer undefined if the other site cannot be reached
  */
@@ -90,7 +91,8 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
   if (includesPosition(peer.position, site.position)) return undefined;
   if (role === 'demoted' && peer.record.isForced)
     return 'The other site was promoted without the last writes of this site.';
-  // The other site's status is older than this site's, so a standby that receives writes is often ahead of it.
+  // The other site's status was read earlier than this site's. A standby that is receiving writes therefore often
+  // appears to be ahead of the active site.
   const isAhead = includesPosition(site.position, peer.position);
   // The user's command `follow` clears `syncedAt`, so that any data is accepted.
   const loss = isAhead || syncedAt === undefined ? undefined : describeRollback(site, peer);

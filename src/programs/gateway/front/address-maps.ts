@@ -7,7 +7,7 @@ const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, senti
 
 /**
  * Replaces the port in an address from Sentinel with the gateway's port. Used for in-cluster clients of a `durable`
- * topology. The port is replaced for every host, so that no server can be missed.
+ * topology. The host is not checked, so that no address can lead a client past the gateway.
  */
 export const toRelay: AddressMapper = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
 
@@ -19,8 +19,8 @@ export interface ExternalEndpoint {
 }
 
 /**
- * Returns a function that maps each server and Sentinel of the topology to its port on the external host. Other
- * instances, such as a backup's replication link, keep their address.
+ * Returns a function that maps each server and Sentinel of the topology to its port on the external host. Any other
+ * address, such as that of a backup Job that is replicating, stays unchanged.
  * @param members The hostnames and the IP addresses of the servers and Sentinels. Sentinel reports hostnames if TLS is
  *   on, and IP addresses otherwise.
  */

@@ -16,7 +16,7 @@ export interface FrontOptions {
   /** The Sentinel in this pod. */
   readonly sentinel: Address;
   /**
-   * Returns the function that rewrites the addresses for a new connection. If `addressMap` throws, the connection is
+   * Returns the function that rewrites the addresses for a new connection. If this call throws, the connection is
    * closed.
    */
   readonly addressMap: () => AddressMapper;
@@ -28,7 +28,8 @@ export interface FrontOptions {
    */
   readonly tls?: TlsTerminatorOptions & { readonly acceptsPlainText: boolean };
   /**
-   * A connection that sends nothing, or does not finish its handshake, is closed after this many ms.
+   * How long a new connection may take to send its first byte or to finish its TLS handshake, in ms. After that, it is
+   * closed.
    * @default 10000
    */
   readonly greetingTimeoutMs?: number;
@@ -63,8 +64,8 @@ interface Session {
  * A proxy for one Sentinel that rewrites the addresses in its replies and events. Requests pass unchanged, so Sentinel
  * still authenticates each client, and the proxy needs no password.
  *
- * Sentinel's traffic is so small that the kernel's buffers only fill if a peer stops reading. The proxy therefore
- * applies no backpressure. When its memory limit is reached, it closes the connections with the largest buffers.
+ * The proxy applies no backpressure, because Sentinel's traffic is small: data only piles up if a peer stops reading.
+ * When the proxy reaches its memory limit, it closes the connections with the largest buffers.
  */
 export class Front {
   readonly dropped: Record<DropReason, number> = { 'connection-limit': 0, 'buffer-limit': 0, error: 0 };

@@ -13,12 +13,16 @@ import { confirmingPeers } from './confirming-peers.js';
 /** The timeout of one `WAIT` command. After each timeout, the replicas' acknowledgements are counted again. */
 const WAIT_TIMEOUT_MS = 50;
 /**
- * How often a command is sent to keep the relay's own connection to the server open. Without these commands, the
- * server's `timeout` setting would close the idle connection, and the relay would then disconnect all blocked clients.
+ * How often the relay sends a command to keep its own connection to the server open. Otherwise the server's `timeout`
+ * setting would close that connection when it is idle. The relay would then disconnect all clients, including those
+ * that wait in a blocking command.
  */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
-/** The result of `Confirmer.confirm()`. The relay may now send all replies that it received before that call. */
+/**
+ * The result of a successful `Confirmer.confirm()`. The relay may now send all replies that it received before the
+ * call.
+ */
 export interface Confirmation {
   readonly role: ServerInfo['role'];
   /**
@@ -38,8 +42,8 @@ export class NotConfirmed extends Error {
 }
 
 /**
- * Checks that the replies of the pod's server are safe to send to clients. It has its own connection to the server and
- * never reconnects, so all its results come from the same server process.
+ * Checks that the replies of the pod's server are safe to send to clients. This class has its own connection to the
+ * server and never reconnects, so all its results come from the same server process.
  */
 export class Confirmer {
   private readonly connection: Connection;
@@ -87,7 +91,7 @@ export class Confirmer {
     const { peers, required } = this.access;
     const start = connection.send(['ROLE']);
     // WAIT only covers writes from its own connection, so send SPUBLISH, which is replicated but changes no data.
-    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and that reply
+    // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it
     // would need another confirmation.
     const published = connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
     for (let awaited = required; ; ) {
@@ -98,7 +102,7 @@ export class Confirmer {
         throw new NotConfirmed('role-changed', 'this server is no longer the master');
       replyOf(await published);
       if (confirmingPeers(info, peers, Number(role[1])) >= required) return { role: 'master', term };
-      // If other replicas have satisfied WAIT, the next WAIT must block until one more has acknowledged.
+      // WAIT may have counted replicas that are not part of the topology. The next WAIT therefore asks for one more.
       awaited = Math.max(required, Number(replyOf(await waited)) + 1);
     }
   }

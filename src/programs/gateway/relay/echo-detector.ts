@@ -5,17 +5,16 @@ import type { Session } from './session.js';
 
 const MIN_INTERVAL_MS = 1000;
 /**
- * The time between two `CLIENT LIST` commands, per client connection. The command blocks the server for microseconds
- * per client, so at this rate it takes far less than 1% of the server's time.
+ * The time between two `CLIENT LIST` commands is this value multiplied by the number of clients. The command blocks the
+ * server for microseconds per client, so it takes far less than 1% of the server's time.
  */
 const INTERVAL_PER_SESSION_MS = 10;
 /** The size limit for the reply to `CLIENT LIST`. It is enough for 10,000 clients at about 500 bytes each. */
 const LIST_LIMITS = { ...LIMITS, replyBytes: 8 * 1024 * 1024 };
 
 /**
- * Finds the relay's clients that are replicas or run `MONITOR`. The server echoes the relay's own commands to such
- * clients. If the relay confirmed each echo at once, like a normal reply, it would send more commands and cause an
- * endless loop.
+ * Finds the relay's clients that are replicas or run `MONITOR`. These clients receive a copy (an echo) of the commands
+ * that the relay sends to confirm replies. Confirming an echo at once would cause another echo, in an endless loop.
  *
  * The relay cannot read encrypted requests, so this class asks the server with `CLIENT LIST`. It uses a separate
  * connection, because an oversized reply must not close the connection of `Confirmer`.

@@ -10,8 +10,8 @@ import { Session, type SessionOwner } from './session.js';
 import { sourceAddress } from './source-address.js';
 
 /**
- * The limit for the buffered replies of all clients together. Above it, each client's replies are read one chunk at a
- * time. Above twice the limit, the client with the largest buffer is disconnected.
+ * The limit for the total size of the buffered replies of all clients. Above the limit, the relay buffers only one
+ * chunk at a time for each client. Above twice the limit, the client with the largest buffer is disconnected.
  */
 const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
 /**
@@ -21,8 +21,9 @@ const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
 const SUSPEND_MS = 1000;
 
 /**
- * The relay's two ports. `master` accepts clients only if the pod's server is a master whose replicas confirm its
- * writes. `read` also accepts clients if the server is a replica that is connected to its master.
+ * The relay's two ports. The `master` port accepts clients only if the pod's server is a master whose replicas confirm
+ * its writes. The `read` port accepts clients in that case too, and also if the server is a replica that is connected
+ * to its master.
  */
 export type RelayPort = 'master' | 'read';
 
@@ -43,12 +44,12 @@ interface Batch {
 
 /**
  * The proxy between clients and the pod's server in the `durable` profile. It holds each reply until a confirmation has
- * succeeded: a check, started after the reply arrived, that enough replicas have all writes. One confirmation runs at a
- * time and serves all clients. If it fails, or the server's role or replication ID has changed, all connections are
- * closed.
+ * succeeded. A confirmation checks that enough replicas have all writes, and must start after the reply arrived. One
+ * confirmation runs at a time and serves all clients. If it fails, or if the server's role or replication ID has
+ * changed, all connections are closed.
  *
- * A new client also waits for a confirmation, which ties its session to the current server process and replication ID.
- * A reply from before a restart or a full sync is therefore never confirmed afterwards.
+ * A new client also waits for a confirmation. This ties its session to the current server process and replication ID,
+ * so that a reply from before a restart or a full sync is never confirmed afterwards.
  */
 export class Relay implements SessionOwner {
   bufferedBytes = 0;
@@ -70,15 +71,16 @@ export class Relay implements SessionOwner {
   /** @param client a socket that is paused and allows half-open connections */
   accept(client: Socket, port: RelayPort): void {
     client.on('error', () => client.destroy());
-    // Sentinel connects to this address if a relayed replica has announced one of the relay's ports.
+    // If a replica replicates through the relay and announces one of the relay's ports, Sentinel connects to the
+    // relay's own source address. Such connections are refused.
     if (isRelaySource(client.localAddress ?? '')) client.destroy();
     else this.nextBatch().newClients.set(client, port);
   }
 
   /**
    * Briefly stops forwarding requests, and resolves once all outstanding replies have been released to the clients.
-   * Call this before a switchover pauses the master. A paused master cannot confirm writes, so clients would otherwise
-   * see their last writes fail.
+   * Call this before a switchover pauses the master. A paused master cannot confirm writes, so the clients' last writes
+   * would appear to fail without this call.
    */
   async drain(): Promise<void> {
     this.suspend(true);

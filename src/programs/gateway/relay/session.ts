@@ -5,14 +5,17 @@ const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
- * How long output for a replica or a `MONITOR` client is collected before it is confirmed. Each confirmation causes new
- * output for these clients, and the delay slows that loop down. The delay is skipped once `ECHO_BYTES` are buffered,
- * for example during a full sync.
+ * How long the relay collects output for a replica or a `MONITOR` client before it confirms that output. These clients
+ * receive the commands of each confirmation as new output, so the delay prevents a busy loop. There is no delay once
+ * `ECHO_BYTES` are buffered, for example during a full sync.
  */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
 
-/** All sessions read into this buffer and copy from it, which is cheaper than Node's allocation for each read. */
+/**
+ * The buffer that all sessions read into. Copying the data out of it is cheaper than letting Node allocate a buffer for
+ * each read.
+ */
 const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
 
 export interface SessionOwner {
@@ -46,7 +49,7 @@ export class Session {
   private held: Buffer[] = [];
   /**
    * The number of chunks at the start of `held` that arrived before the current confirmation began. `release()` sends
-   * only these.
+   * these chunks, and keeps holding the rest.
    */
   private covered = 0;
   private serverEnded = false;

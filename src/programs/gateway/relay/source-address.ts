@@ -1,9 +1,11 @@
 import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
 
 /**
- * How many connections the relay opens from one source address before it uses the next. A bound socket cannot reuse a
- * port in TIME_WAIT, so a single address would run out of ports at 470 connections per second. A lower value would use
- * more addresses sooner. If the client is a replica, Sentinels remember each of its addresses as another replica.
+ * How many connections the relay opens from one source address before it moves on to the next address.
+ *
+ * One address is not enough: a bound socket cannot reuse a port in TIME_WAIT, so the ports would run out at 470
+ * connections per second. Addresses should still change rarely, because Sentinels count a relayed replica as a new
+ * replica each time its address changes.
  */
 const CONNECTIONS_PER_ADDRESS = 5000;
 const ADDRESSES = 128;

@@ -9,8 +9,8 @@ export type CompareExtent = number | 'all';
 
 const CONCURRENT_KEYS = 50;
 /**
- * How many times a key is read before it counts as different. Two reads are not enough: a key that alternates between
- * two values, such as a lock, can change and change back between them.
+ * How many times a key is read before it counts as different. Two reads are not enough, because a key such as a lock
+ * can change and change back between two reads.
  */
 const MAX_READINGS = 8;
 const MAX_DIFFERENT = 100;
@@ -122,8 +122,8 @@ async function keyReaderFor(server: ByteClient): Promise<ReadKey> {
 }
 
 /**
- * Compares one key on both sides. Returns `same`, `changing` if the original is being written, or a description of the
- * difference. A difference is only reported if it remains after the copy has caught up.
+ * Compares one key on both sides. Returns `same`, `changing` or a description of the difference. `changing` means that
+ * the key was modified during the comparison. A difference is reported only if it remains after the copy has caught up.
  */
 async function classify(key: Bytes, atWriter: ReadKey, atCopy: ReadKey, caughtUp: () => Promise<void>) {
   let first: KeySnapshot | undefined;

@@ -10,8 +10,8 @@ const ELEMENTS_PER_READ = 200;
 const BYTES_PER_READ = 256 * 1024;
 
 /**
- * Yields a value's elements in batches. For strings and lists, each batch includes its position, because the order
- * matters.
+ * Yields a value's elements in batches. A batch of a string or a list includes its start index, because order matters
+ * for these types.
  */
 type Read = (server: ByteClient, key: Buffer) => AsyncGenerator<readonly Reply[]>;
 

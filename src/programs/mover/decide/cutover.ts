@@ -2,29 +2,29 @@
  * The steps of a cutover. The old writer is the side that accepts writes before the cutover, and the new writer is the
  * side that accepts them afterwards.
  *
- * | step | action | if it fails |
+ * | Step | Action | If it fails |
  * |---|---|---|
- * | `prepare` | connects, saves permissions, and records a pending cutover at the agents | runs `undo` |
- * | `pause` | pauses writes on the old writer; the pause expires by itself | runs `undo` |
- * | `drain` | waits for the last writes, and verifies the copy | runs `undo` |
- * | `fence` | removes the write permissions on the old writer | runs `undo` |
- * | `confirm` | verifies again, as the pause may have expired, and stops copying | runs `undo` |
- * | `mark` | stores on the old writer the position from which it will follow | runs `undo` |
- * | `commit` | promotes the topology, or records the new writer at the agents | runs `resolve` |
- * | `resolve` | finds out whether the commit took effect, and if not, prevents it | stops, with the cutover undecided |
- * | `open` | restores the write permissions on the new writer | stops, with the cutover undecided |
- * | `undo` | restores the write permissions on the old writer | stops, with the cutover undecided |
+ * | `prepare` | Connects, saves the ACL permissions, and records the pending cutover at the agents | Run `undo` |
+ * | `pause` | Pauses writes on the old writer. The pause expires by itself | Run `undo` |
+ * | `drain` | Waits until the copy has the last writes, and verifies the copy | Run `undo` |
+ * | `fence` | Removes the write permissions on the old writer | Run `undo` |
+ * | `confirm` | Verifies the copy again, because the pause may have expired. Then stops copying | Run `undo` |
+ * | `mark` | Stores on the old writer the position from which it will receive the new writer's writes | Run `undo` |
+ * | `commit` | Promotes the topology, or records the new writer at the agents | Run `resolve` |
+ * | `resolve` | Checks whether the commit took effect. If not, ensures that it never will | End as `undecided` |
+ * | `open` | Restores the write permissions on the new writer | End as `undecided` |
+ * | `undo` | Restores the write permissions on the old writer | End as `undecided` |
  *
- * If a cutover ends undecided, the mover repeats it from `resolve`. If the mover is killed during a cutover, it also
- * continues from `resolve` after its restart.
+ * If a cutover ends as `undecided`, the mover retries it from `resolve`. If the mover is killed during a cutover, it
+ * also continues from `resolve` after its restart.
  */
 export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
 
 const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
 
 /**
- * The steps whose failure does not stop a forced cutover. These steps run against the side that has accepted writes so
- * far, and that side may be down.
+ * The steps that are allowed to fail in a forced cutover. They need the side that has accepted writes so far, which may
+ * be down.
  */
 const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
 

@@ -22,7 +22,8 @@ export interface WriterRecord extends MigrationRecord, Migration {
   /** A number that identifies the last completed cutover. It is 0 before the first cutover. */
   readonly epoch: number;
   /**
-   * Whether a cutover has started to move the writes away from `writer`. That cutover may already have been committed.
+   * Whether a cutover has started to move the writes from `writer` to the other side. Even if this is true, the cutover
+   * may already have been committed.
    */
   readonly isPending: boolean;
 }
@@ -34,8 +35,8 @@ export interface ResolvedOwnership {
   readonly record: WriterRecord;
   readonly isReceiving: boolean;
   /**
-   * The ordinals of the agents that must reply before a pending cutover can be aborted. If one of them does not reply,
-   * the cutover may have been committed at that agent without the others having learned of it.
+   * The ordinals of the agents that must reply before a pending cutover can be aborted. Any of these agents could be
+   * the only one that has stored the commit.
    */
   readonly witnesses: readonly number[];
 }
@@ -86,7 +87,7 @@ function currentRecord(members: readonly IncarnationRecord[], isActive: boolean,
   const writer = migration.direction === 'from' ? 'external' : 'topology';
   const initial: WriterRecord = { ...migration, version: newest?.version ?? 0, writer, epoch: 0, isPending: false };
   if (!newest) return initial;
-  // The promotion is the commit of the first cutover into a topology.
+  // The first cutover into a topology is committed by promoting the topology, not by updating the record.
   const isPromoted = isActive && newest.isPending && newest.direction === 'from' && newest.epoch === 0;
   const record = isPromoted ? committed(newest) : newest;
   // Editing the file must not make a topology writable again after its writes have moved elsewhere.

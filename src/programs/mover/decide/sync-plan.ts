@@ -19,21 +19,27 @@ export interface EvictionCount {
 export interface Checkpoint {
   /** Every command up to this position has been applied. */
   readonly applied: StreamPosition;
-  /** Keys that were written between this position and `applied` may be wrong, and have to be copied again. */
+  /**
+   * The position up to which the copy is known to be correct. Keys that were written between this position and
+   * `applied` may be wrong, and have to be copied again.
+   */
   readonly clean: StreamPosition;
   /**
-   * The eviction count of the server that holds the copy, from before the mover first wrote to it. If the count has
+   * The number of keys that the server with the copy had evicted before the mover first wrote to it. If the number has
    * risen since, keys are missing from the copy.
    */
   readonly evictions?: EvictionCount;
 }
 
-/** The observed state of the master to which the mover writes a copy of the data with ordinary commands. */
+/**
+ * The observed state of the master that holds a migration's copy. The mover writes to this master with ordinary
+ * commands.
+ */
 export interface FollowerObservation {
   readonly record: WriterRecord;
   /**
-   * The position from which copying can resume, as stored in a key on the master that holds the copy. Undefined unless
-   * its signature is valid and it was written for the current direction of the copy.
+   * The position from which copying can resume, as stored in a key on the master that holds the copy. Undefined if the
+   * key is missing, has an invalid signature, or was written while copying in the other direction.
    */
   readonly checkpoint?: Checkpoint;
   readonly hasData: boolean;
@@ -47,9 +53,9 @@ export type SyncPlan =
   | { readonly action: 'refuse' };
 
 /**
- * Decides how to bring the copy on a master in sync: resume it, copy everything, or refuse. The master is not fenced
- * (made read-only for applications) before the first cutover. Its data is never deleted unless a user has asked for
- * that.
+ * Decides how to bring the copy on a master in sync: resume copying, copy everything, or refuse. Existing data on that
+ * master is deleted only if a user has asked for it. After the first cutover, that master is also fenced (made
+ * read-only for applications).
  */
 export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerObservation): SyncPlan {
   const isAfterCutover = record.epoch > 0;
@@ -64,8 +70,8 @@ export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerO
 type Position = Omit<StreamPosition, 'database'>;
 
 /**
- * Whether a server has every write that a copy at `position` has. A server that restarted empty, or from an older
- * snapshot, does not.
+ * Whether a server's replication history includes the given position, so that the server has every write up to it.
+ * False for a server that restarted empty or from an older snapshot.
  * @param info the server's `INFO replication`
  */
 export function includesHistory(info: Info, { replicationId, offset }: Position): boolean {

@@ -50,7 +50,7 @@ export class ChangedKeys {
   /**
    * Subscribes to the changes. Throws if the server does not report every write.
    * @param server another connection to the same server
-   * @param mayProbe whether a test key may be written, which is allowed once the user has run `cutover`
+   * @param mayProbe whether a test key may be written to the server. True once the user has run `cutover`.
    */
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
     if ((await this.track().catch(nullIfUnavailable)) !== null) return;
@@ -111,8 +111,8 @@ export class ChangedKeys {
   }
 
   /**
-   * Waits until the changes so far have been reported. Two round trips are needed, because the server can send its
-   * `CLIENT TRACKING` messages after the first reply, at the end of that event loop iteration.
+   * Waits until the server has reported all changes so far. This takes two round trips, because the server can send
+   * `CLIENT TRACKING` messages just after the first reply, at the end of its event loop iteration.
    */
   private async flush(): Promise<void> {
     await this.client.ask('PING');

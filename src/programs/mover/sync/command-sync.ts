@@ -23,12 +23,14 @@ export interface CommandSyncOptions {
 }
 
 const NOT_DATA = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC', 'SELECT']);
-/** A key that is written all the time is copied at most once in this interval. */
+/**
+ * The minimum time between two rounds of copying keys again. It limits how often a frequently written key is copied.
+ */
 const REPAIR_INTERVAL_MS = 100;
 const REFUSED_INTERVAL_MS = 2000;
 /**
- * How often the checkpoint is saved even without writes. The replication offset advances even on an idle master, so an
- * old checkpoint would drop out of the replication backlog.
+ * How often the checkpoint (the position from which copying resumes) is saved if there are no writes. The replication
+ * offset advances even on an idle master, so an old position would eventually drop out of the replication backlog.
  */
 const CHECKPOINT_INTERVAL_MS = 1000;
 
@@ -36,9 +38,10 @@ const CHECKPOINT_INTERVAL_MS = 1000;
  * Forwards a replication stream command by command to the side that holds the copy.
  *
  * If a command cannot be translated, or may have had a different effect on the copy, its keys are marked as dirty (to
- * be copied again). Later commands on a dirty key are skipped, and make their other keys dirty too. To repair a dirty
- * key, its whole value is read from the master, and written to the copy when forwarding reaches the replication offset
- * of that read.
+ * be copied again). A later command that uses a dirty key is skipped, and all keys of that command become dirty too.
+ *
+ * To repair a dirty key, the mover reads its whole value from the master, together with the master's replication
+ * offset. It writes the value to the copy once it has forwarded the stream up to that offset.
  */
 export class CommandSync implements Sync {
   private readonly queue: CommandQueue;
@@ -55,8 +58,8 @@ export class CommandSync implements Sync {
     this.queue = new CommandQueue(this.position, task);
     task.tick(REPAIR_INTERVAL_MS);
     for (const loop of [this.queue.read(link), this.run()]) {
-      // Ignore errors after `freeze()`. They would close the link to server 0, which the promotion needs even if the
-      // source has failed.
+      // Ignore errors after `freeze()`. An error would close the link to server 0, and the promotion needs that link
+      // even if the source has failed.
       task.spawn(loop.catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
     }
   }
@@ -137,8 +140,8 @@ export class CommandSync implements Sync {
   }
 
   /**
-   * Copies again the keys whose value in the copy may be wrong (`dirty`). Keys that become dirty in the meantime are
-   * left for the next call.
+   * Copies the keys in `dirty` again, because their values in the copy may be wrong. Keys that are added to `dirty` in
+   * the meantime are left for the next call.
    */
   private async repair(): Promise<void> {
     const { reader, sink, task } = this.options;

@@ -43,8 +43,8 @@ export class DirtyKeys {
   }
 
   /**
-   * Handles a `SWAPDB`, which moves wrong values between two databases. Each key that is dirty in one of them is marked
-   * as dirty in both.
+   * Handles a `SWAPDB`, which also moves the wrong values to the other database. A key that must be copied again in one
+   * of the two databases is therefore marked in both.
    */
   swap(one: number, other: number, position: StreamPosition): void {
     const affected = [...this.positions.keys()].map(keyOf).filter(({ database }) => [one, other].includes(database));

@@ -7,8 +7,8 @@ const CHANGES_FIELD_TTLS = /^H(PERSIST|P?EXPIRE(AT)?|GETEX)$/;
 
 /**
  * Detects writes whose key has already expired in the copy. The master that holds the copy expires keys by its own
- * clock. A forwarded command can therefore find its key gone, and have a different effect than it had originally. The
- * probes are `EXISTS` and `HEXISTS` commands that run just before the write.
+ * clock. If a forwarded command arrives after its key has expired, it can have a different effect than on the original.
+ * To detect this, `EXISTS` or `HEXISTS` (a probe) runs just before the write.
  */
 export class ExpiryProbes {
   /** @param hasFieldTtls whether any hash has fields with a TTL */

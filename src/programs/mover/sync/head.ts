@@ -96,13 +96,16 @@ export class ReceivingFollower implements Follower {
 
   /**
    * Returns the position up to which the replication stream has been sent to server 0. The field `database` is always
-   * 0, which is harmless because a promoted server sends `SELECT` before its first write.
+   * 0. Its value does not matter, because a promoted server sends `SELECT` before its first write.
    */
   async position(): Promise<StreamPosition> {
     return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };
   }
 
-  /** Reports to the agents whether the copy is complete or has failed. The agents only promote a complete copy. */
+  /**
+   * Reports to the agents whether the copy is complete or has failed. The agents promote the topology only if the copy
+   * is complete.
+   */
   async monitor({ refusals: [refusal] }: Sync): Promise<void> {
     const errors = errorCount(await queryInfo(this.endpoint));
     const failure = `${errors} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`;

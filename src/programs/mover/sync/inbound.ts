@@ -43,8 +43,8 @@ export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
   /**
-   * The link to server 0, if the mover translates the source's commands. The offsets of a translated stream differ from
-   * the source's, so copying can resume only as long as this link stays open.
+   * The replication link to server 0. Set only if the mover translates the source's commands. Translation changes the
+   * replication offsets, so copying cannot resume once this link has closed.
    */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
   /** The last known position in the source's replication stream up to which the copy is complete. */
@@ -84,7 +84,7 @@ export class Inbound {
 
   /**
    * Connects server 0 to the mover without contacting the source, and returns the replication offset of server 0. A
-   * forced cutover needs this, because the agents only promote server 0 while it has a replication link.
+   * forced cutover needs this, because the agents refuse to promote server 0 unless it has a replication link.
    */
   async reconnect(roles: Roles, task: Task): Promise<number> {
     const { load } = await this.head.topology.status();
@@ -96,7 +96,8 @@ export class Inbound {
       throw new Error("Server 0 has restarted since the copy. See 'Promote a topology by hand' in docs/migration.md.");
     }
     link.resume(requested);
-    // The agents wait only briefly for all servers to be in sync, so the mover waits for that first.
+    // During a promotion, the agents wait only briefly for all servers to be in sync. The mover therefore waits for the
+    // servers before it requests the promotion.
     const verify = () =>
       this.head.topology.verify(
         { position: requested, errors: 0 },
@@ -197,8 +198,8 @@ export class Inbound {
   }
 
   /**
-   * Sends a dump to server 0 as a full sync. Server 0 keeps its old data until the whole dump has arrived, so the state
-   * `loading` is not recorded until the transfer ends.
+   * Sends a dump to server 0 as a full sync. The state `loading` is reported to the agents at the end of the transfer,
+   * because server 0 keeps its old data until the whole dump has arrived.
    */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
     const { head } = this;
@@ -217,8 +218,8 @@ async function openSource(
   from?: ReplicationPosition,
 ): Promise<SourceLink> {
   const link = task.own(await SourceLink.open(source, { from }));
-  // The check that the source has all of the topology's writes used another connection, and the source may have
-  // restarted since.
+  // The source may have restarted since the mover checked, on another connection, that it has all of the topology's
+  // writes.
   if (isProtected && link.position.replicationId !== info.get('master_replid'))
     throw new Error('The source has restarted.');
   if (link.isFullSync) onCopying();

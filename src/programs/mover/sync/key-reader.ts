@@ -16,8 +16,8 @@ export interface KeyCopy extends KeyRef {
 }
 
 /**
- * The target size of a batch of keys. The number of keys that fit is estimated from the previous batch, because the
- * size of a value is unknown until it has been read.
+ * The target size of a batch of keys. The size of a value is unknown until it has been read, so the number of keys in a
+ * batch is estimated from the previous batch.
  */
 const BATCH_BYTES = 2 * 1024 * 1024;
 const MAX_BATCH_KEYS = 250;

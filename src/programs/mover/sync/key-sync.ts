@@ -13,7 +13,7 @@ import type { Sync } from './session.js';
 
 export interface KeySyncOptions {
   readonly source: ByteClient;
-  /** The source's `run_id`. It reveals a failover, after which the same address belongs to another server. */
+  /** The source's `run_id` when copying started. A different `run_id` at the same address reveals a failover. */
   readonly runId?: string;
   readonly changes: ChangedKeys;
   readonly reader: KeyReader;
@@ -29,7 +29,7 @@ const BULK_COMMANDS = ['flushall', 'flushdb', 'swapdb'];
 
 /**
  * Keeps a copy in sync with a master that refuses replication. Every key is copied once, and again after each change.
- * The copy is consistent only after writes have stopped.
+ * The copy is not consistent until writes have stopped.
  */
 export class KeySync implements Sync {
   private readonly databases = new Set<number>();

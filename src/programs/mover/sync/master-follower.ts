@@ -10,8 +10,8 @@ import type { Follower } from './session.js';
 const REPLICA_TIMEOUT_MS = 1000;
 
 /**
- * A master that holds a migration's copy, and to which the mover writes as an ordinary client. It belongs to an
- * external Redis, or a topology that has been promoted.
+ * A master that holds a migration's copy. The mover writes to it as an ordinary client. This master is part of an
+ * external Redis, or of a topology that has been promoted.
  */
 export class MasterFollower implements Follower {
   /**
@@ -26,7 +26,9 @@ export class MasterFollower implements Follower {
     private readonly evictions: EvictionCount,
   ) {}
 
-  /** Returns at once, because a command only counts as forwarded after the master has replied to it. */
+  /**
+   * Returns at once. There is nothing to wait for, because the master has already replied to every forwarded command.
+   */
   async applied(): Promise<void> {}
 
   async verify(): Promise<void> {
@@ -42,8 +44,8 @@ export class MasterFollower implements Follower {
   }
 
   /**
-   * Makes the master create its replication backlog, by briefly connecting as a replica. Rolling back the cutover needs
-   * this master's replication offset, which does not advance without a backlog.
+   * Makes the master create its replication backlog, by briefly connecting as a replica. Without a backlog, the
+   * master's replication offset does not advance. The mover needs that offset to roll back the cutover.
    */
   async prepare(): Promise<void> {
     if ((await this.client.info('replication')).get('repl_backlog_active') === '1') return;
@@ -68,8 +70,8 @@ export class MasterFollower implements Follower {
   }
 
   /**
-   * Removes the applications' write permissions again if this side should be read-only. This is repeated because a
-   * restart restores the permissions, and because an administrator may have added a user.
+   * Removes the applications' write permissions again if this side should be read-only. The removal must be repeated,
+   * because a restarted server has its permissions back, and because an administrator may have added a user.
    */
   async monitor(): Promise<void> {
     if (!this.isFenced) return;
@@ -82,7 +84,7 @@ export class MasterFollower implements Follower {
 /**
  * Makes the servers that hold the copy read-only for applications. Throws if their master has restarted or changed
  * since `client` connected, because the new master may hold unrelated data.
- * @param client the connection on which the master's stored checkpoint was verified
+ * @param client the connection on which the mover verified that the master holds the copy
  */
 export async function fenceFollower({ follower, fence }: Roles, client: ByteClient): Promise<void> {
   const servers = await follower.servers();

@@ -11,7 +11,8 @@ import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /**
- * Sends commands to a master as an ordinary client, in transactions that also update the checkpoint in `MARKER_KEY`.
+ * Sends commands to a master as an ordinary client. Each transaction also stores the checkpoint (the position from
+ * which copying resumes) in the key `MARKER_KEY`.
  */
 export class MasterSink implements Sink {
   /** @param client a connection that ran `WATCH` on `MARKER_KEY` before it last read or wrote that key */

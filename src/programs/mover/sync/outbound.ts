@@ -80,8 +80,8 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
 }
 
 /**
- * Whether the side that does not accept writes holds a complete copy, as shown by a valid checkpoint key. A complete
- * copy can still be far behind.
+ * Whether the side that does not accept writes holds a complete copy. That is the case if it has a valid checkpoint
+ * key, which the mover writes once the initial copy has finished. A complete copy can still be far behind.
  */
 export async function hasCompleteCopy(roles: Roles): Promise<boolean> {
   return roles.marker.decode(await query(await roles.follower.masterEndpoint(), 'GET', MARKER_KEY)) !== undefined;

@@ -18,8 +18,8 @@ export interface TranslatedWrite extends StreamWrite {
 /** Applies commands to the side that holds the copy. */
 export interface Sink {
   /**
-   * Applies writes and saves the checkpoint atomically. Returns the writes that may have had a different effect on the
-   * copy than on the original.
+   * Applies the writes and saves the checkpoint (the position from which copying resumes) in one atomic step. Returns
+   * the writes that may have had a different effect on the copy than on the original.
    */
   apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>>;
   /** Replaces a key in the copy. Returns the server's error if it refuses the value. */

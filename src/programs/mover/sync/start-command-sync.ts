@@ -15,8 +15,8 @@ import { KeyReader } from './key-reader.js';
 type StreamOptions = Pick<CommandSyncOptions, 'link' | 'checkpoint' | 'sink' | 'task'>;
 
 /**
- * Starts forwarding commands to `follower`. Also connects to the master that accepts writes, to copy keys whose
- * commands cannot be replayed.
+ * Starts forwarding commands to `follower`, the server that holds the copy. Also connects to the master that accepts
+ * writes. If a command cannot be replayed, its keys are read from that master instead.
  */
 export async function startCommandSync(roles: Roles, follower: Endpoint, options: StreamOptions): Promise<CommandSync> {
   const writer = options.task.own(new ByteClient(await roles.writer.masterEndpoint()));
@@ -30,8 +30,8 @@ export async function startCommandSync(roles: Roles, follower: Endpoint, options
 }
 
 /**
- * Returns the checkpoint from which copying continues after a dump has been loaded. The checkpoint's `database` comes
- * from the dump's header field `repl-stream-db`.
+ * Returns the position from which copying continues after a dump has been loaded. The selected database comes from the
+ * dump's header field `repl-stream-db`.
  */
 export function checkpointOfDump(link: SourceLink, aux: ReadonlyMap<string, string>): Checkpoint {
   const position = { ...link.position, database: Math.max(0, Number(aux.get('repl-stream-db') ?? 0)) };

@@ -12,8 +12,8 @@ import { translatedType, translateValue } from './translate-value.js';
 
 export interface ConvertDumpOptions {
   /**
-   * Whether to verify the dump's checksum, modules and databases even if the dump needs no translation. An engine exits
-   * when it cannot load a dump, so a file of unknown origin should be checked first.
+   * Whether to verify the dump's checksum, modules and databases even if the dump needs no translation. Set this for a
+   * file of unknown origin, because a server exits if it cannot load a dump.
    * @default false
    */
   readonly check?: boolean;
@@ -25,8 +25,8 @@ export interface ConvertedDump {
   readonly header: DumpHeader;
   readonly isTranslated: boolean;
   /**
-   * The bytes to send to the target. If the dump is damaged or the target cannot load it, reading them throws
-   * `MalformedData` or `Untranslatable` before the end.
+   * The bytes to send to the target. If the dump is damaged or the target cannot load it, iterating throws
+   * `MalformedData` or `Untranslatable` before the last bytes are returned.
    */
   readonly bytes: AsyncIterable<Buffer>;
   /** The number of keys, once `bytes` has ended. Undefined if the dump was not parsed to its end. */
@@ -37,8 +37,9 @@ export interface ConvertedDump {
 const FIRST_VERSION_WITH_CHECKSUM = 5;
 
 /**
- * Prepares a dump for a target. The dump passes through unchanged if the target reads its version, and is otherwise
- * rewritten to the target's version. Memory use does not depend on the size of the dump or of its collections.
+ * Prepares a dump for a target server. The dump passes through unchanged if the target supports the dump's RDB version.
+ * Otherwise it is rewritten in the target's RDB version. Memory use does not depend on the size of the dump or of its
+ * collections.
  */
 export async function convertDump(
   dump: Chunks,
@@ -71,7 +72,7 @@ class DumpParser {
     const reading = this.readDump();
     let isComplete = false;
     let tail: TailChecksum | undefined;
-    // The input is always read to its end, because its producer may only verify a checksum there.
+    // The input is always read to its end, because its producer may verify a checksum after the last chunk.
     for await (const chunk of dump) {
       if (isComplete) continue;
       if (tail) {

@@ -14,7 +14,7 @@ export interface ElementVisitor {
   expireField(field: Buffer, expiresAt: number): void;
 }
 
-/** The method for writing a collection element by element. */
+/** How to write one type of collection element by element: the command that adds elements, and a parser for them. */
 export interface Collection {
   readonly command: string;
   read(reader: Reader, visitor: ElementVisitor): Parsing<void>;
@@ -24,8 +24,8 @@ export interface Collection {
 const PACKED_NODE = 2;
 
 /**
- * The RDB value types that can be written element by element. These types can be too large for one `RESTORE`, or too
- * new for an older server.
+ * The RDB value types that can be written element by element. That is necessary if a value is too large for one
+ * `RESTORE`, or if its type is too new for the target.
  */
 export const COLLECTIONS: Readonly<Record<number, Collection>> = {
   [TYPE.set]: { command: 'SADD', read: readMembers },

@@ -20,9 +20,9 @@ export function refuseKey(target: RunningEngine, key: Buffer, reason: string): U
 }
 
 /**
- * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not say which
- * module a type belongs to, so the check passes if any of the target's modules might match. The target then finds out
- * when it loads the data.
+ * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not record
+ * which module a type belongs to, so the check passes if any of the target's modules might match. A mismatch then shows
+ * only when the target loads the data.
  * @param key the key that holds the data, or undefined for a module's global data
  */
 export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {

@@ -92,9 +92,9 @@ export function* skipModuleFields(reader: Reader): Parsing<void> {
 }
 
 /**
- * A callback for each section of a stream value that older RDB value types lack. `since` is the first type that has the
- * section. `section` is a parser that skips the section, and returns true if dropping the section would lose data that
- * applications need.
+ * A callback for the parts of a stream value that were added in later RDB value types. `since` is the first type that
+ * has the part. `section` is a parser that skips the part. The parser returns true if the part holds data that
+ * applications need, so that it must not be dropped.
  */
 export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
@@ -136,8 +136,8 @@ export function* skipIds(reader: Reader): Parsing<boolean> {
 }
 
 /**
- * Skips the message IDs that idempotent producers sent recently. These IDs expire after minutes anyway, so losing them
- * is acceptable.
+ * Skips the message IDs that a stream stores to detect duplicates from idempotent producers. Losing these IDs is
+ * acceptable, because they expire after minutes anyway.
  */
 export function* skipProducers(reader: Reader): Parsing<void> {
   yield* skipLengths(reader, 2);

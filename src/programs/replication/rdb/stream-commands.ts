@@ -18,8 +18,9 @@ export interface ValueJob {
 const ENTRY_FLAG = { deleted: 1, sameFields: 2 };
 
 /**
- * Converts a stream to commands, one entry at a time, like an AOF rewrite. Pending entries whose message was deleted
- * are dropped, because no command can recreate them. The source would also drop them at the next XAUTOCLAIM.
+ * Converts a stream to commands, one entry at a time, like an AOF rewrite. If a message was deleted while it was
+ * pending in a consumer group, its pending entry is dropped, because no command can recreate it. The source would also
+ * drop that entry at the next XAUTOCLAIM.
  */
 export function* streamToCommands(job: ValueJob): Parsing<void> {
   const { reader, key, type, target, emit } = job;

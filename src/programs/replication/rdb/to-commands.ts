@@ -40,7 +40,8 @@ export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: 
 
 /**
  * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica. The dump is
- * streamed, and only a single element, a module value or a stream's pending entries must fit into memory at once.
+ * streamed. The largest piece that is held in memory is one element of a collection, one module value, or the pending
+ * entries of one stream.
  * @param onKey called after the commands for a key have been added to a batch
  * @throws Untranslatable - if the target cannot hold a value
  */

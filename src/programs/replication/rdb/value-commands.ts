@@ -59,8 +59,8 @@ export function withFooter(...content: Buffer[]): Buffer {
 }
 
 /**
- * Reads a value in its RDB encoding. If the value is too large for one RESTORE and can be split, rewinds the reader and
- * returns undefined instead.
+ * Reads a value, and returns its RDB encoding. If the value is too large for one RESTORE and can be written in several
+ * commands, the function rewinds the reader and returns undefined.
  */
 function* readSmallValue(job: ValueJob): Parsing<Buffer | undefined> {
   const { reader, type } = job;
