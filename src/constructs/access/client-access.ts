@@ -8,7 +8,7 @@ import type { Sidecar, SidecarVolume } from './sidecar.js';
 import { SidecarConfigMap } from './sidecar-config-map.js';
 import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
 
-/** For each container, maps every environment variable prefix that is in use to the topology that was bound with it. */
+/** The topologies that each container is already bound to, by environment variable prefix. */
 const boundPrefixes = new WeakMap<BindableContainer, ReadonlyMap<string, ClientAccess>>();
 
 /**

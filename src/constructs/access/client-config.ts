@@ -13,7 +13,6 @@ export interface ClientConfigProps extends PartProps {
  * pods can always refer to it. The topology's own pods do not use it, so a change restarts none of them.
  */
 export class ClientConfig extends Construct {
-  /** The name of the ConfigMap. */
   readonly configMapName: string;
 
   constructor(scope: Construct, id: string, props: ClientConfigProps) {

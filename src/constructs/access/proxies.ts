@@ -46,8 +46,8 @@ export interface ProxiesProps extends PartProps {
   readonly replicas: number;
   readonly downAfterMs: number;
   /**
-   * Whether the topology may start read-only and without a master, while it receives data from a migration, a restore
-   * or the other site.
+   * Whether the topology may start read-only and without a master, to receive its data from a migration, a restore or
+   * the active site of an active-standby pair.
    * @default false
    */
   readonly mayReceive?: boolean;

@@ -11,8 +11,8 @@ export interface ProxyConfigProps {
   /** The topology's `downAfter`. It determines how many failed health checks mark a server as down. */
   readonly downAfterMs: number;
   /**
-   * Whether the topology may start read-only and without a master, while it receives data from a migration, a restore
-   * or the other site.
+   * Whether the topology may start read-only and without a master, to receive its data from a migration, a restore or
+   * the active site of an active-standby pair.
    * @default false
    */
   readonly mayReceive?: boolean;
@@ -55,13 +55,14 @@ const CHECK_TIMEOUT_MS = 500;
 const MIN_FAILURES = 3;
 const MAX_FAILURES = 7;
 /**
- * How many health checks of the last known master's agent must fail before the proxy stops routing to that master.
- * These checks take at least six minutes, so the kubelet has time to restart the agent (its backoff is at most five).
+ * The number of health checks that the master's agent may fail before the proxy stops routing to that master. That many
+ * checks take at least six minutes. This gives the kubelet time to restart the agent, because the restart backoff is at
+ * most five minutes.
  */
 const LAST_MASTER_FAILURES = 1200;
 /**
- * The timeout of the checks that track the last known master. It exceeds the 4 s for which the agent may delay its
- * reply (long-polls.ts).
+ * The timeout of the health checks that track the last known master. The agent may delay its reply to these checks for
+ * 4 s (long-polls.ts), so the timeout is longer.
  */
 const LONG_CHECK_TIMEOUT_MS = 5000;
 

@@ -15,9 +15,11 @@ import type { Profile } from '../topology/profile.js';
 import type { ProxyRole } from './proxy-config.js';
 
 /**
- * The ports that the Services can have. `master` and `members` refer to their `targetPort` by name, which Kubernetes
- * resolves separately for each pod. They therefore reach both old and new pods during a rolling update between the
- * strict and durable profiles.
+ * The ports that the Services can have.
+ *
+ * The entries `master` and `members` refer to their `targetPort` by name, and Kubernetes resolves a name separately for
+ * each pod. These two ports therefore reach both old and new pods while a rolling update changes the profile between
+ * `strict` and `durable`.
  */
 const PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },

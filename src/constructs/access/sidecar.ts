@@ -51,8 +51,8 @@ export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
 }
 
 /**
- * The number of servers that the sidecar's configuration lists in addition to the existing servers. The topology can
- * grow by this many servers, such as from 3 to 5, without a restart of the application pods.
+ * The number of servers that the sidecar's configuration lists although they do not exist yet. The topology can grow by
+ * this many servers, such as from 3 to 5, without a restart of the application pods.
  */
 const SPARE_SERVERS = 2;
 const DEFAULT_MEMORY = Size.mebibytes(64);
@@ -122,7 +122,7 @@ export class Sidecar {
       securityContext: {
         ...RESTRICTED_CONTAINER,
         runAsNonRoot: true,
-        // The application's own user would also work, but is not known here.
+        // The sidecar could also run as the application's user, but that user's ID is not known here.
         ...(pod.securityContext !== 'none' && { runAsUser: HAPROXY_USER, runAsGroup: HAPROXY_USER }),
         seccompProfile: { type: 'RuntimeDefault' },
       },

@@ -32,12 +32,15 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** The port on which Sentinel itself listens. */
   readonly sentinelPort: number;
   /**
-   * Whether clients reach the server through the `durable` profile's relay, a proxy that delays replies until replicas
-   * have the data.
+   * Whether clients reach the server through the relay. In the `durable` profile, this proxy delays the server's
+   * replies until replicas have the data.
    */
   readonly holdsReplies: boolean;
   readonly persistent: 'yes' | 'snapshots' | 'no';
-  /** Whether a new topology starts read-only, and waits for data from a migration, a restore or the other site. */
+  /**
+   * Whether a new topology starts read-only, and waits for data from a migration, a restore or the active site of an
+   * active-standby pair.
+   */
   readonly mayReceive: boolean;
   /**
    * Whether the topology is one site of an active-standby pair (`standbyOf`), so that it may be demoted to standby.
@@ -47,7 +50,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** Whether the topology has left an active-standby pair (`standbyOf: none`). @default false */
   readonly isFormerSite?: boolean;
   /**
-   * Whether `cdkrs restore` can turn on `mayReceive` in the cluster by creating a ConfigMap.
+   * Whether `cdkrs restore` can make the deployed topology wait for restored data, as `mayReceive` does. The command
+   * does so by creating a ConfigMap.
    * @default false
    */
   readonly mayRecover?: boolean;
@@ -77,10 +81,13 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 }
 
 /**
- * How long a Sentinel waits to be elected as the leader of a failover. An election either succeeds within milliseconds
- * or fails, so Sentinel's default of 10 s only delays the agents, which continue the failover once the Sentinel gives
- * up. An election can fail if one of three Sentinels is lost with the master's node, and the two others split their
- * votes between a Sentinel and an agent.
+ * How long a Sentinel waits to be elected as the leader of a failover.
+ *
+ * A successful election takes only milliseconds. After a failed election, the agents continue the failover, but not
+ * until the Sentinel has given up. Sentinel's default of 10 s would only delay them.
+ *
+ * An election can fail if one of three Sentinels is lost together with the master's node. The other two may then split
+ * their votes between a Sentinel and an agent.
  */
 const ELECTION_TIMEOUT = Duration.seconds(1);
 
@@ -173,8 +180,8 @@ export function exporterEnvironment(): EnvVar[] {
 }
 
 /**
- * Returns the DNS names of Services, separated by spaces. The trailing dot skips the search domains, and keeps
- * /etc/hosts from returning the pod's own address.
+ * Returns the DNS names of Services, separated by spaces. Each name ends with a dot, so that the resolver skips the
+ * search domains and does not return the pod's own address from /etc/hosts.
  */
 export function hosts(services: readonly string[], clusterDomain: string): string {
   return services.map((service) => `${service}.$(NAMESPACE).svc.${clusterDomain}.`).join(' ');

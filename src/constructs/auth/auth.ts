@@ -30,7 +30,7 @@ export class SentinelAuth {
     readonly secret: NamedSecret | undefined,
   ) {}
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }
 
@@ -187,6 +187,6 @@ export class Auth {
     this.defaultUser = defaultUser;
   }
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

@@ -20,9 +20,11 @@ export function allowsPublish(commands: readonly string[]): boolean {
 }
 
 /**
- * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`. ACLs cannot deny a channel, so an ACL
- * selector lists patterns that match all other channels. The selector covers only PUBLISH, because `PSUBSCRIBE` would
- * refuse patterns unless the user has `&*` itself.
+ * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`.
+ *
+ * ACLs cannot deny a channel, so the rules list patterns that match all other channels. These patterns apply only to
+ * PUBLISH, through an ACL selector. For subscriptions, the user keeps `&*`, because `PSUBSCRIBE` would otherwise be
+ * refused.
  */
 export function publishExceptControlChannels(): string[] {
   const patterns = complementOf(CONTROL_CHANNELS, '').map((pattern) => `&${pattern}`);
@@ -50,8 +52,8 @@ export function keyRules(pattern: string): string[] {
 }
 
 /**
- * Whether a key pattern allows writing `MARK_KEY`, in which agents record the replication position. False for `*`, from
- * which `keyRules()` excludes that key.
+ * Whether a key pattern lets the user write `MARK_KEY`, the key in which agents record the replication position. The
+ * result is false for `*`, because `keyRules()` excludes that key from `*`.
  */
 export function allowsWritingMark(pattern: string): boolean {
   const { access, glob } = parseKeyPattern(pattern);

@@ -61,7 +61,10 @@ export class Password extends Construct {
   }
 }
 
-/** Returns the application users, and optionally the verification user, each with the Secret key of its password. */
+/**
+ * Returns the application users, each with the Secret key of its password. If `withVerification` is true, the list also
+ * includes the user of the verification Job.
+ */
 export function listedUsers(topology: string, auth: Auth, withVerification: boolean): ListedUser[] {
   const servers = secretOf(topology, auth.source);
   if (!servers || !auth.users) return [];

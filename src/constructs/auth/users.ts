@@ -63,8 +63,6 @@ export const RESERVED_USERS: readonly string[] = ['default', ...INTERNAL_USERS, 
 
 /** An ACL user whose password is stored in a Secret instead of being derived from the topology's password. */
 export interface ListedUser {
-  /** The ACL user name. */
   readonly name: string;
-  /** The Secret and key that hold the user's password. */
   readonly secret: SecretKey;
 }

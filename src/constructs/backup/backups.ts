@@ -16,7 +16,10 @@ import type { ResolvedBackup, ResolvedRestore } from './resolved.js';
 import { restoreTemplate } from './restore-job.js';
 import { restoreTestTemplate, type TestServer } from './restore-test.js';
 
-/** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
+/**
+ * The maximum delay with which a CronJob still starts a missed run, such as one that was due while the cluster was
+ * down.
+ */
 const CATCH_UP_SECONDS = 12 * 3600;
 /**
  * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so the

@@ -19,7 +19,10 @@ export interface TestServer {
   readonly engine: string;
   /** The ConfigMap with the topology's `redis.conf`. */
   readonly config: string;
-  /** The memory that the test server needs for a full data set. It needs none for clients, replicas or forks. */
+  /**
+   * The memory that the test server needs for a full data set. It excludes the memory for clients, replicas and forks,
+   * because a test server has none of these.
+   */
   readonly dataMemory: Size;
   /** The memory limit of the topology's servers. */
   readonly memory: Size;

@@ -3,7 +3,9 @@ import { sentinelMaxClients } from '../sentinel/sentinel-config.js';
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
-/** The gateway's memory without clients: Node.js itself, and the buffers of its Sentinel proxies (fronts). */
+/**
+ * The memory that the gateway container uses without clients: Node.js itself, and the buffers of its Sentinel proxies.
+ */
 const BASE_BYTES = 64 * MIB;
 /** The memory for the buffers of the relay, the gateway's proxy in front of the server in the `durable` profile. */
 const RELAY_BYTES = 64 * MIB;

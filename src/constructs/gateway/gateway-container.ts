@@ -62,7 +62,8 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
         periodSeconds: 3,
         timeoutSeconds: 3,
         failureThreshold: 4,
-        // A hung process cannot run its SIGTERM handler. Without this, the kubelet waits for the pod's grace period.
+        // A hung process cannot handle SIGTERM. Without this setting, the kubelet would wait for the pod's whole grace
+        // period.
         terminationGracePeriodSeconds: 1,
       },
     },

@@ -79,18 +79,19 @@ export function isBuiltIn(kind: string): kind is BuiltInKind {
 }
 
 /**
- * Marks an object so that it is copied into the manifest unchanged. It is meant for objects from the user, which then
- * bypass the generated classes, and may use fields of any Kubernetes version.
+ * Marks an object so that it is copied into the manifest unchanged, bypassing the generated cdk8s-plus classes. This
+ * lets objects from the user contain fields of any Kubernetes version.
  */
 export function verbatim<T extends object>(value: T): T {
   return { ...value, [VERBATIM]: true };
 }
 
 /**
- * Renders a manifest with the generated class of its kind.
+ * Renders a manifest with the generated cdk8s-plus class of its kind.
  *
- * The caller wraps the result in a plain `ApiObject`. An instance of the generated class would render the manifest
- * again after the user's JSON patches, and would silently drop any quantities and newer fields that the patches add.
+ * The caller wraps the result in a plain `ApiObject`, not in an instance of the generated class. Such an instance would
+ * render the manifest again after the user's JSON patches, and would silently drop the quantities and newer fields that
+ * the patches add.
  *
  * @throws Error if the class drops or changes a field that is not in `PATCHED_FIELDS`.
  */

@@ -1,9 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/**
- * The minimum length of a string whose digest is cached, in characters. The cache avoids hashing a bundled program more
- * than once.
- */
+/** Digests are cached for strings of at least this many characters, so that a bundled program is hashed only once. */
 const LONG_TEXT = 4096;
 const digests = new Map<string, string>();
 

@@ -8,7 +8,7 @@ export interface NodeSelectorRequirement {
   readonly values?: readonly string[];
 }
 
-/** A set of conditions that a node must all meet. */
+/** A set of conditions. A node must meet all of them. */
 export interface NodeSelectorTerm {
   /** Conditions on the node's labels. @default - none */
   readonly matchExpressions?: readonly NodeSelectorRequirement[];

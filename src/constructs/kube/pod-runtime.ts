@@ -6,7 +6,7 @@ import { releaseDigest } from './release-files.js';
 import { resourcesSpec } from './resources.js';
 import installShell from './scripts/install-shell.sh';
 
-/** The sources of the shell, Node.js and the programs, for images that differ from the official ones. */
+/** The locations from which pods get the shell, Node.js and this library's programs, if custom images are used. */
 export interface RuntimeImages {
   /** An image with a static BusyBox. @default - each image has `/bin/sh` */
   readonly shell?: string;

@@ -31,8 +31,8 @@ export interface PodTemplateProps extends PartProps {
   /** The spreading of the component's pods across nodes and zones. @default - no spreading */
   readonly spread?: SpreadOptions;
   /**
-   * Whether the spreading counts only pods of the same Deployment revision. If old pods counted too, a rolling update
-   * could wait forever for a node without an old pod.
+   * Whether only pods of the same Deployment revision count when pods are spread across nodes and zones. If old pods
+   * counted too, a rolling update could wait forever for a node without an old pod.
    * @default false
    */
   readonly spreadByRevision?: boolean;

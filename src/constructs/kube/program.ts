@@ -4,9 +4,10 @@ import { addObject, type metadata, type PartProps } from './objects.js';
 import type { Volume } from './pod.js';
 
 /**
- * The maximum size of the program text in one ConfigMap, in bytes of JSON. `kubectl apply` copies each object into an
- * annotation, and the API server accepts 256 KiB of annotations. The difference is reserved for scripts and for the
- * user's own labels and annotations.
+ * The maximum size of the program text in one ConfigMap, in bytes of JSON.
+ *
+ * `kubectl apply` copies each object into an annotation, and the API server accepts only 256 KiB of annotations. The
+ * remaining 64 KiB are reserved for scripts and for the user's own labels and annotations.
  */
 const MAX_PART_BYTES = 192 * 1024;
 
@@ -98,8 +99,8 @@ function split(text: string): string[] {
 }
 
 /**
- * The size of a text inside a JSON string written by Go, which uses six-byte escapes for `<`, `>`, `&`, U+2028 and
- * U+2029.
+ * Returns the size in bytes of `text` inside a JSON string that Kubernetes' Go code writes. Go uses six-byte escapes
+ * for `<`, `>`, `&`, U+2028 and U+2029.
  */
 function jsonBytes(text: string): number {
   return Buffer.byteLength(JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, '\\u0000')) - '""'.length;

@@ -1,7 +1,7 @@
 interface Field {
   readonly from: number;
   readonly to: number;
-  /** Names that can replace the numbers, starting at `from`. */
+  /** The names that may be written instead of numbers, such as `jan`. The first name stands for the number `from`. */
   readonly names?: readonly string[];
 }
 
@@ -27,7 +27,8 @@ const MACROS: Readonly<Record<string, string>> = {
 
 const DAY_SECONDS = 24 * 3600;
 /**
- * The number of years that are searched for the longest gap between runs. The period includes at least two leap days.
+ * The number of years that are searched for the longest gap between a schedule's runs. It is chosen to include at least
+ * two leap days.
  */
 const YEARS = 9;
 

@@ -1,6 +1,6 @@
 /** The strictness with which pods are spread across nodes or zones. */
 export enum Spread {
-  /** A pod stays pending instead of sharing a node, or of making the distribution across zones uneven. */
+  /** A pod stays pending if it would otherwise share a node, or make the distribution across zones uneven. */
   REQUIRED = 'required',
   /** Pods may share a node or a zone if there are too few nodes or zones, as in a one-node test cluster. */
   PREFERRED = 'preferred',

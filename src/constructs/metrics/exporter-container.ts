@@ -8,8 +8,8 @@ import { TLS_FILES } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';
 
 /**
- * The exporter's port. Only metrics collectors may connect, because a request can ask the exporter for the size of any
- * key.
+ * The exporter's port. Only metrics collectors may connect to it, because the exporter reveals the size of any Redis
+ * key on request.
  */
 export const EXPORTER_LISTENERS: readonly Listener[] = [{ port: EXPORTER_PORT, audience: ['metrics'] }];
 
@@ -34,7 +34,7 @@ export interface ExporterContainerOptions {
 export interface ExporterProps extends Omit<ExporterContainerOptions, 'sentinels'> {
   /** The process whose metrics are served at `/metrics`. */
   readonly target: 'redis' | 'sentinel';
-  /** Whether the Sentinel in the same pod is also scraped, through `/scrape`. */
+  /** Whether the exporter also serves the metrics of the Sentinel in its pod, at the URL path `/scrape`. */
   readonly withSentinel: boolean;
   /** Whether the exporter needs a password file. */
   readonly withPassword: boolean;

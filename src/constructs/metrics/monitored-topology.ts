@@ -4,8 +4,8 @@ export interface MonitoredTopology {
   readonly isShared?: true;
   readonly topology: string;
   /**
-   * Undefined if the namespace is not known at synth time. The queries then match topologies of this name in every
-   * namespace.
+   * The topology's namespace, or undefined if it is not known at synth time. Without a namespace, the queries match
+   * topologies of this name in every namespace.
    */
   readonly namespace?: string;
   readonly servers: number;
@@ -29,7 +29,6 @@ export interface MonitoredTopology {
   readonly backlog: number;
   /** Whether the servers have exporters. */
   readonly exporter: boolean;
-  /** Whether the topology has a TLS certificate. */
   readonly tls: boolean;
   /** Whether proxies route clients to the master. */
   readonly masterProxies: boolean;
@@ -53,7 +52,7 @@ export function selectorOf(
   { topology, namespace, isShared }: MonitoredTopology,
   extraLabels: Readonly<Record<string, string>> = {},
 ): string {
-  // The shared dashboard selects one topology by variables, and the shared rules select all.
+  // The shared dashboard selects one topology through Grafana variables. The shared rules select all topologies.
   const isAny = isShared && namespace === undefined;
   const labels = { ...(namespace !== undefined && { namespace }), ...(!isAny && { topology }), ...extraLabels };
   const pairs = Object.entries(labels).map(([name, value]) => `${name}="${value}"`);

@@ -19,19 +19,14 @@ export interface ScrapeEndpoint {
   readonly of: string;
   /** The name of the container's port. */
   readonly port: string;
-  /** The number of the port. */
   readonly number: number;
-  /** The URL path of the metrics. */
   readonly path: string;
-  /** The URL query parameters. */
   readonly params?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The metrics endpoints of one component's pods. */
 export interface ScrapeTarget {
-  /** The component whose pods are scraped. */
   readonly component: Component;
-  /** The endpoints of each pod. */
   readonly endpoints: readonly ScrapeEndpoint[];
 }
 

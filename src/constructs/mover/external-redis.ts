@@ -81,6 +81,6 @@ export class ExternalRedis {
     this.tls = tls && { name: nameOf(tls.secret), keys: { ca: 'ca.crt', ...tls.keys } };
   }
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

@@ -81,8 +81,8 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
 }
 
 /**
- * Returns the labels that the pod needs if the external Redis is another topology. That topology's NetworkPolicy admits
- * only pods that have the topology's client label.
+ * Returns the labels that let the pod connect to the external Redis, if that Redis is another topology of this library.
+ * The other topology's NetworkPolicy admits only pods with its client label.
  */
 function labelsFor({ server, sentinels }: ExternalRedis): Labels {
   const topologies = [server ?? [], sentinels].flat().flatMap((host) => topologyOfService(host) ?? []);

@@ -19,7 +19,6 @@ export interface MoverDeploymentProps extends FeederProps {
  * target), and keeps the other side in sync. It has no state of its own, so it can be deleted at any time.
  */
 export class MoverDeployment extends Construct {
-  /** The name of the Deployment. */
   readonly deploymentName: string;
 
   constructor(scope: Construct, id: string, props: MoverDeploymentProps) {

@@ -27,8 +27,7 @@ export interface TopologyNetworkPolicyProps extends PartProps {
   /** Whether the topology has proxy pods. @default false */
   readonly hasProxies?: boolean;
   /**
-   * Whether the policy admits the pods that copy data in or out (the audience `feeders`), such as for migrations,
-   * backups and restores.
+   * Whether the policy admits connections from the pods that copy data in or out for migrations, backups and restores.
    * @default false
    */
   readonly hasFeeders?: boolean;
@@ -52,11 +51,12 @@ const DNS: readonly NetworkPort[] = [53, 5353].flatMap((port) => [
 const API: readonly NetworkPort[] = [443, 6443].map((port) => ({ protocol: 'TCP', port }));
 
 /**
- * A NetworkPolicy for some of a topology's pods, computed from those pods' listening ports and destinations. The
- * kubelet's probes come from the node, which a policy never blocks.
+ * A NetworkPolicy for some of a topology's pods. It is computed from the ports that those pods listen on and the
+ * destinations that they connect to.
  *
- * The rules select pods even though connections go to Services, because a policy applies after the Service's address
- * has been translated. The verification Job connects like any client, so it also detects a policy that blocks clients.
+ * The kubelet's probes need no rule, because a policy never blocks the pod's own node. The rules select pods instead of
+ * Services, because a policy applies after a Service's address has been translated to a pod's address. The verification
+ * Job connects like any client, so the Job detects a policy that blocks clients.
  */
 export class TopologyNetworkPolicy extends Construct {
   constructor(scope: Construct, id: string, props: TopologyNetworkPolicyProps) {
@@ -133,7 +133,10 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
   }
 }
 
-/** Returns an egress rule for the server and Sentinel ports that accept connections from the group `as`. */
+/**
+ * Returns an egress rule that allows connections to the server and Sentinel pods. It covers only the ports that are
+ * open to the group of peers given in `as`.
+ */
 function toMembers(props: TopologyNetworkPolicyProps, as: Audience) {
   const listeners = props.members.filter(({ audience }) => audience.includes(as));
   const ports = listeners.map(({ port }): NetworkPort => ({ protocol: 'TCP', port }));

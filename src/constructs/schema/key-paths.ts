@@ -10,8 +10,8 @@ export function pathsOf(entries: AnyEntries, above: readonly string[] = []): str
 }
 
 /**
- * Returns the path at which a misplaced key would be valid, or undefined if no valid key has that name. If several
- * paths qualify, the one that shares the longest prefix with `path` wins. Ties go to the shortest path.
+ * Returns the correct path for a key that the user put in the wrong place, or undefined if no valid key has that name.
+ * If several paths qualify, it chooses the one that shares the longest prefix with `path`, and then the shortest.
  */
 export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
   const key = path.at(-1) ?? '';

@@ -84,8 +84,8 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
 }
 
 /**
- * Finds keys that are indented too little. Such a key is unknown at its own level, but would be valid as a child of an
- * earlier key that has no value. Returns a map from each misplaced key to its intended parent.
+ * Finds keys that are indented too little, and returns a map from each of them to its intended parent. A key qualifies
+ * if it is unknown at its own level, and follows an empty key under which it would be valid.
  */
 function keysOfEmptyMappings(
   entries: AnyEntries,
@@ -171,8 +171,8 @@ export interface Alternatives<T> extends ValueKind<T> {
   readonly alternatives: readonly string[];
   readonly entries: AnyEntries;
   /**
-   * Parses the input like `read`. `keywords` is only used in the error message, and lists the words that are allowed
-   * instead of a mapping.
+   * Parses the input like `read`. `keywords` lists the plain words that are allowed instead of a mapping, so that the
+   * error message can name them.
    */
   choose(input: unknown, at: ReadContext, keywords: readonly string[]): T | undefined;
 }

@@ -9,8 +9,8 @@ const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
 };
 
 /**
- * If a duration has no unit and is at least this number, the error message suggests milliseconds. A number this large
- * is unlikely to mean seconds.
+ * The smallest number for which the error about a duration without a unit suggests milliseconds. A number this large is
+ * unlikely to mean seconds.
  */
 const MIN_MILLISECONDS = 100;
 
@@ -73,8 +73,8 @@ export function size(example: string): ValueKind<Size> {
 }
 
 /**
- * Converts bytes to a `Size`. It uses the `preferred` unit if the amount is then a whole number, and otherwise the
- * largest binary unit that gives a whole number.
+ * Converts bytes to a `Size` with a whole number of units. It uses the unit given in `preferred` if possible, and
+ * otherwise the largest binary unit that fits exactly.
  */
 function sizeOf(bytes: number, preferred = ''): Size {
   const units = [...UNITS].sort(([a], [b]) => Number(b === preferred) - Number(a === preferred));

@@ -16,11 +16,17 @@ export interface HintSources {
    * @default - the original text is unknown
    */
   typed?(path: Path): string | undefined;
-  /** Returns advice if another Redis Helm chart or operator has a key at exactly this path. @default - no advice */
+  /**
+   * Returns advice for the error message, if the unknown key at `path` has the same path in another Redis Helm chart or
+   * operator.
+   */
   foreign?(path: Path): string | undefined;
-  /** Returns advice if the key is valid elsewhere in a topology file. @default - no advice */
+  /** Returns advice for the error message, if the unknown key at `path` is valid elsewhere in a topology file. */
   elsewhere?(path: Path): string | undefined;
-  /** Returns advice if another Redis Helm chart or operator has a key of this name at any path. @default - no advice */
+  /**
+   * Returns advice for the error message, if another Redis Helm chart or operator has a key with the same name as the
+   * unknown key, at any path.
+   */
   foreignAnywhere?(path: Path): string | undefined;
 }
 

@@ -74,7 +74,10 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'enable-protected-configs': 'If it were enabled, any client with the password could write arbitrary files.',
 };
 
-/** The fixed values of managed directives. `redisConfig` may repeat these values. */
+/**
+ * The only allowed values of some directives that the topology manages. `redisConfig` may contain these directives if
+ * it repeats these values.
+ */
 const FIXED_VALUES: Readonly<Record<string, string>> = {
   port: '6379',
   dbfilename: 'dump.rdb',
@@ -150,8 +153,8 @@ export function whyManaged(directive: string): string | undefined {
 }
 
 /**
- * Whether `value` equals the value that the topology itself sets for a managed directive. Such a repetition in
- * `redisConfig` is allowed, so that users need not remove the directive from an existing configuration.
+ * Whether a directive in `redisConfig` only repeats the value that the topology sets anyway. This is allowed even for a
+ * directive that the topology manages, so that users can copy an existing configuration.
  * @param chosen the directives that other props set, with their values
  */
 export function repeatsFixedValue(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {

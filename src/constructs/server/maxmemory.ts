@@ -47,6 +47,6 @@ export class Maxmemory {
     return this.size?.asString() ?? `${this.share}%`;
   }
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

@@ -22,13 +22,13 @@ const BACKLOG_SHARE = 1 / 32;
  */
 const AMPLE_BACKLOG = 64 * MIB;
 /**
- * The minimum default backlog, as a fraction of the memory limit. It lets the backlog of a large server grow beyond
- * `AMPLE_BACKLOG`, because a full sync of much data is expensive.
+ * The minimum default size of the replication backlog, as a fraction of the memory limit. On a large server, this
+ * minimum exceeds `AMPLE_BACKLOG`. That is intended, because a full sync of a large data set is expensive.
  */
 const MIN_BACKLOG_SHARE = 0.01;
 /**
- * The largest backlog, as a fraction of `maxmemory`. It is half of the 90% that client buffers (`MIN_CLIENTS_SHARE`)
- * leave free.
+ * The largest replication backlog, as a fraction of `maxmemory`. Client buffers take at least 10% of `maxmemory`, and
+ * the backlog may take half of the rest.
  */
 const MAX_BACKLOG_SHARE = 0.45;
 /**
@@ -37,16 +37,18 @@ const MAX_BACKLOG_SHARE = 0.45;
  */
 const MIN_MAXMEMORY = 64 * MIB;
 /**
- * The fraction of the memory limit that must stay free for a fork. The largest allowed `maxmemory` leaves twice this
- * fraction free: once for the fork, and once for the replicas' buffers. With less free memory, a full sync or AOF
- * rewrite would exceed the limit.
+ * The fraction of the memory limit that must stay free for a fork. With less free memory, a full sync or AOF rewrite
+ * would exceed the limit.
+ *
+ * The largest allowed `maxmemory` leaves this fraction free for the fork, and the same amount again for the replicas'
+ * buffers.
  */
 const MIN_FORK_SHARE = 0.05;
 /** The minimum budget for client buffers, as a fraction of `maxmemory`. */
 const MIN_CLIENTS_SHARE = 0.1;
 /**
- * The maximum budget for client buffers, as a fraction of `maxmemory`. It applies if the buffers of `MIN_CLIENTS`
- * reconnecting clients would need a larger fraction, as on a small server.
+ * The maximum budget for client buffers, as a fraction of `maxmemory`. Only a small server reaches this cap, because
+ * the budget aims to hold `MIN_CLIENTS` clients that reconnect at once.
  */
 const MAX_CLIENTS_SHARE = 0.35;
 const MIN_CLIENTS = 2000;
@@ -55,8 +57,8 @@ const DEFAULT_MAX_CLIENTS = 10_000;
 /** Redis' default for `proto-max-bulk-len`. */
 const DEFAULT_MAX_VALUE = 512 * MIB;
 /**
- * The ratio of the largest allowed Redis value to the limit on one client's unread replies. It is below 1, because the
- * allocator can round a value's size up by a quarter.
+ * The size of the largest allowed Redis value, as a fraction of the limit on one client's unread replies. The fraction
+ * is below 1, because the allocator can round a value's size up by a quarter.
  */
 const VALUE_SHARE = 0.8;
 /**
@@ -122,9 +124,9 @@ export interface MemoryBudget {
   /**
    * The limit in bytes for the buffers of all clients except replicas (`maxmemory-clients`).
    *
-   * Above this limit, Redis disconnects the clients with the largest buffers. If the buffers are equal, it starts with
-   * the oldest connections, which are the Sentinels'. The limit is therefore sized for many clients that reconnect
-   * at once.
+   * Above this limit, Redis disconnects the clients with the largest buffers. Among equal buffers, it starts with the
+   * oldest connections, which belong to the Sentinels. To protect those connections, the limit has room for many
+   * clients that reconnect at once.
    */
   readonly clients: number;
   /** The bytes by which the replicas' output buffers may exceed the backlog. */
@@ -162,7 +164,10 @@ export function memoryBudget(memory: number, options: BudgetOptions = {}): Memor
   };
 }
 
-/** The smallest memory limit, in steps of 64 MiB, whose default `maxmemory` holds `data` bytes and the backlog. */
+/**
+ * Returns the smallest memory limit in bytes that has room for `data` bytes of data and for the replication backlog. It
+ * assumes the default `maxmemory`, and is a multiple of 64 MiB.
+ */
 export function memoryForData(data: number, replicationBacklog?: number): number {
   const shortfall = (memory: number) => {
     const budget = memoryBudget(memory, { replicationBacklog });

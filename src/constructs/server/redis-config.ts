@@ -185,14 +185,18 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that give a full sync its own connection. The master then sends new writes at once, and the
-   * replica buffers them until the dump is loaded. With only one connection, the master buffers the writes, and
-   * restarts the sync if they exceed its buffer limit. Under a steady load, that repeats endlessly.
+   * Returns the directives that give a full sync its own connection.
    *
-   * The writes during a sync may fill the buffers of both the replica and the master. In Redis, the total is
+   * With only one connection, the master buffers all writes until the dump is loaded, and restarts the sync if they
+   * exceed its buffer limit. Under a steady load, that repeats endlessly. With two connections, the master sends new
+   * writes at once, and the replica buffers them.
+   *
+   * The writes can then fill the buffers of both the replica and the master. In Redis, the total is
    * `replica-full-sync-buffer-limit` plus the master's limit. In Valkey, the total is twice the master's limit.
-   * docs/sizing.md has the figures. A syncing replica does not fork and has no replicas, so its buffer can use both the
-   * `fork` and the `replicas` part of the memory budget.
+   * docs/sizing.md has the figures.
+   *
+   * A syncing replica does not fork and has no replicas of its own. Its buffer can therefore use the memory that the
+   * budget reserves for both (`fork` and `replicas`).
    */
   private fullSync(): Directive[] {
     return [

@@ -13,10 +13,11 @@ export interface ServerSetProps extends MemberSetProps {
 }
 
 /**
- * The StatefulSet of the servers. Each pod has an agent, and a Sentinel unless the Sentinels run in their own pods.
+ * The StatefulSet of the servers. Each pod also has an agent. It has a Sentinel too, unless the Sentinels run in their
+ * own pods.
  *
- * The agent and the Sentinel start before the server and stop after it. The start needs the agent, which decides when
- * the server starts and in which role. The switchover at shutdown needs both the agent and the Sentinel.
+ * The agent and the Sentinel start before the server, because the agent decides when the server starts and in which
+ * role. They stop after the server, because the switchover at shutdown needs both of them.
  */
 export class ServerSet extends Construct {
   constructor(scope: Construct, id: string, props: ServerSetProps) {

@@ -14,7 +14,6 @@ export interface CertificateProps extends PartProps {
 
 /** The cert-manager Certificate of a topology. Nothing is created if the certificate is in an existing Secret. */
 export class Certificate extends Construct {
-  /** The Secret that holds the certificate. */
   readonly secret: TlsSecret;
 
   constructor(scope: Construct, id: string, props: CertificateProps) {

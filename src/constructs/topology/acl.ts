@@ -32,9 +32,11 @@ export interface AclProps {
 }
 
 /**
- * An application's default commands. `FUNCTION` is denied, because function libraries are shared: by replacing one, a
- * user could make other users run its code. `SCRIPT DEBUG` is denied although it is not in `@dangerous`, because it
- * blocks the server or forks it once for each connection.
+ * The ACL rules for the commands that an application may run by default.
+ *
+ * `FUNCTION` is denied, because function libraries are shared: by replacing a library, a user could make other users
+ * run its code. `SCRIPT DEBUG` is denied because it blocks the server, or forks it once for each connection. It needs
+ * its own rule, because it is not in `@dangerous`.
  */
 const DEFAULT_COMMANDS: readonly string[] = [
   '+@all',
@@ -52,8 +54,8 @@ const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
 /**
  * Returns the ACL rules for the servers, one user per line. The agents add the passwords.
  *
- * The default user keeps all permissions even if it is disabled. A server replays its append-only file as the default
- * user, and would silently drop every transaction with a denied command.
+ * The default user keeps all permissions even if it is disabled, because a server replays its append-only file as that
+ * user. Without the permissions, the server would silently drop every transaction that contains a denied command.
  */
 export function serverUsers(props: AclProps): string {
   const { users, engine, verification, hasMoverUser, isBackedUp } = props;

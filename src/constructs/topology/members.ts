@@ -36,7 +36,10 @@ export function policyOf(settings: TopologySettings): Policy {
   };
 }
 
-/** Whether a new topology starts read-only, and waits for data from a migration, a restore or the other site. */
+/**
+ * Whether a new topology starts read-only, and waits for data from a migration, a restore or the active site of an
+ * active-standby pair.
+ */
 export function mayReceive({ migrateFrom, restore, standbyOf }: TopologySettings): boolean {
   return (migrateFrom ?? restore ?? standbyOf) !== undefined;
 }

@@ -38,8 +38,8 @@ const DIRECT: readonly Listener[] = [
 ];
 
 /**
- * The extra ports that the strict profile keeps open. During a rolling update from durable to strict, the old pods
- * still listen on them.
+ * The ports of the `durable` profile that the `strict` profile also keeps open. During a rolling update from `durable`
+ * to `strict`, the old pods still listen on these ports.
  */
 const LEAVING_DURABLE: readonly Listener[] = [
   { port: RELAY_MASTER_PORT, audience: ['members', 'proxies', 'clients'] },

@@ -39,8 +39,8 @@ interface ProfileValues {
 
 const WAIT_FOR_DATA = Duration.seconds(30);
 /**
- * How long the servers wait for the last master after a full outage. It is longer than a typical node restart, because
- * any other server may lack the last writes if it is promoted.
+ * How long the servers wait for the last master after a full outage, before they promote another server. Another server
+ * may lack the last writes, so the wait is longer than a typical node restart.
  */
 const WAIT_FOR_MASTER = Duration.minutes(2);
 
@@ -130,6 +130,6 @@ export class Profile {
     readonly values: ProfileValues,
   ) {}
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

@@ -25,8 +25,8 @@ export interface SeparateSentinelsOptions {
  */
 export class Sentinels {
   /**
-   * Runs a Sentinel in each server's pod. If a majority of the Sentinels survives a failure, their pods also have a
-   * server to promote. The number of servers must be odd.
+   * Runs a Sentinel in each server's pod. The number of servers must be odd. Whenever a majority of the Sentinels
+   * survives a failure, there is then also a surviving server to promote.
    */
   static withServers(): Sentinels {
     return new Sentinels(undefined);
@@ -48,6 +48,6 @@ export class Sentinels {
     readonly separate: SeparateSentinelsOptions | undefined,
   ) {}
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

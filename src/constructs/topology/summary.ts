@@ -20,7 +20,9 @@ export const SUMMARY_VERSION = 1;
  */
 export interface TopologySummary {
   readonly version: number;
-  /** The contents of a topology file, reduced to the keys that determine failover and the proxy sidecar. */
+  /**
+   * The contents of a topology file, with only the keys that affect failover or the proxy sidecar in application pods.
+   */
   readonly topology: object;
   readonly client: ClientFacts;
   /** The location of this topology's backups, as values for the `restore` prop. Undefined unless `backup` is set. */

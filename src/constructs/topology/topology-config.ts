@@ -15,7 +15,7 @@ export interface TopologyConfigProps extends PartProps {
    * @default - all clients log in as the default user
    */
   readonly acl?: AclProps;
-  /** Whether a pod runs the gateway. @default false */
+  /** Whether any pod runs the gateway, the sidecar for external clients and the `durable` profile. */
   readonly hasGateway?: boolean;
   readonly redis: RedisConfigProps;
   readonly sentinel: SentinelConfigProps;

@@ -25,8 +25,8 @@ export class TopologyValidationError extends Error {
 }
 
 /**
- * Formats a violation as a list item. If the message names only the innermost prop, the full path is put in front,
- * because props have no line numbers that could locate the error.
+ * Formats a validation error as a list item. If the message names only the innermost prop, the prop's full path is put
+ * in front of it. Unlike a topology file, props have no line numbers that would locate the error.
  */
 function lineOf({ path, message }: Violation): string {
   const dotted = path.join('.');

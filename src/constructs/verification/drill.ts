@@ -50,6 +50,6 @@ export class Drill {
     this.writers = props.writers ?? DRILL_WRITERS.default;
   }
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

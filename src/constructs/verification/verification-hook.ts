@@ -32,6 +32,6 @@ export class VerificationHook {
     readonly annotations: Readonly<Record<string, string>>,
   ) {}
 
-  // Prevents structural typing from accepting other objects, because the published types omit the internal members.
+  // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

@@ -78,8 +78,9 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /**
-   * Set if the topology may receive data from a migration, a restore or the other site. `head` is the Service of server
-   * 0, which receives the data. `awaitsCutover` is true if the topology stays read-only until `cdkrs cutover`.
+   * Set if the topology may receive data from a migration, a restore or the active site of an active-standby pair.
+   * `head` is the Service of server 0, which receives the data. `awaitsCutover` is true if the topology stays read-only
+   * until `cdkrs cutover`.
    * @default - no data is loaded from outside
    */
   readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
@@ -106,7 +107,6 @@ export class VerificationJob extends Construct {
   readonly jobName: string;
   /** Names of the ConfigMaps that hold the program, each `<topology>-verify-<hash>`. */
   readonly configMapNames: readonly string[];
-  /** The time that the Job waits for the topology to become ready. */
   readonly readyTimeout: Duration;
 
   constructor(scope: Construct, id: string, props: VerificationJobProps) {

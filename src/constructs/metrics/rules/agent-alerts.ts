@@ -5,9 +5,10 @@ import { AlertDurations } from './durations.js';
 import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 
 /**
- * Returns the alerts that use the agents' metrics. Each expression aggregates by topology or by pod before it applies a
- * threshold. Topologies in one Prometheus therefore stay separate, and a pod that was replaced or is scraped twice
- * counts once.
+ * Returns the alerts that use the agents' metrics.
+ *
+ * Each expression aggregates by topology or by pod before it applies a threshold. This keeps the topologies in one
+ * Prometheus separate. It also counts a pod only once if the pod was replaced or is scraped twice.
  */
 export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
   const series = new SeriesSelectors(monitored);
@@ -188,8 +189,8 @@ function serverStateAlerts(
 }
 
 /**
- * The largest clock offset that raises no alert. The agents' measurement is accurate to 0.25 s, and NTP keeps the real
- * offset within milliseconds.
+ * The largest difference between the servers' clocks that raises no alert, in seconds. The agents measure the
+ * difference with an accuracy of 0.25 s, and NTP normally keeps it within milliseconds.
  */
 const MAX_CLOCK_OFFSET_S = 1;
 

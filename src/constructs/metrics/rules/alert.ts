@@ -10,14 +10,14 @@ import { runbookOf } from './runbook.js';
  */
 export type AlertSeverity = 'critical' | 'warning' | 'info';
 
-/** The definition of an alert. */
 export interface AlertProps {
   /** The name without the prefix `RedisSentinel`. The full name is also the heading of the alert's runbook. */
   readonly name: string;
   readonly severity: AlertSeverity;
   readonly expr: string;
   /**
-   * The threshold metric that a topology must export for the cluster-wide (shared) version of this alert to apply.
+   * For the cluster-wide (shared) version of this alert, the name of a setting. The alert applies only to topologies
+   * that publish this setting as a metric.
    * @default - all topologies that use the shared rules
    */
   readonly requires?: ThresholdName;

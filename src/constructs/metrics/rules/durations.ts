@@ -30,8 +30,9 @@ export class AlertDurations {
   }
 
   /**
-   * How long a problem with the whole topology must last before an alert fires: at least 15 minutes. That is enough for
-   * a rolling update of five pods or for moving a node's pods. During both, one pod is down at any time.
+   * How long a problem with the whole topology must last before an alert fires: at least 15 minutes. That is enough
+   * time for a rolling update of five pods, or for moving a node's pods. One pod is always down during these
+   * operations, which must not raise an alert.
    */
   get forTopology(): number {
     return this.atLeast(900);

@@ -3,8 +3,9 @@ import type { AlertProps } from './alert.js';
 import { AlertDurations } from './durations.js';
 
 /**
- * Returns PromQL that selects the topologies that are still receiving data from a migration, a restore or the other
- * site. In those topologies, at least one agent reports the phase `receiving`, and no agent reports `active`.
+ * Returns PromQL that selects the topologies that are still receiving data from a migration, a restore or the active
+ * site of an active-standby pair. In those topologies, at least one agent reports the phase `receiving`, and no agent
+ * reports `active`.
  */
 function receiving(monitored: MonitoredTopology): string {
   const inPhase = (phase: string) =>
@@ -13,17 +14,19 @@ function receiving(monitored: MonitoredTopology): string {
 }
 
 /**
- * Wraps an alert's expression so that it does not fire while the topology receives data from a migration, a restore or
- * the other site. The topology then has no master and no Sentinels by design.
+ * Wraps an alert's expression so that the alert does not fire while the topology receives data from a migration, a
+ * restore or the active site of an active-standby pair. During that time, it is normal to have no master and no
+ * Sentinels.
  */
 export function unlessReceiving(expr: string, monitored: MonitoredTopology): string {
   return `(${expr}) unless on (namespace, topology) (${receiving(monitored)})`;
 }
 
 /**
- * Returns the alerts for a migration or restore that is unfinished or has failed. Every topology without `standbyOf`
- * gets these alerts, because an unfinished topology stays read-only even after `migrateFrom` or `restore` is removed.
- * That state is stored on the volumes.
+ * Returns the alerts for a migration or restore that is unfinished or has failed.
+ *
+ * Every topology without `standbyOf` gets these alerts, even if it has neither `migrateFrom` nor `restore`. Removing
+ * those props does not end the read-only state of an unfinished topology, because the state is stored on the volumes.
  */
 export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.

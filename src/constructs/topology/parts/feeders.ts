@@ -95,8 +95,8 @@ function feederProps(context: TopologyContext, mounts: Mounts): Omit<FeederProps
 }
 
 /**
- * Whether the topology's own components log in as ACL users. It is false while users are being rolled out
- * (`defaultUser: used`), because some servers then have only the default user.
+ * Whether the topology's own components log in as ACL users. This is false in the first stage of adding users to a
+ * running topology (`defaultUser: used`), because some servers then still have only the default user.
  */
 function usesAclUsers({ auth }: TopologySettings): boolean {
   return auth.users !== undefined && auth.defaultUser !== 'used';

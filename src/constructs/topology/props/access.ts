@@ -74,7 +74,6 @@ export interface AccessServices {
 }
 
 export interface AccessSettings {
-  /** The Services that clients connect to, and the number of proxies behind them. */
   readonly access: AccessServices;
 }
 

@@ -130,8 +130,8 @@ export interface RestoreOptions extends BackupStoreOptions {
    */
   readonly beforeFlush?: string;
   /**
-   * Restores even if this topology has newer backups of its own. By default, the restore fails in that case, so that a
-   * forgotten `restore` key in the file cannot bring back old data after a later disaster.
+   * Restores the backup even if this topology has newer backups of its own. By default, the restore fails in that case,
+   * so that a `restore` key left in the file cannot bring back old data after a later disaster.
    * @default false
    */
   readonly ignoreNewerBackups?: boolean;
@@ -216,8 +216,8 @@ const DEFAULT_KEEP = 14;
  */
 const DEFAULT_RESTORE_TEST = '0 5 * * 0';
 /**
- * The default deadline of a backup Job. `base` is long enough for a bucket outage of ten minutes. `perGibibyte` is
- * added for each GiB of memory, and is enough even at an upload speed of 3.5 MiB/s.
+ * The default deadline of a backup Job is `base`, plus `perGibibyte` for each GiB of memory. `base` outlasts a bucket
+ * outage of ten minutes. `perGibibyte` is enough even at an upload speed of 3.5 MiB/s.
  */
 const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 

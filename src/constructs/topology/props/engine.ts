@@ -80,7 +80,6 @@ export interface ImageSettings
 }
 
 export interface EngineSettings extends Required<Pick<EngineProps, 'engine'>> {
-  /** The complete image reference for each kind of container. */
   readonly images: ImageSettings;
 }
 

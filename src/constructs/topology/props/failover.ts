@@ -123,7 +123,7 @@ interface Bound {
   /** The path of the prop below `failover`. */
   readonly path: readonly string[];
   readonly value: Duration;
-  /** The lower bound in milliseconds. `max` has the same unit. */
+  /** The smallest allowed value, in milliseconds. `max` is the largest. */
   readonly min: number;
   readonly max: number;
   readonly why: string;
@@ -168,9 +168,9 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       path: ['tiltPeriod'],
       value: settings.tiltPeriod,
       min: 1000,
-      // Sentinel refuses to promote a replica whose link went down more than 10 × downAfter before Sentinel marked the
-      // master as down. TILT mode delays that marking, so TILT mode may last at most 6 × downAfter. The remaining 4 ×
-      // downAfter allow for the stall that caused TILT mode.
+      // Sentinel refuses to promote a replica that lost its link too early: more than 10 × downAfter before Sentinel
+      // marked the master as down. TILT mode delays that marking, and so does the stall that caused it. Of the 10 ×
+      // downAfter, 6 are allowed for TILT mode, and 4 for the stall.
       max: 6 * downAfter,
       why: "After a TILT period of more than 6 × 'downAfter', a Sentinel may never find an eligible replica.",
     },

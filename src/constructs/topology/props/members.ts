@@ -84,8 +84,8 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
     hasSeparateSentinels: separate !== undefined,
     // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, a failover
     // by Sentinel could therefore lose the writes that were confirmed in that second. The strict and durable profiles
-    // prevent this by making all Sentinels the quorum. An agent then starts the failover instead, after it has queried
-    // the replicas (programs/agent/decide/failover.ts).
+    // prevent this with a quorum of all Sentinels, which cannot be reached while the master's pod is cut off. An agent
+    // starts the failover instead, after it has queried the replicas (programs/agent/decide/failover.ts).
     quorum: props.quorum ?? (profile.values.fence ? sentinels : majority(sentinels)),
   };
 }

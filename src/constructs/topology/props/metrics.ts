@@ -67,7 +67,6 @@ export interface ResolvedMetrics {
 export type ExporterSettings = Required<ExporterOptions>;
 
 export interface MetricsSettings {
-  /** The resolved `metrics` prop. */
   readonly metrics: ResolvedMetrics;
 }
 

@@ -33,7 +33,6 @@ export interface PodProps {
 export interface PodSettings extends Pick<PodProps, 'podTemplate'> {
   /** The `pod` prop, or an empty object. */
   readonly pod: PodOptions;
-  /** The spreading across nodes and zones, with defaults filled in. */
   readonly spread: SpreadOptions;
   /** The termination grace period of the pods, in seconds. */
   readonly grace: number;

@@ -188,8 +188,8 @@ const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) 
 
 /**
  * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through
- * the agent. With the usual CPU request, the agent stalled for a third of the time on a busy node, and the master
- * repeatedly paused its writes (fencing).
+ * the agent, so it requests more CPU. With the usual request, the agent stalled for a third of the time on a busy node,
+ * and the master repeatedly paused its writes.
  */
 const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 
@@ -333,8 +333,8 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
 }
 
 /**
- * Formats a number as `2,600`. `toLocaleString` would load Node.js' locale data, which takes a tenth of the run time of
- * a CLI command.
+ * Formats a number with commas, such as `2,600`. It avoids `toLocaleString`, because loading Node.js' locale data takes
+ * a tenth of the run time of a CLI command.
  */
 function withThousandsSeparators(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
