@@ -49,7 +49,10 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   readonly plan: PodConfig;
   readonly clock: Clock;
   readonly driver: Driver<SimulatedQuery>;
-  /** The agent's record of the data that is loaded into the topology. Undefined unless `Setting.receives` is set. */
+  /**
+   * The agent's record of the ID and the import phase of the topology's data. Undefined unless the simulated topology
+   * imports data (`Setting.receives`).
+   */
   readonly incarnation?: SimulatedIncarnation;
   dead = false;
   /** The agent's connections to the servers, by address. They carry both its queries and its commands. */
@@ -217,7 +220,10 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
 
   // Incoming notifications.
 
-  /** Handles the closing of connections to `process`. `life` is the process's start count when they were opened. */
+  /**
+   * Closes this agent's connections to one run of `process`. `life` identifies the run: it is the number of times that
+   * the process had started when the connections were opened.
+   */
   closed(process: Process, life: number): void {
     this.take(() => {
       for (const connection of this.connections) connection.closed(process, life);

@@ -34,11 +34,11 @@ interface MasterTerm {
 }
 
 /**
- * How long after a fault has ended a failover still counts as justified, in milliseconds. This leaves time for an
- * election and a promotion.
+ * The time after the end of a fault during which a failover still counts as justified, in milliseconds. It leaves time
+ * for an election and a promotion.
  */
 const FAULT_AFTERMATH_MS = 12_000;
-/** How long a pod needs at most to reply to its queued requests after a stall, in milliseconds. */
+/** The longest time that a pod needs after a stall to reply to its queued requests, in milliseconds. */
 const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
 /** The longest normal time from a Sentinel's election until it promotes a replica, in milliseconds. */
@@ -62,9 +62,12 @@ export class Checks {
   private readonly disturbances: number[];
   /** The time at which each frozen pod last resumed, by pod index. */
   private readonly thawedAt = new Map<number, number>();
-  /** Writes accepted up to this time may be lost without a violation. */
+  /**
+   * The simulated time up to which writes are exempt from the checks. Losing a write that was accepted by then is not a
+   * violation.
+   */
   excusedUntil = Number.NEGATIVE_INFINITY;
-  /** Whether the latest promotion command reached its server late. */
+  /** Whether the latest command to promote a replica took longer than `LATE_ORDER_MS` to reach that replica. */
   private lateOrder = false;
   /** Whether a whole pod, including its agent, has stalled. Split brain is then no longer a violation. */
   stalled = false;
@@ -133,9 +136,9 @@ export class Checks {
   }
 
   /**
-   * Allows earlier writes to be lost if `newMaster` is promoted while a majority of the servers is unavailable. Those
-   * writes may exist only on the unavailable servers. Applies only to runs whose faults exceed the guarantees (severity
-   * `beyond`).
+   * Exempts all earlier writes from the check for lost writes, if a majority of the servers is unavailable when
+   * `newMaster` is promoted. Those writes may exist only on the unavailable servers. This applies only to runs whose
+   * faults exceed the guarantees (severity `beyond`).
    */
   private checkPresence(newMaster: SimulatedServer): void {
     const { servers, setting } = this.world;
@@ -197,7 +200,10 @@ export class Checks {
     this.violated('two servers accept writes', `${server.name} accepted a write after the new master had accepted one`);
   }
 
-  /** Handles a lost volume. If fewer than a quorum of Sentinels still have their state, epochs may be reused. */
+  /**
+   * Updates the checks after a pod has lost its volume. If fewer than a quorum of Sentinels still have their state
+   * file, the Sentinels may use an epoch again, so the masters recorded for earlier epochs are forgotten.
+   */
   volumeLost(): void {
     const { pods } = this.world;
     const withState = pods.filter(({ sentinel, volume }) => sentinel !== undefined && volume.sentinel !== undefined);
@@ -218,8 +224,8 @@ export class Checks {
   }
 
   /**
-   * Handles a server that resumes after a stall. The guarantees apply only if the pod's agent ran during the whole
-   * stall, because only then could the agent have killed the server.
+   * Called when a server resumes after a stall. If the pod's agent did not run during the whole stall, the agent could
+   * not have killed the server. The guarantees do not cover that case, so the checks are relaxed.
    */
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
@@ -236,8 +242,9 @@ export class Checks {
   }
 
   /**
-   * Records that a whole pod has stalled, which the guarantees do not cover. For the rest of the run, split brain is
-   * not a violation. Confirmed writes may be lost if they are accepted no later than `REPLY_WITHIN_MS` from now.
+   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case. For the rest of
+   * the run, split brain is not a violation. Neither is the loss of a confirmed write that was accepted earlier or
+   * within the next `REPLY_WITHIN_MS`.
    */
   excuseStall(): void {
     this.stalled = true;
@@ -255,8 +262,8 @@ export class Checks {
   }
 
   /**
-   * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The time for
-   * two fsyncs is added, because the server may have to finish them before it can reply.
+   * Returns how long a stalled server has been unresponsive, in milliseconds, or 0 if it is responsive. The result
+   * includes the time for two fsyncs, because the server may have to finish them before it can reply.
    */
   private silence({ stoppedAt, stalled: lastStall, disk }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;

@@ -11,16 +11,15 @@ import type { Process } from './process.js';
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
- * Sends a reply to the agent. The function `take` runs in the agent when the reply arrives, and returns `'same'` if the
- * reply changed nothing. To send an error reply, pass `false` instead of a function.
+ * Sends a reply to the agent. The argument is a function that runs in the agent when the reply arrives, or `false` for
+ * an error reply. The function returns `'same'` if the reply changed nothing.
  */
 export type Respond = (take: (() => unknown) | false) => void;
 /** A simulated request: a function that runs in the server or Sentinel that receives it. */
 export type SimulatedQuery = (respond: Respond, askedAt: number) => void;
 
-/** One TCP connection. */
 interface TcpSession {
-  /** The start count (`life`) of the process when it accepted the connection. 0 until the connection is accepted. */
+  /** The run of the process that accepted the connection, counted from 1. It is 0 until the connection is accepted. */
   process: number;
   /** The time at which the first reply arrived, on the agent's clock. */
   readyAt?: number;
@@ -63,7 +62,10 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
     this.send(query, once);
   }
 
-  /** Evaluates `read` in the other process. `done` receives the value, or undefined if no reply arrives in time. */
+  /**
+   * Calls the function `read` in the connected server or Sentinel. `done` receives the result, or undefined if no reply
+   * arrives in time.
+   */
   query<T>(read: () => T, timeout: number, done: (value: T | undefined, end: RequestEnd) => void): void {
     let received: T | undefined;
     const query = (respond: Respond) => {
@@ -80,8 +82,8 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   }
 
   /**
-   * Handles a connection that the remote process closed, by exiting or by disconnecting its clients. `session` is that
-   * process's start count (`life`).
+   * Handles a connection that the remote process has closed, by exiting or by disconnecting its clients. `session` is
+   * the number of times that the process had started by then.
    */
   closed(process: Process, session: number): void {
     if (this.session && process === this.process && this.session.process === session)

@@ -1,5 +1,5 @@
 export class ScheduledEvent {
-  /** The next timer in the same slot of the `EventQueue`'s timing wheel. */
+  /** The next event in the same time slot of the `EventQueue`. */
   nextInSlot?: ScheduledEvent = undefined;
 
   constructor(
@@ -20,20 +20,22 @@ function isBefore(one: ScheduledEvent, other: ScheduledEvent): boolean {
 }
 
 /**
- * The time span of one slot of the timing wheel, in milliseconds. At a few thousand events per second, a slot holds
+ * The length of one time slot of the `EventQueue`, in milliseconds. At a few thousand events per second, a slot holds
  * several events.
  */
 const SLOT_MS = 4;
-/** The number of slots in the timing wheel, a power of two. They span about 2 s, which covers most reply timeouts. */
+/**
+ * The number of time slots in the `EventQueue`, a power of two. Together they span about 2 s, which covers most reply
+ * timeouts.
+ */
 const SLOTS = 512;
 
 /**
  * The simulation's virtual clock and event queue. Events run in time order, and events with the same time run in the
  * order in which they were scheduled.
  *
- * The queue accounts for most of a simulation's CPU time, so it is a timing wheel, which makes adding a timer cheap.
- * Only the current time slot is sorted. Later slots are unsorted lists, and timers beyond the last slot wait in a
- * separate heap.
+ * The queue accounts for most of a simulation's CPU time. To make adding an event cheap, it groups events into short
+ * time slots (a timing wheel), and sorts only the current slot. Events beyond the last slot wait in a separate heap.
  */
 export class EventQueue {
   /** The simulated time, in milliseconds. */

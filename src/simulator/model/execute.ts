@@ -17,12 +17,15 @@ const COMMAND_TIMEOUT_MS = 1000;
  * Sentinel writes its configuration file before it replies.
  */
 const ANNOUNCE_TIMEOUT_MS = 2000;
-/** The delay of a message through the pod's in-memory volume, in milliseconds. */
+/**
+ * The time that a signal from the agent takes to reach another container through the pod's in-memory volume, in
+ * milliseconds.
+ */
 const FILE_SIGNAL_DELAY_MS = 2;
 
 /**
- * Executes an action that the agent has decided on. This is the simulated counterpart of the real agent's `act/`
- * modules. If the order has a `number`, the order's result is recorded under that number.
+ * Executes an action (`order`) that the agent has decided on. This is the simulated counterpart of the real agent's
+ * `act/` modules. If the action has a `number`, its result is recorded under that number.
  */
 export function execute(agent: SimulatedAgent, order: HostOrder): void {
   const { pod, world } = agent;

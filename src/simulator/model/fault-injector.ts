@@ -27,7 +27,7 @@ export interface RestartOptions {
 export class FaultInjector {
   /** The time at which the last fault ended, in milliseconds. Infinity while a fault is active. */
   overAt = 0;
-  /** The time for which the last of the actions scheduled with `after()` is due, in milliseconds. */
+  /** The time at which the last action that was scheduled with `after()` is due, in milliseconds. */
   scheduledUntil = 0;
   protected readonly random: Random;
   private activeCount = 0;
@@ -72,7 +72,10 @@ export class FaultInjector {
     });
   }
 
-  /** Runs an action as soon as `holds` returns true. While the action is pending, it counts as an active fault. */
+  /**
+   * Runs an action as soon as the function `holds` returns true. While the action is pending, it counts as an active
+   * fault.
+   */
   when(holds: () => boolean, run: () => void): void {
     const end = this.begin();
     const poll = () => {

@@ -38,7 +38,7 @@ class FeedServer extends SimulatedServer {
  * A simulated migration. It loads data from a source into the topology, pauses the source, and then orders the topology
  * to become writable (`promote`).
  *
- * To test the agents, it also misbehaves as much as a client with the right password can. It sends `promote` without
+ * To test the agents, it also does the worst that a client with the right password can do. It sends `promote` without
  * checking offsets, replays old orders, and keeps trying to load data after the promotion.
  */
 export class Feeder {
@@ -50,7 +50,10 @@ export class Feeder {
   private readonly random: Random;
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
-  /** The one-time value (nonce) in the agent's last reply. If the agent reports another, the load is verified again. */
+  /**
+   * The one-time value (nonce) in the last reply of server 0's agent. If the agent later reports a different value, the
+   * migration connects server 0 to the source again.
+   */
   private nonce?: string;
   private isSourcePaused = false;
 

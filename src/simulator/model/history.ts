@@ -1,6 +1,6 @@
 /**
- * A segment of write history under one replication ID. Branches form a tree: a new branch starts whenever a server is
- * promoted or starts from its file.
+ * A segment of the write history that has one replication ID. Branches form a tree: a new branch starts whenever a
+ * server is promoted or starts from its append-only file.
  *
  * A server's data is represented by a position in this tree (a `Dataset`). The position shows exactly which writes the
  * server has, so a simulated full sync only has to copy the position.
@@ -19,7 +19,9 @@ export class Branch {
     /** The replication ID. */
     readonly id: number,
     readonly parent?: Branch,
-    /** The number of the parent's own entries that this branch inherits. */
+    /**
+     * The point at which this branch forks from its parent, as the number of the parent's own entries that it inherits.
+     */
     readonly from = 0,
   ) {
     this.depth = parent === undefined ? 0 : parent.depth + from;

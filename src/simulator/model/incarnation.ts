@@ -80,7 +80,10 @@ export class SimulatedIncarnation implements IncarnationHost {
     });
   }
 
-  /** Replies to each pending long poll if the agent's status has changed since the poll's sender last saw it. */
+  /**
+   * Checks each pending long poll, and replies to it if the agent's status differs from the status that its sender last
+   * saw.
+   */
   notify(): void {
     for (const poll of this.longPolls) poll(false);
   }

@@ -13,8 +13,8 @@ import type { World } from './world.js';
 /** The pod's in-memory volume. It survives container restarts, but is deleted with the pod. */
 export interface RunDir {
   /**
-   * The agent's saved state, with the `changes` counters of the server's and Sentinel's containers at the time of
-   * saving.
+   * The state that the agent has saved. `server` and `sentinel` count each container's state changes up to that moment,
+   * so that a restart since then can be detected.
    */
   remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
   handOverAsked: boolean;

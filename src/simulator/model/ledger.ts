@@ -15,7 +15,7 @@ class Entry {
   acceptedAt = -1;
   by?: SimulatedServer = undefined;
   acknowledgedAt?: number = undefined;
-  /** Whether every copy of the write was lost with the volumes. */
+  /** Whether all copies of the write were on volumes that have been lost. */
   gone = false;
   confirmedAt?: number = undefined;
 
@@ -57,7 +57,7 @@ export class WriteLedger {
     entry.acknowledgedAt = now;
     this.acknowledged++;
     if (entry.host === this.world.clientHost) this.lastAcknowledgedAt = now;
-    // The durable profile promises for every acknowledged write what strict promises after WAIT.
+    // In the durable profile, every acknowledged write counts as confirmed. Other profiles need WAIT for that.
     if (this.world.setting.profile === 'durable' || (replicas > 0 && reply.confirmed >= replicas)) {
       entry.confirmedAt = now;
       this.confirmed++;
@@ -65,8 +65,8 @@ export class WriteLedger {
   }
 
   /**
-   * Marks the writes whose last copy was on this pod's lost volume, so that losing them is not a violation. Applies
-   * only to runs whose faults exceed the guarantees (severity `beyond`).
+   * Called when a pod loses its volume. Marks the writes that have no other copy, so that losing them is not a
+   * violation. This applies only to runs whose faults exceed the guarantees (severity `beyond`).
    */
   volumeLost(pod: SimulatedPod): void {
     const { servers, pods, setting } = this.world;

@@ -207,11 +207,12 @@ export class MasterLink {
 }
 
 /**
- * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds. The
- * replica connects in the next run of Redis's replication cron, which runs on every tenth 100 ms tick.
+ * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds.
  *
- * Redis counts the loading time as ticks too, rounded up. The delay is therefore 0 with nothing to load, and 0.9 s with
- * a few entries. This was observed in the logs of restarted servers (docs/simulated-and-measured.md).
+ * The replica connects in the next run of Redis's replication cron, which runs on every tenth 100 ms tick. Redis counts
+ * the loading time as ticks too, rounded up. With nothing to load, the cron therefore runs at once. A short load uses
+ * up one tick, so the cron runs 0.9 s later. This was observed in the logs of restarted servers
+ * (docs/simulated-and-measured.md).
  */
 export function firstCron(loadMs: number): number {
   const turns = Math.ceil(loadMs / 100) % 10;

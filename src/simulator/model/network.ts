@@ -37,8 +37,8 @@ const DATA_RTO_MS = 200;
 const SYN_RTO_MS = 1000;
 /**
  * The longest retransmission timeout under packet loss, in milliseconds. With this limit, a packet is lost at most
- * three times. More losses would be unrealistic, because in this model a late packet delays all connections between two
- * hosts.
+ * three times. In this model, one late packet delays all connections between two hosts, so more losses would have an
+ * unrealistically large effect.
  */
 const MAX_RTO_MS = 1000;
 
@@ -59,8 +59,8 @@ export class SimulatedNetwork {
   private readonly held = new Map<number, Held[]>();
   private sent = 0;
   /**
-   * A counter for each host, which increases when the host's pod disappears. The old pod's pending retransmissions are
-   * then discarded.
+   * For each host, the number of times that its pod has disappeared. A pending retransmission is discarded if this
+   * number has changed since it was scheduled.
    */
   private readonly lives: Uint32Array;
   /** Whether each host's address still routes to a pod that no longer exists. */
@@ -143,8 +143,8 @@ export class SimulatedNetwork {
   }
 
   /**
-   * Returns the extra time that injected loss and delay add to one packet, in milliseconds. `again` is the initial
-   * retransmission timeout.
+   * Returns the extra time that one packet takes because of injected packet loss and delay, in milliseconds. The
+   * parameter `again` is the initial retransmission timeout.
    */
   private impaired(from: number, to: number, again: number): number {
     const { impairments, random } = this;

@@ -6,7 +6,6 @@ interface QueuedMessage {
   readonly run: () => void;
   readonly since: number;
   readonly channel: Channel;
-  /** The next message in the outbox. */
   next?: QueuedMessage;
 }
 

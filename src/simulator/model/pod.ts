@@ -21,8 +21,8 @@ export interface ContainerState {
 }
 
 /**
- * The range of delays from pod creation to the start of the agent's container, in milliseconds. The Sentinel's delay
- * counts from the agent's start, and the server's delay from the Sentinel's start. All were observed on a cluster.
+ * The range of delays from pod creation to the start of the agent's container, in milliseconds. The next two constants
+ * are the further delays until the Sentinel starts, and then until the server starts. All were observed on a cluster.
  */
 const AGENT_START_MS = [500, 1200] as const;
 const SENTINEL_START_MS = [800, 1400] as const;
@@ -164,8 +164,8 @@ export class SimulatedPod {
   }
 
   /**
-   * Returns the state that the agent saved before it restarted. State about a server or Sentinel that has exited since
-   * then is left out.
+   * Returns the state that the agent saved before it restarted. If the server or the Sentinel has exited since then,
+   * the saved state about that process is left out.
    */
   loadState(): Partial<DurableMemory> {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
@@ -309,7 +309,7 @@ export class SimulatedPod {
     whenGone?.();
   }
 
-  /** Removes the pod. With `silently`, as in a node loss, peers do not see their connections close. */
+  /** Removes the pod. If `silently` is true, peers do not see their connections close, as in a node loss. */
   vanish(silently: boolean): void {
     if (silently) this.whenGone = undefined;
     this.life++;

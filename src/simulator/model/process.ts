@@ -20,7 +20,10 @@ export interface ProcessPeer {
    * @default COMMANDS
    */
   readonly channel?: Channel;
-  /** Called when the connections to `process` close. `life` is the process's start count when they were opened. */
+  /**
+   * Called when the connections to `process` close. `life` is the number of times that the process had started when the
+   * connections were opened.
+   */
   closed(process: Process, life: number): void;
 }
 
@@ -70,7 +73,7 @@ export abstract class Process {
     return false;
   }
 
-  /** Whether the process has already replied to a request that arrived at the time `at`. */
+  /** Whether the process has already replied to a request. `at` is the time at which the request arrived. */
   hasAnswered(at: number): boolean {
     return this.alive && (this.responsive || this.previousBusySince >= at);
   }
@@ -94,8 +97,8 @@ export abstract class Process {
   }
 
   /**
-   * Handles input now, or queues it if the process is stalled or busy. Calls `refused` instead if the process has
-   * exited or restarted. `life` is the start count that the process had when the sender connected.
+   * Handles input now, or queues it if the process is stalled or busy. If the process has exited or restarted, it calls
+   * `refused` instead. To detect a restart, pass the value that `life` had when the sender connected.
    */
   receive(run: () => void, refused?: () => void, life = this.life, channel: Channel = COMMANDS): void {
     if (!this.alive || life !== this.life) refused?.();
@@ -105,7 +108,6 @@ export abstract class Process {
     } else this.turn(run);
   }
 
-  /** Sends a message from this process to the host `to`. */
   send(to: number, run: () => void, since?: number, channel: Channel = COMMANDS): void {
     this.network.send(this.host, to, run, since, channel);
   }
@@ -192,7 +194,7 @@ export abstract class Process {
     this.previousBusySince = 0;
   }
 
-  /** Terminates the process. With `silently`, as in a node loss, peers do not see their connections close. */
+  /** Terminates the process. If `silently` is true, peers do not see their connections close, as in a node loss. */
   end(silently = false): void {
     if (!this.alive) return;
     this.alive = false;

@@ -12,7 +12,9 @@ import { infoOf, publish } from './server-commands.js';
 const WAIT_TIMEOUT_MS = 100;
 const CONFIRM_BYTES = 60;
 
-/** Returns the queries that an agent sends to a server. Their replies update `seen`. */
+/**
+ * Returns the queries that an agent sends to a server. Their replies update `seen`, the agent's view of that server.
+ */
 export function serverQueries(
   server: SimulatedServer,
   seen: MutableServerState,
@@ -37,7 +39,10 @@ export function serverQueries(
   };
 }
 
-/** Returns the query that checks how many replicas acknowledge the master: a PUBLISH followed by `WAIT`. */
+/**
+ * Returns the query with which an agent checks how many replicas are receiving the master's writes. It consists of a
+ * PUBLISH followed by `WAIT`.
+ */
 export function confirmQuery(
   server: SimulatedServer,
   minReplicas: number,
@@ -54,7 +59,10 @@ export function confirmQuery(
   };
 }
 
-/** Returns the queries that an agent sends to a Sentinel. Their replies update `seen`. */
+/**
+ * Returns the queries that an agent sends to a Sentinel. Their replies update `seen`, the agent's view of that
+ * Sentinel.
+ */
 export function sentinelQueries(
   sentinel: Sentinel,
   seen: MutableSentinelState,

@@ -51,8 +51,8 @@ export class Random {
 }
 
 /**
- * Returns a random number generator for the details of one fault. The seed is derived from `chance`, a random number in
- * [0, 1) that is stored with the fault.
+ * Returns a random number generator for the details of one fault. The seed is derived from the parameter `chance`, a
+ * random number in [0, 1) that is stored with the fault.
  */
 export function detailsOf(chance: number, label: string): Random {
   return new Random(Math.floor(chance * 2 ** 31), label);

@@ -3,9 +3,12 @@ import type { SimulatedServer } from './server.js';
 import { infoOf, publish } from './server-commands.js';
 
 const PUBLISH_BYTES = 45;
-/** The time until the relay starts to ask the replicas to confirm a write. */
+/** The delay before the `durable` profile's proxy (the relay) asks the replicas to confirm a write, in milliseconds. */
 const RELAY_MS = 0.1;
-/** The fraction of replies that are delayed because the relay stalls. `MAX_STALL_MS` is the longest such stall. */
+/**
+ * The fraction of replies for which the `durable` profile's proxy (the relay) stalls. Each stall lasts up to
+ * `MAX_STALL_MS`.
+ */
 const STALL_SHARE = 0.002;
 const MAX_STALL_MS = 10_000;
 

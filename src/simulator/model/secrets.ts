@@ -36,7 +36,10 @@ export const MAX_MOUNT_DELAY_MS = 8000;
 export class SimulatedSecrets {
   password = 'password-1';
   certificate: CertificateModel = { id: 'certificate-1', expiresAt: Number.POSITIVE_INFINITY };
-  /** The time since which no running server has had an expired certificate. Infinity while any server has one. */
+  /**
+   * The start of the current period in which all running servers have a valid certificate. It is Infinity while any
+   * server has an expired certificate.
+   */
   private trustedSince = Number.NEGATIVE_INFINITY;
   private readonly random: Random;
   private changes = 1;

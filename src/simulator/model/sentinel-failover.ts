@@ -47,7 +47,10 @@ function waitStart(sentinel: Sentinel): void {
   setState(sentinel, 'select-replica');
 }
 
-/** Counts the votes, and casts this Sentinel's vote. Returns the candidate with a majority and the quorum, if any. */
+/**
+ * Counts the votes for the leader of a failover, and casts this Sentinel's vote. Returns the candidate whose votes
+ * reach both a majority and the quorum, if there is one.
+ */
 function leaderOf(sentinel: Sentinel): string | undefined {
   const votes = new Map<string, number>();
   const add = (leader: string) => {

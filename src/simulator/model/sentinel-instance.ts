@@ -38,10 +38,16 @@ export class Instance {
   disconnected = true;
   connected = false;
   connectedAt = 0;
-  /** The target process's start count (`life`) when it accepted the connection. 0 until the connection is accepted. */
+  /**
+   * The run of the target process that accepted the connection, counted from 1. It is 0 until the connection is
+   * accepted.
+   */
   life = 0;
   triedAt = 0;
-  /** The time at which the oldest PING without a valid reply was sent. 0 if no PING is pending. */
+  /**
+   * The time at which the oldest pending PING was sent, or 0 if there is none. A PING is pending until it gets a valid
+   * reply.
+   */
   pingPendingAt: number;
   pingedAt = 0;
   availableAt: number;
@@ -178,7 +184,7 @@ export class Instance {
     this.queue = [];
   }
 
-  /** Closes the connection if it is blocked by the given server's pause. */
+  /** Closes the connection if it is blocked because the given server has paused writes. */
   freedFrom(server: SimulatedServer): void {
     if (this.held && this.target === server) this.disconnect();
   }

@@ -5,8 +5,8 @@ import type { Instance } from './sentinel-instance.js';
 export const MAX_DESYNC = 1000;
 
 /**
- * Asks the other Sentinels whether the master is down, and requests their votes. With `forced`, it asks even if the
- * usual interval between requests has not passed.
+ * Asks the other Sentinels whether the master is down, and requests their votes. If `forced` is true, it asks even if
+ * the usual interval between requests has not passed.
  */
 export function askOthers(sentinel: Sentinel, forced: boolean): void {
   const { now } = sentinel;

@@ -301,7 +301,7 @@ export class Sentinel extends Process {
     for (const instance of [this.master, ...this.replicas, ...this.others]) instance.disconnect();
   }
 
-  /** Closes any connection that is blocked by the given server's pause. */
+  /** Closes any connection that is blocked because the given server has paused writes. */
   freedFrom(server: SimulatedServer): void {
     for (const instance of [this.master, ...this.replicas]) instance.freedFrom(server);
   }

@@ -9,7 +9,7 @@ export type WriteReply =
 const WRITE_BYTES = 60;
 /**
  * The size of the transaction with which an agent records the epoch and offset in the append-only file. The transaction
- * sets a key and deletes it again. `AFTER_MARK_BYTES` of these bytes come after the key's value.
+ * sets a key and deletes it again. `AFTER_MARK_BYTES` is the part of the transaction that follows the key's value.
  */
 const MARK_BYTES = 140;
 const AFTER_MARK_BYTES = 59;

@@ -16,7 +16,10 @@ const WAITS_FOR_FSYNC_MS = 2000;
 export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
   rewriting = false;
-  /** Whether new writes are appended to the file. False while a full sync is loaded and the file is then rewritten. */
+  /**
+   * Whether new writes are appended to the file. This is false from the start of loading a full sync until the file has
+   * been rewritten.
+   */
   private follows = false;
   private unsynced = false;
   private syncEndsAt = 0;
@@ -50,7 +53,6 @@ export class ServerFile {
     if (this.fsync === 'everysec' && this.unsynced && this.follows && this.syncEndsAt <= this.server.now) this.sync();
   }
 
-  /** Starts a background fsync. */
   private sync(): void {
     this.unsynced = false;
     const { server } = this;

@@ -64,7 +64,10 @@ export class SimulatedServer extends Process {
   /** Whether an event loop iteration is in progress. */
   isInTurn = false;
   private loops = 0;
-  /** A counter that increases whenever the server disconnects its clients, and so identifies outdated connections. */
+  /**
+   * The number of times that the server has disconnected its clients. A connection that was opened at a lower count has
+   * been closed.
+   */
   clients = 0;
 
   constructor(

@@ -30,7 +30,7 @@ export interface SimulatedEngineSettings {
   readonly pingPeriod: number;
   /**
    * Whether a Sentinel keeps the other Sentinels' "master down" votes after the master has recovered, as Valkey 9 does.
-   * The votes are then cleared only when this Sentinel next considers a master down.
+   * Such stale votes remain until this Sentinel next considers a master down.
    * @default false
    */
   readonly keepsVotes?: boolean;
@@ -45,7 +45,10 @@ export interface Setting {
   /** The number of Sentinels in their own pods, or 0 if they run in the servers' pods. */
   readonly separateSentinels: number;
   readonly engine: SimulatedEngineSettings;
-  /** The agents' failover policy. A setting that also appears in `engine` has the same value there. */
+  /**
+   * The agents' failover policy. Some of its settings, such as `downAfter`, are repeated in `engine` with the same
+   * value.
+   */
   readonly policy: Policy;
   readonly latency: Latency;
   /** The extra delay of each request from an agent. */
@@ -56,7 +59,7 @@ export interface Setting {
   readonly loadMs: number;
   readonly rewriteMs: number;
   readonly fsyncMs: number;
-  /** The typical time from the agent's start order until the server runs. */
+  /** The typical time from the agent's order to start the server until the server runs, in milliseconds. */
   readonly launchMs: number;
   readonly writers: number;
   /** The mean interval between one client's writes. */
@@ -89,7 +92,7 @@ const SHUTDOWN_TIMEOUT = 20_000;
 const FAILOVER_TIMEOUT = 10_000;
 
 /**
- * The fraction of seeds whose Sentinels keep stale "master down" votes (`keepsVotes`). The fraction is small because
+ * The fraction of runs in which Sentinels keep stale "master down" votes (`keepsVotes`). The fraction is small because
  * such a run is slow: it continues for several simulated minutes to check that the votes are cleared.
  */
 const KEEPS_VOTES_SHARE = 0.05;

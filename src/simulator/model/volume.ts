@@ -9,8 +9,8 @@ export interface AppendOnlyFile {
   /** The data flushed by fsync, which survives a power loss. */
   synced: Dataset;
   /**
-   * The number of entries in the base file that the last AOF rewrite produced. If an agent has recorded the epoch and
-   * offset in one of these entries, it can no longer read that record.
+   * The number of entries in the base file that the last AOF rewrite produced. The agent cannot read the base file, so
+   * it cannot find an epoch and offset that it recorded in one of these entries.
    */
   base: number;
   /** Whether a power loss has discarded the end of the file. */
@@ -32,7 +32,10 @@ export class SimulatedVolume {
   sentinel?: SentinelFile;
   incarnation?: IncarnationRecord;
   readonly facts = new Set<VolumeFact>();
-  /** The value of `aof` at the time when the agent flagged the append-only file as outdated. */
+  /**
+   * The append-only file as it was when the agent flagged it as outdated. Comparing it with `aof` shows whether the
+   * file has been rewritten since.
+   */
   private outdated?: AppendOnlyFile;
 
   note(fact: VolumeFact, holds: boolean): void {
@@ -42,8 +45,8 @@ export class SimulatedVolume {
   }
 
   /**
-   * The state of the append-only file since the agent flagged it as outdated: it is unchanged (`outdated`), or
-   * has been rewritten (`written`). Undefined if the file is not flagged.
+   * Whether the append-only file has been rewritten since the agent flagged it as outdated. The result is `written` if
+   * it has, `outdated` if it has not, and undefined if the file is not flagged.
    */
   get copied(): 'outdated' | 'written' | undefined {
     if (!this.facts.has('outdated')) return undefined;

@@ -35,7 +35,10 @@ export interface Differences {
   readonly decide?: Decide;
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
   readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
-  /** Disables the agents' stall detection, so that an agent mistakes its own stall for unresponsive servers. */
+  /**
+   * Disables the agents' stall detection. After a stall of its own, an agent then wrongly concludes that the servers
+   * were unresponsive.
+   */
   readonly ignoresStalls?: boolean;
   /**
    * The `replica-priority` with which servers start.
@@ -54,7 +57,7 @@ export interface Differences {
   readonly plan?: (plan: PodConfig) => PodConfig;
 }
 
-/** A named event from a simulated server, Sentinel or fault. Events from agents have another type. */
+/** A named event from a simulated server, Sentinel or fault. Events from agents have the type `AgentEvent` instead. */
 export interface ModelEvent {
   readonly name: 'started-as-master' | 'promotion-ordered' | 'became-master' | 'considered-down' | 'node-isolated';
   readonly fields?: EventFields;
@@ -163,7 +166,6 @@ export class World {
     this.agentPeers.push({ host, closed: (process, life) => pod.agent?.closed(process, life) });
   }
 
-  /** Creates the pods and starts the clients. */
   begin(): void {
     for (const pod of this.pods) this.events.after(this.random.between(0, 500), () => pod.create());
     for (const writer of this.writers) writer.begin();
@@ -252,7 +254,6 @@ export class World {
     this.notifyAgents(sentinel);
   }
 
-  /** Notifies the agents that subscribe to this Sentinel's events. */
   notifyAgents(sentinel: Sentinel): void {
     for (const pod of this.pods) {
       if (pod.plan.nearest !== sentinel.address) continue;

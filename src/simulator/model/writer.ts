@@ -22,7 +22,10 @@ const QUIET_FACTOR = 4;
 export class SimulatedWriter {
   private server?: SimulatedServer;
   private life = 0;
-  /** The value of `SimulatedServer.clients` when this client connected. */
+  /**
+   * The number of times that the server had disconnected its clients when this client connected. If the server's count
+   * is higher now, this client's connection has been closed.
+   */
   private clients = 0;
   private since = 0;
   private attempt = 0;
@@ -37,7 +40,10 @@ export class SimulatedWriter {
     private readonly world: World,
     readonly host: number,
     index: number,
-    /** The only Sentinel that this client asks, as if on an isolated node. If undefined, it tries each in turn. */
+    /**
+     * The only Sentinel that this client asks, like a client on an isolated node. If undefined, the client tries each
+     * Sentinel in turn.
+     */
     private readonly only?: Sentinel,
     /** The fraction of writes that are followed by `WAIT`. */
     private readonly waitShare = world.setting.waitShare,
@@ -47,7 +53,6 @@ export class SimulatedWriter {
     for (const server of world.servers) server.watch({ host, closed: (process) => this.closed(process) });
   }
 
-  /** The server that the client is connected to, if any. */
   get writesTo(): SimulatedServer | undefined {
     return this.server;
   }
@@ -167,7 +172,6 @@ export class SimulatedWriter {
     this.retryDiscovery(this.attempt, pause);
   }
 
-  /** Handles a server closing its connections. */
   closed(process: Process): void {
     if (this.server !== process) return;
     const server = process as SimulatedServer;

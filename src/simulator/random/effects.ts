@@ -8,8 +8,8 @@ import type { FaultSchedule } from './schedule.js';
 /** The mean pause of a virtual machine during a live migration, in milliseconds. */
 const NODE_PAUSE_MS = 1000;
 /**
- * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. Each pause lasts as long as the
- * master may accept writes without renewing its lease.
+ * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. The duration equals the time
+ * for which the master may accept writes without a renewal of its lease.
  */
 const AGENTS_PAUSE = { ms: 700, every: 3000 };
 /** The simulated time at which an unfinished rolling restart is abandoned, in milliseconds. */
@@ -210,7 +210,7 @@ function impair(draw: (chance: number) => Impairment): FaultEffect {
   };
 }
 
-/** Stops all pods. In some runs, the pod `master` returns without its volume, or does not return at all. */
+/** Stops all pods. In some runs, the master's pod returns without its volume, or does not return at all. */
 function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fault): void {
   const { pods, setting } = schedule.world;
   const { lost } = schedule.victims;

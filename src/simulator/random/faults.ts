@@ -102,9 +102,10 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 };
 
 /**
- * The fraction of schedules that change a Secret. The fraction is small because these runs are slow: a new certificate
- * takes a minute or two to roll out. Secret changes use a separate random number generator, so they do not affect a
- * seed's other faults.
+ * The fraction of runs that change the password or the certificate. The fraction is small because these runs are slow:
+ * a new certificate takes a minute or two to roll out.
+ *
+ * These changes use a separate random number generator, so they do not affect a seed's other faults.
  */
 const CHANGES_SHARE = 0.15;
 
@@ -124,7 +125,7 @@ export function losesNothing(faults: readonly Fault[]): boolean {
   return faults.every(({ kind }) => HARMLESS.has(kind));
 }
 
-/** Generates a seed's fault schedule. `only` restricts the kinds of faults. */
+/** Generates the list of faults for a seed. If `only` is given, the faults are chosen from those kinds. */
 export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault[] {
   const random = new Random(setting.seed, 'faults');
   const { severity } = setting;

@@ -61,8 +61,8 @@ function runBatch({ seeds, choice: options }: Batch): SeedOutcome[] {
 }
 
 /**
- * Prints one seed's timeline. If the run violates an invariant, also prints the timeline of a run with the fewest
- * faults found to cause the same violation.
+ * Prints one seed's timeline. If the run violates an invariant, it then removes as many faults as possible while
+ * keeping the violation, and prints that shorter timeline too.
  */
 function explainSeed(seed: number, options: SettingOptions): number {
   const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, options)), options);

@@ -9,15 +9,16 @@ import { FaultSchedule } from './schedule.js';
 /** The minimum simulated duration of a run, in milliseconds. */
 const MIN_DURATION_MS = 60_000;
 /**
- * The deadlines for writes to succeed again and for the topology to be healthy, in milliseconds. They count from the
- * end of the faults or the last container start, whichever is later.
+ * The deadline for writes to succeed again, in milliseconds. The next constant is the deadline for the topology to be
+ * healthy. Both count from the end of the faults or the last container start, whichever is later.
  */
 const MASTER_WITHIN_MS = 45_000;
 const HEALTHY_WITHIN_MS = 75_000;
 /**
- * The deadline for the final checks, in milliseconds after recovery. By then, every process must use the new password
- * or certificate, and Sentinels must have cleared their stale "master down" votes. The deadline is long because
- * Sentinels restart one at a time, each after the others have been healthy for a while.
+ * The time after recovery by which all changes must have taken effect, in milliseconds. By then, every process must use
+ * the new password or certificate, and Sentinels must have cleared their stale "master down" votes.
+ *
+ * The time is long because Sentinels restart one at a time, each after the others have been healthy for a while.
  */
 const CHANGED_WITHIN_MS = 600_000;
 /**

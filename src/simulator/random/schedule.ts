@@ -17,7 +17,6 @@ const INTO_PROMOTION_MS = [3, 600] as const;
 
 /** Injects the faults of a random schedule, and reports the affected pods to the invariant checks. */
 export class FaultSchedule extends FaultInjector {
-  /** The number of injected faults of each kind. */
   readonly counts = new Map<FaultKind, number>();
   readonly victims: Victims;
   /**
@@ -35,7 +34,10 @@ export class FaultSchedule extends FaultInjector {
     }
   }
 
-  /** Marks a pod as affected by a fault for `ms` milliseconds. Replacing its server as master is then no violation. */
+  /**
+   * Marks a pod as affected by a fault for `ms` milliseconds. A failover away from this pod's server then counts as
+   * justified.
+   */
   disturb(host: number, ms: number): void {
     const { checks } = this.world;
     checks.disturbed(host);

@@ -14,7 +14,10 @@ const SERVER_FAULTS: ReadonlySet<FaultKind> = new Set([
 export class Victims {
   /** The hosts that are permanently lost. */
   readonly lost = new Set<number>();
-  /** The time before which no further fault is injected. Ignored if the severity is `beyond`. */
+  /**
+   * The time until which new faults are skipped, so that the topology can recover. It is ignored in runs whose faults
+   * may exceed the guarantees (severity `beyond`).
+   */
   spareUntil = 0;
   private seed = 0;
 
@@ -37,7 +40,10 @@ export class Victims {
     return replicas[this.seed++ % Math.max(1, replicas.length)]?.host;
   }
 
-  /** Whether the severity allows this fault on this host, given the pods that are already unhealthy. */
+  /**
+   * Whether the run's severity allows one more fault of this kind on this pod, given the pods that are already
+   * unhealthy.
+   */
   mayInject(host: number, kind: FaultKind): boolean {
     const { setting, pods } = this.world;
     if (setting.severity === 'beyond') return true;

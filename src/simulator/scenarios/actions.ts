@@ -5,7 +5,9 @@ import type { FaultTarget } from './fault-target.js';
 export interface TimedAction {
   /** The simulated time, in milliseconds. */
   readonly at: number;
-  /** A catalogue fault such as `master-killed`, or an action with its arguments such as `kill-server:0`. */
+  /**
+   * The name of a predefined fault, such as `master-killed`, or an action with its arguments, such as `kill-server:0`.
+   */
   readonly act: string;
 }
 

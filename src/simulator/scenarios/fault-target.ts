@@ -35,7 +35,10 @@ export class FaultTarget extends FaultInjector {
     return this.replicas[0] as number;
   }
 
-  /** Whether the server in pod `old` has been replaced as master, and most Sentinels report another server. */
+  /**
+   * Whether the master in the pod with the index `old` has been replaced: another server is master, and most Sentinels
+   * no longer report the old one.
+   */
   replaced(old: number): boolean {
     const { sentinels, servers } = this.world;
     const named = sentinels.filter(({ alive, master }) => alive && master.target.host !== old);
@@ -131,11 +134,11 @@ export class FaultTarget extends FaultInjector {
   }
 
   /**
-   * Starts a client on the same node as the pod `host`. Call this before the node is cut off, so that the client can
+   * Starts a client on the same node as the given pod. Call this before the node is cut off, so that the client can
    * still find the master.
    *
-   * The client sends `WAIT` only if the scenario requires it after every write, because `WAIT` would block the client
-   * during the partition.
+   * `WAIT` would block the client during the partition, so the client omits it unless the scenario requires `WAIT`
+   * after every write.
    */
   startClientOnNode(host: number): void {
     const { world } = this;

@@ -6,7 +6,7 @@ import { type FaultResult, type Measurement, measure } from './measure.js';
 import { type ResultRow, rowOf } from './rerun.js';
 import type { Shape } from './shape.js';
 
-/** The maximum number of runs for which no worker threads are used. Starting a thread would take longer. */
+/** Up to this many simulations run in the main thread, because starting worker threads would take longer. */
 const MAX_RUNS_WITHOUT_THREADS = 40;
 
 /** A set of simulations: each fault on each topology, with each seed. */

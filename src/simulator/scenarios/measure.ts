@@ -38,7 +38,10 @@ const POLL_INTERVAL_MS = 250;
 const RECOVERY_TIMEOUT_MS = 180_000;
 /** How long the topology must stay healthy to count as recovered, in milliseconds. */
 const STABLE_FOR_MS = 1000;
-/** The timeout for a fault that ends only after an event such as a failover, in milliseconds. */
+/**
+ * The longest time to wait for a fault to end, in milliseconds. It matters for faults that last until an event such as
+ * a failover.
+ */
 const MAX_DURATION_MS = 120_000;
 
 export function injectionTime(seed: number): number {
@@ -87,8 +90,8 @@ export function measure(
 }
 
 /**
- * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. Only
- * intervals that end after the fault time `at` count.
+ * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. `at` is
+ * the time of the fault, and intervals that end before it are ignored.
  */
 function longestGap({ world, now }: ScenarioRun, at: number): number {
   let longest = 0;

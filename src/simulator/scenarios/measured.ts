@@ -6,8 +6,8 @@ export interface Measured {
   readonly runs: number;
   readonly gap: number;
   /**
-   * The write outage that the topology caused. It is `gap` minus the longest part of the gap in which the clients sent
-   * no requests, because the test machine had stalled.
+   * The part of the write outage (`gap`) that the topology caused. It excludes the longest period in which the clients
+   * sent no requests because the test machine had stalled.
    */
   readonly ofTopology: number;
   readonly maxGap: number;

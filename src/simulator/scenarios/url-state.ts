@@ -22,8 +22,8 @@ export interface UrlState {
   readonly time: number;
   /**
    * If set, the page replays the random faults that `npm run simulate` generates for `seed`. The value is the faults'
-   * severity, or `drawn` for the severity that the seed generates. Of the other fields, only `seed`, `profile` and
-   * `acts` then affect the run.
+   * severity, or `drawn` to let the seed choose the severity. The run then ignores all other settings except `profile`
+   * and `acts`.
    */
   readonly test?: FaultSeverity | 'drawn';
   readonly story?: string;

@@ -11,7 +11,6 @@ export type Health = 'well' | 'busy' | 'broken';
 
 export interface PartView {
   readonly name: string;
-  /** A short description of the component's state. */
   readonly text: string;
   readonly health: Health;
 }
@@ -169,7 +168,10 @@ export interface LedgerView {
   readonly refused: number;
   /** The lost writes. Undefined while there is no master. */
   readonly losses?: Losses;
-  /** The longest time after `from` in which no client outside the pods had a write acknowledged, in milliseconds. */
+  /**
+   * The longest gap between acknowledged writes of the clients outside the pods, in milliseconds. Only writes since the
+   * start time passed to `ledgerOf()` count.
+   */
   readonly gap: number;
 }
 

@@ -3,7 +3,6 @@ import { h, section } from './dom.js';
 
 const MAX_ENTRIES = 200;
 
-/** The event log on the page, newest entry first. */
 export class EventLog {
   /** Each agent's latest log message. */
   readonly entries = new Map<string, string>();
@@ -21,7 +20,6 @@ export class EventLog {
     this.list.replaceChildren();
   }
 
-  /** Adds the entries that are not shown yet. */
   show({ notes }: InteractiveSession): void {
     if (notes.length === this.shown) return;
     const fresh = notes.slice(this.shown);

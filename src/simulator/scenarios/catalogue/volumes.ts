@@ -1,7 +1,7 @@
 import type { FaultTarget } from '../fault-target.js';
 import { HANG_MS, type NamedFault } from './fault.js';
 
-/** The value of `World.growth` that makes syncs and loading take as long as with 1 GB of data. */
+/** The factor by which syncs and loading are slowed down (`World.growth`) to simulate a data set of 1 GB. */
 const LARGE = 130;
 const SLOW_FULL_SYNC_MS = 8000;
 /**
