@@ -12,6 +12,8 @@ const PROMPT_TIMEOUT_MS = 3 * 60_000;
 /** redis-cli requests the cursor position if it starts before `kubectl exec` has sent the terminal's size. */
 const CURSOR = { request: '\x1b[6n', reply: '\x1b[1;80R' };
 
+export const CTRL_C = '\x03';
+
 /** The keyboard and screen of a running script. */
 export interface Terminal {
   /** Waits for output that matches the pattern, after the output of the previous wait. */

@@ -1,9 +1,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Catalog } from '../../../src/contract/backups/catalog.js';
+import { example } from '../../repository/docs/support/examples.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { commandsIn, Shell } from './support/documented.js';
+import { Shell } from './support/documented.js';
 import { NodeAgents } from './support/node-agents.js';
 import type { KubeObject, Pod, Service } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -11,7 +12,8 @@ import { rcloneConfig, startStore } from './support/store.js';
 import { Pending, sleep, until } from './support/wait.js';
 
 // The tests run the commands of docs/backups.md in order, on one topology.
-const documented = (heading: string) => commandsIn('backups.md', heading);
+const CREATE_SECRET = example('docs/backups.md', 'create secret');
+const LIST = example('docs/backups.md', 'cdkrs backups');
 const EXAMPLE = {
   flush: '2026-12-22T14:03:07Z',
   time: '2026-12-22T14:03:06Z',
@@ -57,7 +59,7 @@ async function catalog(where = shell): Promise<Catalog & { running: string }> {
 /** Waits until `status` prints the text, and checks its exit status. */
 async function statusShows(expected: RegExp, exitCode: number, where = shell): Promise<void> {
   const code = await until(`status shows ${expected}`, 150, async () => {
-    const { code, text } = await where.run(documented('Check your backups')[0]);
+    const { code, text } = await where.run(example('docs/backups.md', 'cdkrs status'));
     return expected.test(text) ? { code } : new Pending(text);
   });
   expect(code).toEqual({ code: exitCode });
@@ -76,41 +78,39 @@ const addresses = async () => (await deployment.kubectl.list<Service>('services'
 
 it('backups are set up as documented', () =>
   withDiagnostics([deployment], async () => {
-    const [createSecret, apply, backUp] = documented('Set up backups');
-    await shell.must(createSecret);
-    await shell.must(apply);
+    await shell.must(CREATE_SECRET);
+    await shell.must(example('docs/backups.md', 'synth cache.yaml'));
     await Promise.all([deployment.ready(120), deployment.client.start()]);
     await deployment.hurryKubelets();
     await write('backed-up');
-    expect(await shell.must(backUp)).toContain('with 1000 keys');
+    expect(await shell.must(example('docs/backups.md', 'backup cache'))).toContain('with 1000 keys');
     await statusShows(/^cache: healthy.*\nlast good backup: \d+ min ago .*\nrecovery window: 2/, 0);
   }));
 
 it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
   withDiagnostics([deployment], async () => {
-    const [list, preview, restore, ...more] = documented('Undo a FLUSHALL');
-    expect(more).toEqual([]);
     const before = await addresses();
     await write('archived');
     await application('FLUSHALL; cli SET newer value');
     const listing = await until('the flush is listed', 60, async () => {
-      const text = await shell.must(list);
+      const text = await shell.must(LIST);
       return text.includes('FLUSHALL at') ? text : new Pending(text);
     });
     const values = {
       [EXAMPLE.flush]: /FLUSHALL at (\S+)/.exec(listing)?.[1] ?? '',
       [EXAMPLE.running]: runningIn(listing),
     };
-    expect(await shell.run(preview, values)).toEqual({
+    const restore = example('docs/backups.md', 'Z --replace', values);
+    expect(await shell.run(example('docs/backups.md', '--before-flush', values))).toEqual({
       code: 1,
       text: expect.stringContaining('Nothing has been changed'),
     });
     const started = Date.now();
-    console.log(await shell.must(restore, values), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);
+    console.log(await shell.must(restore), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);
     await until('the old address', 60, keysAtMasterService);
     expect(await application('DBSIZE; cli EXISTS newer')).toBe('2000\n0');
     expect(await addresses()).toEqual(before);
-    expect(await shell.run(restore, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
+    expect(await shell.run(restore)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
     await statusShows(/^cache: healthy.*\nlast good backup: .* 2000 keys/, 0);
   }));
 
@@ -125,7 +125,7 @@ it(
       const production = async () =>
         (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
       const before = (await production()).map(({ backups }) => backups);
-      await other.must(documented('Set up backups')[0]);
+      await other.must(CREATE_SECRET);
       await staging.apply();
       await staging.ready(120);
       await staging.hurryKubelets();
@@ -153,8 +153,6 @@ it(
 it('rows 31 and 36: a lost cluster that was recreated empty is restored in four commands', () =>
   withDiagnostics([deployment], async () => {
     const { kubectl } = deployment;
-    const [createSecret, list, preview, restore, ...more] = documented('Recover from a lost cluster');
-    expect(more).toEqual([]);
     const lost = (await catalog()).running;
     await write('after the first restore');
     const written = new Date().toISOString();
@@ -175,19 +173,21 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
     await statusShows(/^cache: degraded.*Recent writes are not archived: .*Access was denied/s, 1);
     await shell.must('kubectl delete secret cache-backup');
 
-    await shell.must(createSecret);
-    const listing = await shell.must(list);
+    await shell.must(CREATE_SECRET);
+    const listing = await shell.must(LIST);
     expect(listing).toContain(`Data set ${lost} `);
     const values = { [EXAMPLE.lost]: lost, [EXAMPLE.running]: runningIn(listing) };
-    expect((await shell.run(preview, values)).text).toContain(`restore data set ${lost}`);
-    await shell.must(restore, values);
+    expect((await shell.run(example('docs/backups.md', '--incarnation', values))).text).toContain(
+      `restore data set ${lost}`,
+    );
+    await shell.must(example('docs/backups.md', '3f9a1c2e5d8b7046 --replace', values));
     expect(await application('DBSIZE')).toBe('3000');
     await kubectl.run(['delete', 'pod', '-l', 'app.kubernetes.io/component=archive']);
   }));
 
 it('the documented restore test passes, and status shows it', long, () =>
   withDiagnostics([deployment], async () => {
-    for (const command of documented('Restore tests')) await shell.must(command);
+    await shell.must(example('docs/backups.md', 'retest'));
     await statusShows(/^cache: healthy.*last restore test: passed/s, 0);
   }),
 );
@@ -199,8 +199,9 @@ it('row 37: a second topology restores a point in time with the same password', 
     await sleep(2000);
     await application('SET later value');
     await sleep(8000);
-    for (const command of documented('Restore into a second topology'))
-      await shell.must(command, { [EXAMPLE.time]: time });
+    await shell.must(example('docs/backups.md', '-o cache-restored', { [EXAMPLE.time]: time }));
+    await shell.must(example('docs/backups.md', 'synth cache-restored.yaml'));
+    await shell.must(example('docs/backups.md', 'topology=cache-restored'));
     const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
     expect(there.trim()).toBe('3000\n0');
     await shell.must('kubectl delete statefulset,deployment -l app.kubernetes.io/instance=cache-restored');

@@ -12,34 +12,12 @@ const NOT_RUN = [
   ['docs/languages.md', 'pip install', 'it needs PyPI, Maven Central and NuGet'],
 ] as const;
 
-/** The pages with blocks that could be run on a cluster, but have no test yet. Each such block is reported as skipped. */
-const INCOMPLETE_PAGES: readonly string[] = [
-  'README.md',
-  'docs/cli.md',
-  'docs/day-2.md',
-  'docs/disaster-recovery.md',
-  'docs/fleets.md',
-  'docs/getting-started.md',
-  'docs/gitops.md',
-  'docs/hardening.md',
-  'docs/migration.md',
-  'docs/output-forms.md',
-  'docs/runbooks.md',
-  'docs/scaling.md',
-  'docs/security.md',
-  'docs/service-mesh.md',
-  'docs/verification.md',
-];
-
-/** test/e2e/cluster/backup.test.ts runs the blocks of this page section by section. */
-const BACKUPS = 'docs/backups.md';
-
 /** The pages about the project and its evidence. Their commands run the test suites and the benchmarks. */
 const [, projectSections = ''] = read('docs/index.md').split('\n## Evidence\n');
 const PROJECT_PAGES = [...projectSections.matchAll(/\]\((.+?\.md)\)/g)]
   .map(([, path = '']) => normalize(join('docs', path)))
   .filter((page) => page !== 'docs/simulator.md');
-const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page) && page !== BACKUPS);
+const HOW_TO_PAGES = PAGES.filter((page) => !PROJECT_PAGES.includes(page));
 
 /** The blocks that tests pass to a shell. A block that appears on several pages needs only one test. */
 function blocksInTests(): string[] {
@@ -50,16 +28,12 @@ function blocksInTests(): string[] {
 }
 
 describe('the shell blocks of the how-to pages', () => {
-  const known = [...blocksInTests(), ...NOT_RUN.map(([page, fragment]) => example(page, fragment))];
-  const blocks = HOW_TO_PAGES.flatMap((page) => examplesOf(page).map((text) => ({ page, text })));
-  const untested = blocks.filter(({ text }) => !known.includes(text));
-
-  it('are each run by a test, unless they or their pages are listed', () => {
+  it('are each run by a test, or listed with the reason why not', () => {
+    const known = [...blocksInTests(), ...NOT_RUN.map(([page, fragment]) => example(page, fragment))];
+    const blocks = HOW_TO_PAGES.flatMap((page) => examplesOf(page).map((text) => ({ page, text })));
     expect(blocks.length).toBeGreaterThan(100);
-    expect(untested.filter(({ page }) => !INCOMPLETE_PAGES.includes(page))).toEqual([]);
-    expect(INCOMPLETE_PAGES.filter((name) => !untested.some(({ page }) => page === name))).toEqual([]);
+    expect(blocks.filter(({ text }) => !known.includes(text))).toEqual([]);
   });
 
   it.skip.each(NOT_RUN)('%s: "%s" is not run, because %s', () => {});
-  it.skip.each(untested)('$page: $text has no test yet', () => {});
 });

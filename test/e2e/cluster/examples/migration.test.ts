@@ -1,12 +1,18 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { example } from '../../../repository/docs/support/examples.js';
+import { read } from '../../../repository/docs/support/pages.js';
 import { answering, CONFIRMED } from '../../../support/shell.js';
 import { PASSWORD } from '../support/deployment.js';
+import type { Shell } from '../support/documented.js';
+import { hasHelm } from '../support/environment.js';
+import { provideImages } from '../support/images.js';
 import { inPod, redisCli, startRedis, workspace } from './support.js';
 
 const TOPOLOGY = 'memory: 256Mi\nauth: { secret: { name: redis } }\naccess: { master: true }\n';
 const PASSED = /The preflight checks have passed/;
+const APPLY = 'cdkrs synth charts/cache.yaml && kubectl apply -f dist/cache';
+const CHECK = 'cdkrs cutover cache --check';
 
 const migrating = (key: 'migrateFrom' | 'migrateTo', server: string) =>
   `${TOPOLOGY}${key}: { server: "${server}:6379", password: { name: redis } }\n`;
@@ -20,6 +26,12 @@ async function withSource(purpose: string, server: string, options?: string) {
   await startRedis(topology.kubectl, 'redis', 'redis', options);
   await shell.must(redisCli('redis', 'SET copied yes'));
   return { kubectl: topology.kubectl, shell };
+}
+
+/** Waits until a topology accepts a write, and expects it to have the source's key. */
+async function expectMoved(shell: Shell, name = 'cache'): Promise<void> {
+  await shell.until(`cdkrs cli ${name} -- SET moved yes`, /^OK/);
+  expect(await shell.must(`cdkrs cli ${name} -- GET copied`)).toBe('yes\n');
 }
 
 it('a plain Redis is migrated, rolled back and migrated again, although it restarts twice', async () => {
@@ -68,4 +80,76 @@ it('a plain Redis is migrated, rolled back and migrated again, although it resta
   await shell.must(inPod('web', unfence, '-it'), answering([/password: /, PASSWORD], [/OK.*password: /s, PASSWORD]));
   expect(await shell.must(write)).toBe('OK\n');
   expect(await shell.must(redisCli('redis', 'ACL USERS'))).toBe('default\n');
+});
+
+it.runIf(hasHelm)("a Helm release that imitates Bitnami's chart is migrated", async () => {
+  const { shell } = await workspace('chart', 'memory: 256Mi');
+  const shops = { '-n shops': `-n ${shell.namespace}` };
+  const objects = read('test/e2e/cluster/fixtures/charts/bitnami.yaml');
+  await provideImages(objects.match(/(?<=image: ).+/g) ?? []);
+  shell.write({
+    'chart/Chart.yaml': 'apiVersion: v2\nname: redis\nversion: 1.0.0\n',
+    'chart/templates/redis.yaml': objects,
+    'shop.yaml': read('test/e2e/cluster/fixtures/charts/bitnami.values.yaml'),
+  });
+  await shell.must(`kubectl create secret generic shop-redis --from-literal=redis-password=${PASSWORD}
+    helm install shop ./chart -f shop.yaml --wait
+    kubectl exec shop-redis-node-0 -c redis -- redis-cli -e SET copied yes`);
+
+  const printed = await shell.must(example('docs/migration.md', 'helm get values', shops));
+  const [migrateFrom = ''] = /migrateFrom: .*/.exec(printed) ?? [];
+  shell.write({ 'charts/cache.yaml': shell.read('charts/cache.yaml') + migrateFrom.replaceAll('RELEASE', 'shop') });
+  await shell.must(example('docs/migration.md', 'apply -n shops', shops));
+  await shell.until(CHECK, PASSED);
+  await shell.must(example('docs/migration.md', '--switch-service shop-redis', shops), CONFIRMED);
+  await shell.must(example('docs/migration.md', 'scale statefulset', shops));
+  await shell.until('kubectl get pods', /^(?!.*shop-redis-node)/s);
+  await expectMoved(shell);
+});
+
+it('a Redis that refuses replication is migrated, and the topology is then migrated out', async () => {
+  const disabled = ['PSYNC', 'SYNC', 'CONFIG', 'CLIENT', 'ACL'].map((name) => `--rename-command ${name} ""`);
+  const { kubectl, shell } = await withSource('managed', 'redis', `${disabled.join(' ')} --notify-keyspace-events EA`);
+  await shell.must(APPLY);
+  await shell.until(example('docs/migration.md', '--check --writers-stopped'), PASSED);
+  await shell.must(example('docs/migration.md', 'cache --writers-stopped'), CONFIRMED);
+  await expectMoved(shell);
+
+  await startRedis(kubectl, 'new-redis', 'redis');
+  shell.write({ 'charts/cache.yaml': migrating('migrateTo', 'new-redis') });
+  await shell.must(`${APPLY} && kubectl rollout status deployment/cache-mover`);
+  await shell.until(CHECK, PASSED);
+  await shell.must(example('docs/migration.md', 'cdkrs cutover cache --check'), CONFIRMED);
+  await shell.must('kubectl delete deployment cache-mover --cascade=foreground');
+  const remove = example('docs/migration.md', ':checkpoint', { '.shop.': `.${shell.namespace}.` });
+  await shell.must(inPod('redis', remove, '-it'), answering([/password: /, PASSWORD]));
+  expect((await shell.must(redisCli('new-redis', "KEYS '*'"))).split('\n').sort()).toEqual(['', 'copied', 'moved']);
+});
+
+it('a cutover is forced after the source has restarted, and the topology then moves to another one', async () => {
+  const { shell } = await withSource('forced', 'redis');
+  await shell.must(APPLY);
+  await shell.until(CHECK, PASSED);
+  await shell.must(restart('redis'));
+  await shell.until(CHECK, /--force/, 1);
+  await shell.must(example('docs/migration.md', 'cache --force'), CONFIRMED);
+  await expectMoved(shell);
+
+  const source = 'migrateFrom: { sentinels: { hosts: ["cache-sentinel:26379"] }, password: { name: redis } }';
+  shell.write({ 'charts/cache.yaml': TOPOLOGY, 'charts/shop.yaml': TOPOLOGY + source });
+  await shell.must(`${APPLY} && kubectl delete deployment,networkpolicy cache-mover`);
+  await shell.must(example('docs/migration.md', 'dist/shop'));
+  await shell.until('cdkrs cutover shop --check', PASSED);
+  await shell.must(example('docs/migration.md', 'cutover shop'), CONFIRMED);
+  await expectMoved(shell, 'shop');
+  expect(await shell.must("kubectl get service cache-master -o jsonpath='{.spec.selector}'")).toContain('"shop"');
+});
+
+it('a topology without its mover is promoted by hand', async () => {
+  const { shell } = await withSource('by-hand', 'redis');
+  await shell.must(APPLY);
+  await shell.until(CHECK, PASSED);
+  await shell.must(example('docs/migration.md', 'delete deployment cache-mover'));
+  await shell.until(example('docs/migration.md', 'agent.cjs promote'), /requested/);
+  await expectMoved(shell);
 });

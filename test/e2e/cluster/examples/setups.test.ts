@@ -5,10 +5,10 @@ import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/ce
 import { example } from '../../../repository/docs/support/examples.js';
 import { fleetFiles } from '../../../support/fleet.js';
 import { answering } from '../../../support/shell.js';
+import { Shell } from '../support/documented.js';
 import { hasHelm, root } from '../support/environment.js';
 import { provideImages } from '../support/images.js';
 import { rcloneConfig, startStore } from '../support/store.js';
-import { Shell } from './shell.js';
 import { inPod, podIds, startRedis, workspace } from './support.js';
 
 it("the first commands of the CLI's page and of the README's kind example deploy a healthy topology", async () => {

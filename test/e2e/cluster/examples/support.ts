@@ -3,21 +3,21 @@ import { IMAGES } from '../../../../src/contract/versions/images.js';
 import { objectsOf } from '../../../unit/cli/diff/topologies.js';
 import { Deployment } from '../support/deployment.js';
 import { collect } from '../support/diagnostics.js';
+import { Shell } from '../support/documented.js';
 import { provideImages } from '../support/images.js';
 import type { Kubectl } from '../support/kubectl.js';
 import type { KubeObject } from '../support/objects.js';
 import { plainRedis } from '../support/old-redis.js';
 import { RenderedTopology } from '../support/rendered-topology.js';
-import { Shell } from './shell.js';
 
 /** Creates the namespace and the Secrets for the text of a topology file, without applying the topology. */
-function prepare(purpose: string, file: string): Promise<Deployment> {
+export function prepare(purpose: string, file: string): Promise<Deployment> {
   const objects = objectsOf(file) as unknown as KubeObject[];
   return Deployment.create(RenderedTopology.from(objects, purpose), `docs-${purpose}`);
 }
 
 /** Saves the pods, events and logs of these topologies if the current test fails. */
-function diagnose(...deployments: readonly Deployment[]): void {
+export function diagnose(...deployments: readonly Deployment[]): void {
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail')
       console.log('Pods, events and logs:', await Promise.all(deployments.map(collect)));

@@ -1,46 +1,47 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { execute, resultsFolder, root } from './environment.js';
+import { Shell as LocalShell } from '../../../support/shell.js';
+import { HELM, resultsFolder } from './environment.js';
+import { Pending, until } from './wait.js';
 
-const COMMAND_TIMEOUT_MS = 5 * 60_000;
+const KUBECTL = process.env.KUBECTL ?? 'kubectl';
 
-/** Returns the lines of the shell blocks in one section of a page. */
-export function commandsIn(page: string, heading: string): string[] {
-  const sections = readFileSync(join(root, 'docs', page), 'utf8').split(/^## /m);
-  const section = sections.find((text) => text.startsWith(`${heading}\n`));
-  if (section === undefined) throw new Error(`docs/${page} has no section '${heading}'`);
-  const blocks = [...section.matchAll(/```sh\n(.*?)```/gs)].flatMap(([, block = '']) => block.split('\n'));
-  return blocks.map((line) => line.trim()).filter((line) => line !== '');
-}
-
-/** A user's shell, in which `kubectl` and `cdkrs` work on one namespace. */
-export class Shell {
-  private readonly folder = mkdtempSync(join(resultsFolder(), 'shell-'));
-
-  constructor(namespace: string, files: Readonly<Record<string, string>>) {
-    const script = (name: string, command: string) =>
-      writeFileSync(join(this.folder, name), `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
-    script('kubectl', `env PATH='${process.env.PATH}' '${process.env.KUBECTL ?? 'kubectl'}' -n ${namespace}`);
-    script('cdkrs', `'${process.execPath}' '${join(root, 'build/main.js')}'`);
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(this.folder, name), text);
-  }
-
-  /** @param values replaces the example values in the command */
-  async run(command = 'false', values: Readonly<Record<string, string>> = {}): Promise<{ code: number; text: string }> {
-    const line = Object.entries(values).reduce((text, [example, real]) => text.replaceAll(example, real), command);
-    const env = { ...process.env, KUBECTL: 'kubectl', PATH: `${this.folder}${delimiter}${process.env.PATH}` };
-    const options = { cwd: this.folder, env, timeout: COMMAND_TIMEOUT_MS };
-    const ended = await execute('bash', ['-o', 'pipefail', '-c', line], options).catch((error) => error);
-    return {
-      code: ended instanceof Error ? ((ended as { code?: number }).code ?? -1) : 0,
-      text: ended.stdout + ended.stderr,
+/** A user's shell, in which `kubectl`, `helm` and `cdkrs` work on one namespace by default. */
+export class Shell extends LocalShell {
+  /** @param contexts the namespace of each additional kubeconfig context */
+  constructor(
+    readonly namespace: string,
+    files: Readonly<Record<string, string>> = {},
+    contexts: Readonly<Record<string, string>> = {},
+  ) {
+    super(resultsFolder(), files);
+    for (const [name, program] of Object.entries({ kubectl: KUBECTL, helm: HELM })) {
+      const script = `#!/bin/sh\nexec env PATH='${process.env.PATH}' '${program}' "$@"\n`;
+      writeFileSync(join(this.bin, name), script, { mode: 0o755 });
+    }
+    const current = JSON.parse(execFileSync(KUBECTL, ['config', 'view', '--minify', '-o', 'json']).toString());
+    const config = {
+      apiVersion: 'v1',
+      kind: 'Config',
+      'current-context': 'test',
+      contexts: Object.entries({ test: namespace, ...contexts }).map(([name, namespace]) => ({
+        name,
+        context: { ...current.contexts[0].context, namespace },
+      })),
     };
+    const file = join(this.home, 'kubeconfig');
+    writeFileSync(file, JSON.stringify(config));
+    this.env.KUBECONFIG = [file, process.env.KUBECONFIG ?? join(homedir(), '.kube/config')].join(delimiter);
   }
 
-  /** Like `run`, but throws unless the command succeeds. */
-  async must(command?: string, values?: Readonly<Record<string, string>>): Promise<string> {
-    const { code, text } = await this.run(command, values);
-    if (code !== 0) throw new Error(`'${command}' exited with ${code}:\n${text}`);
-    return text;
+  /** Repeats a script until it exits with `code` and its output matches. Returns that output. */
+  until(script: string, expected: RegExp, code = 0): Promise<string> {
+    const poll = async () => {
+      const result = await this.run(script);
+      return result.code === code && expected.test(result.text) ? result.text : new Pending(JSON.stringify(result));
+    };
+    return until(`${script.trim()} prints ${expected}`, 180, poll, 1000);
   }
 }
