@@ -119,17 +119,21 @@ test('nothing is lost when the mover is killed at any moment, in either directio
   const { mover, application, expectWriter, source, target } = await scene();
   let writer: MigrationSide = 'source';
   const outcomes = new Set<boolean>();
-  for (let round = 0; round < 16; round++) {
+  const delaysMs = Array.from({ length: 16 }, (_, round) => round ** 2);
+  // On a busy machine, a cutover outlasts those delays. The longer ones are used only until a cutover completes.
+  const longDelaysMs = [500, 1000, 2000, 4000, 8000];
+  for (const delayMs of [...delaysMs, ...longDelaysMs]) {
+    if (longDelaysMs.includes(delayMs) && outcomes.has(true)) break;
     const to: MigrationSide = writer === 'source' ? 'target' : 'source';
     let killed: Promise<void> | undefined;
     await mover.send({ command: 'cutover', to }, () => {
-      killed ??= sleep(round ** 2).then(() => mover.kill());
+      killed ??= sleep(delayMs).then(() => mover.kill());
     });
     await killed;
     mover.start();
     writer = await expectWriter();
     outcomes.add(writer === to);
   }
-  expect(outcomes.size).toBe(2);
+  expect([...outcomes].sort()).toEqual([false, true]);
   expect(await application.lostOn({ source, target }[writer])).toEqual([]);
 });
