@@ -56,5 +56,5 @@ export function kindOfError(message: string): 'error' | 'busy' | 'denied' {
 
 export function describe(failure: Failure): string {
   if (failure.kind !== 'silent') return failure.message;
-  return failure.message ?? `no answer within ${Math.round(failure.afterMs)} ms`;
+  return failure.message ?? `no reply within ${Math.round(failure.afterMs)} ms`;
 }

@@ -47,7 +47,7 @@ export class Kubectl {
     const { code, stdout, stderr, timedOut } = await this.attempt(args, options);
     if (code === 0) return stdout;
     const problem = timedOut
-      ? `no answer in ${(options.timeout ?? KUBECTL_TIMEOUT_MS) / 1000} s`
+      ? `no reply in ${(options.timeout ?? KUBECTL_TIMEOUT_MS) / 1000} s`
       : withoutKlog(stderr) || `status ${code}`;
     throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${problem}`);
   }

@@ -78,7 +78,7 @@ export function failure(outcome: Failure, address: string): ReplyError | NoReply
 }
 
 export function noReplyMessage(reason?: string): string {
-  return reason ?? `no answer within ${OPERATION_TIMEOUT_MS / 1000} s`;
+  return reason ?? `no reply within ${OPERATION_TIMEOUT_MS / 1000} s`;
 }
 
 export async function withConnection<C extends CommandTarget, T>(

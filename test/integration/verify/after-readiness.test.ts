@@ -28,13 +28,13 @@ describe('after the readiness check,', () => {
     expect(verdict).toBe('unhealthy');
     expect(of('servers')).toMatchObject({
       verdict: 'unhealthy',
-      found: expect.stringContaining(`${replica?.id} does not reply (no answer within 0.8 s)`),
+      found: expect.stringContaining(`${replica?.id} does not reply (no reply within 0.8 s)`),
     });
     expect(of('replication')).toMatchObject({
       found: 'WAIT confirmed a write on 1 replicas within 600 ms',
       expected: '2',
     });
-    expect(of('read-only')).toMatchObject({ verdict: 'unknown', found: `${replica?.id}: no answer within 0.8 s` });
+    expect(of('read-only')).toMatchObject({ verdict: 'unknown', found: `${replica?.id}: no reply within 0.8 s` });
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
@@ -53,7 +53,7 @@ describe('after the readiness check,', () => {
     const { verdict, of } = await verifyWith('ping', () => live.master.freeze());
     live.master.thaw();
     expect(verdict).toBe('unknown');
-    expect(of('get-missing')).toMatchObject({ verdict: 'unknown', found: "master 'mymaster': no answer within 0.8 s" });
+    expect(of('get-missing')).toMatchObject({ verdict: 'unknown', found: "master 'mymaster': no reply within 0.8 s" });
     expect(of('servers')).toMatchObject({ verdict: 'unknown' });
     expect(of('clean-up')).toMatchObject({ found: expect.stringContaining('redis-sentinel:verification:') });
     expect(Date.now() - started).toBeLessThan(25_000);

@@ -136,7 +136,7 @@ describe('the program exits with 2 when', () => {
     const outcome = await runProgram(live.settings, { READY_TIMEOUT: '7' });
     server(0).thaw();
     expect(outcome.code).toBe(2);
-    expect(line(outcome, 'readiness')).toContain('master 127.17.2.1:6379: no answer within 3 s');
+    expect(line(outcome, 'readiness')).toContain('master 127.17.2.1:6379: no reply within 3 s');
   });
 
   test('a Sentinel hangs', async () => {
@@ -144,7 +144,7 @@ describe('the program exits with 2 when', () => {
     const outcome = await runProgram(live.settings, { READY_TIMEOUT: '7' });
     sentinel(1).thaw();
     expect(outcome.code).toBe(2);
-    expect(line(outcome, 'readiness')).toContain('Sentinel 127.17.2.2:26379: no answer within 3 s');
+    expect(line(outcome, 'readiness')).toContain('Sentinel 127.17.2.2:26379: no reply within 3 s');
   });
 
   test('it receives SIGTERM while waiting, without delay', async () => {

@@ -43,7 +43,7 @@ test.each<[name: string, changes: Record<string, Outcome>, message: string]>([
     "does not monitor a master 'mymaster'",
   ],
   ['refuses the password', { MYID: { kind: 'denied', message: 'WRONGPASS no' } }, 'WRONGPASS no'],
-  ['does not reply', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no answer within 3 s'],
+  ['does not reply', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no reply within 3 s'],
 ])('fails for a Sentinel that %s', async (_, changes, message) => {
   await expect(querySentinel(sentinel(changes), 'mymaster')).rejects.toThrow(message);
 });

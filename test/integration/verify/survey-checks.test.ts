@@ -179,7 +179,7 @@ describe('a survey', () => {
   });
 
   test.each<[string, Run, Survey]>([
-    ['the master does not reply', serverRoles, survey({}, 'no answer within 3 s')],
+    ['the master does not reply', serverRoles, survey({}, 'no reply within 3 s')],
     ['no Sentinel replies (sentinels check)', sentinelsAgree, SILENT],
     ['no Sentinel replies (servers check)', serverRoles, SILENT],
   ])('is unknown when %s', async (_, check, seen) => {
@@ -194,7 +194,7 @@ describe('the wait for readiness', () => {
 
   const MISSING: [string, Survey, string][] = [
     ['a Sentinel', survey('connect ECONNREFUSED'), 'Sentinel s2:26379: connect ECONNREFUSED'],
-    ['the master', survey({}, 'no answer within 3 s'), `master ${MASTER}: no answer within 3 s`],
+    ['the master', survey({}, 'no reply within 3 s'), `master ${MASTER}: no reply within 3 s`],
     [
       'a master (the Sentinels report a replica)',
       survey({}, { role: 'replica' }),

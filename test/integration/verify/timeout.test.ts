@@ -16,7 +16,7 @@ test('the checks stop at their overall deadline, however many of them hang', asy
     const { verdict, of } = await verifyLive(live, 'ping', () => live.master.freeze());
     live.master.thaw();
     expect(verdict).toBe('unknown');
-    expect(of('get-missing')).toMatchObject({ found: "master 'mymaster': no answer within 2 s" });
+    expect(of('get-missing')).toMatchObject({ found: "master 'mymaster': no reply within 2 s" });
     expect(of('write-safety')).toMatchObject({ found: 'the checks timed out after 3.5 s' });
   } finally {
     await live.stop();

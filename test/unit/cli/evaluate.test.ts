@@ -261,7 +261,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     'an unresponsive agent whose server other agents can reach',
     { agents: { 1: null } },
     'unknown',
-    ['The agent of cache-1 did not report its status: no answer in 4 s.'],
+    ['The agent of cache-1 did not report its status: no reply in 4 s.'],
   ],
   [
     'a pod that is missing',
@@ -289,7 +289,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     'no agent replies',
     { agents: { 0: null, 1: null, 2: null } },
     'unknown',
-    [0, 1, 2].map((i) => `The agent of cache-${i} did not report its status: no answer in 4 s.`),
+    [0, 1, 2].map((i) => `The agent of cache-${i} did not report its status: no reply in 4 s.`),
   ],
 ];
 

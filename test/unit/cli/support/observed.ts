@@ -67,7 +67,7 @@ export function observed(deviation: Deviation = {}): Observation {
     sets: [{ name: 'cache', component: 'server', replicas: 3 }],
     pods: ADDRESSES.slice(0, there).map((_, i): ObservedPod => {
       const agent = agents[i] === null ? undefined : { ...statusOf(i, deviation), ...agents[i] };
-      const silence = agents[i] === null ? 'no answer in 4 s' : undefined;
+      const silence = agents[i] === null ? 'no reply in 4 s' : undefined;
       return { name: `cache-${i}`, component: 'server', node: `n${i}`, ready: true, agent, silence, ...pods[i] };
     }),
   };
