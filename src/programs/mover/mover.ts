@@ -200,10 +200,12 @@ export class Mover {
       const { outcome, failure, isFrozen } = await this.runSteps(start, { ...context, roles, request, log });
       if (outcome !== 'aborted') this.roles = undefined;
       if (outcome !== 'aborted' || isFrozen) this.restart();
-      if (outcome === 'aborted') throw new Error(`${failure} The cutover was undone.`);
-      if (outcome === 'undecided') throw new Error(`${failure} The mover will complete or undo the cutover.`);
+      // Errors from a connection or a server do not end with a period.
+      const cause = failure?.replace(/(?<![.?])$/, '.');
+      if (outcome === 'aborted') throw new Error(`${cause} The cutover was undone.`);
+      if (outcome === 'undecided') throw new Error(`${cause} The mover will complete or undo the cutover.`);
       if (failure !== undefined && request.force)
-        log({ event: 'warning', message: `${failure} The last writes may be missing.` });
+        log({ event: 'warning', message: `${cause} The last writes may be missing.` });
       this.disconnecting = new AbortController();
       void disconnectWriters(roles.writer, this.disconnecting.signal);
     } finally {
