@@ -11,7 +11,7 @@ export const AGENT_STATUS_VERSION = 1;
  */
 export interface AgentStatus {
   readonly version: typeof AGENT_STATUS_VERSION;
-  /** The parts of the pod that are waiting (`agent`, `server` or `sentinel`), each with the reason. */
+  /** Lists which of `agent`, `server` and `sentinel` are waiting in this pod, and the reason for each. */
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
   /** The topology as this agent observes it. Undefined while the agent starts. */
   readonly known?: TopologyStatus;
@@ -19,7 +19,7 @@ export interface AgentStatus {
   readonly incarnation?: IncarnationStatus;
   /** Whether this pod's agent has the command `agent.cjs connect`, which tests connections through Services. */
   readonly canTestConnections?: boolean;
-  /** Whether writes are paused because this master is cut off. */
+  /** Whether the agent has paused writes because this master is isolated from the rest of the topology. */
   readonly fenced?: boolean;
   readonly isSwitchingOver?: boolean;
   /** The results of the latest switchover requests, newest first. */
@@ -40,8 +40,8 @@ export interface AgentStatus {
 }
 
 /**
- * The topology as one agent observes it. Times are in milliseconds on the clock of `now`. That clock stops while the
- * agent is stalled.
+ * The topology as one agent observes it. Times are in milliseconds, on the same clock as the field `now`. That clock
+ * stops while the agent's process is stalled.
  */
 export interface TopologyStatus {
   readonly now: number;
@@ -141,8 +141,8 @@ export interface MasterView {
 export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
 
 /**
- * For each limit, how many clients the server has disconnected or rejected since it started (`count`), and when the
- * last client was affected (`at`).
+ * For each client limit, the number of clients that the server has disconnected or rejected since it started (`count`),
+ * and the last time that this happened (`at`).
  */
 export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
@@ -188,7 +188,10 @@ export function formatAgentStatus(status: AgentStatus): string {
   return JSON.stringify(status, encode, 2);
 }
 
-/** @throws Error if the text is not JSON or has another format version */
+/**
+ * Parses the JSON that an agent serves at `/status`.
+ * @throws Error if the text is not JSON or has another format version
+ */
 export function parseAgentStatus(text: string): AgentStatus {
   const decode = (_key: string, value: unknown) =>
     value === 'Infinity' || value === '-Infinity' ? Number(value) : value;

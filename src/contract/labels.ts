@@ -58,7 +58,7 @@ export function selector(topology: string, component?: Component): Labels {
 
 /**
  * Returns the label that a client pod needs to pass the NetworkPolicy. The label's key contains the topology's name, so
- * that one pod can have such a label for each of several topologies.
+ * that one pod can be a client of several topologies.
  */
 export function clientLabels(topology: string): Record<string, string> {
   return { [`redis-sentinel.cdk8s.io/client-${topology}`]: 'true' };

@@ -36,7 +36,10 @@ export interface MoverStatus {
 export interface CutoverRequest {
   /** The side that should accept writes after the cutover. */
   readonly to: MigrationSide;
-  /** Whether the user has stopped all clients that write. If so, the mover verifies that instead of pausing writes. */
+  /**
+   * Whether the user has stopped all clients that write. If so, the mover checks that no writes arrive, instead of
+   * pausing writes.
+   */
   readonly writersStopped?: boolean;
   /**
    * Whether to cut over even if the side that currently accepts writes is unreachable, or if the two sides' data
@@ -53,7 +56,7 @@ export type MoverCommand =
   | ({ readonly command: 'cutover' } & CutoverRequest)
   | { readonly command: 'discard'; readonly side: MigrationSide };
 
-/** An event in the mover's log, or in the output of a command. That output ends with `done` or `failed`. */
+/** An event in the mover's log, or in the output of a mover command. A command's last event is `done` or `failed`. */
 export type MoverEvent = LogEvent &
   (
     | { readonly event: 'progress' | 'waiting' | 'writes-paused' | 'warning' | 'done' | 'failed' }

@@ -152,7 +152,9 @@ export class Names {
     return `${this.topology}-mover`;
   }
 
-  /** The Deployment, Service and NetworkPolicy that connect a topology to the one named in its `standbyOf`. */
+  /**
+   * The Deployment, Service and NetworkPolicy that connect a topology to the other topology that its `standbyOf` names.
+   */
   get bridge(): string {
     return `${this.topology}-bridge`;
   }

@@ -18,8 +18,8 @@ export const TLS_DIR = '/etc/redis-sentinel/tls';
 export const USERS_DIR = '/etc/redis-sentinel/users';
 
 /**
- * An in-memory directory that holds all current passwords. Only the agent mounts it, because the server and Sentinel
- * must not be able to read some of them.
+ * An in-memory directory that holds all current passwords. Only the agent mounts this directory, because some of the
+ * passwords must be hidden from the server and the Sentinel.
  */
 export const KEPT_DIR = '/run/redis-sentinel-agent';
 
@@ -32,7 +32,7 @@ export const BACKUP_PROGRAM = `${PROGRAM_DIR}/backup.cjs`;
 /** The program that copies data during a migration. */
 export const MOVER_PROGRAM = `${PROGRAM_DIR}/mover.cjs`;
 
-/** The program that connects a topology to the one named in its `standbyOf`. */
+/** The program that connects a topology to the other topology that its `standbyOf` names. */
 export const BRIDGE_PROGRAM = `${PROGRAM_DIR}/bridge.cjs`;
 
 /** The mount point of a proxy's configuration and scripts. */

@@ -13,10 +13,10 @@ interface VariableReader {
 export interface Policy {
   readonly downAfter: number;
   readonly failoverTimeout: number;
-  /** The behavior of a master that has lost its data, if no server with data is found within `whenEmptyAfter`. */
+  /** What a master does if it has lost its data, and no other server with data is found within `whenEmptyAfter`. */
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
-  /** The behavior of the servers if the last master has not returned within `whenAbandonedAfter`. */
+  /** What the other servers do if the last master has not returned within `whenAbandonedAfter`. */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   readonly whenAbandonedAfter: number;
   /** The value of `min-replicas-to-write`. */

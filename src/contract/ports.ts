@@ -17,8 +17,8 @@ export const INNER_PORTS = {
 export const AGENT_PORT = 8379;
 
 /**
- * The port on which the agent reports its server's role to the proxy sidecars in application pods. Clients can reach
- * this port, unlike the agent's other ports, so it serves nothing but the role.
+ * The port on which the agent reports its server's role to the proxy sidecars in application pods. It serves nothing
+ * else, because it is the only agent port that clients can reach.
  */
 export const ROLE_PORT = 8380;
 
@@ -47,11 +47,11 @@ export const BRIDGE_STATUS_PORT = 8391;
 /** The metrics port of redis_exporter. */
 export const EXPORTER_PORT = 9121;
 /**
- * The ports of a proxy pod: for the master, for the replicas, and for probes and metrics.
+ * The ports of a proxy pod: for connections to the master, for connections to the replicas, and for probes and metrics.
  *
- * They must differ from the usual ports of a Redis server. If a replica connects through a proxy, the master lists it
- * with the proxy's IP and the replica's port. If the proxy listened on that port, Sentinel would find the master at the
- * replica's address, and make the master replicate from itself.
+ * They must differ from the usual ports of a Redis server. If a replica connects through a proxy, the master lists that
+ * replica with the proxy's IP and the replica's port. If the proxy listened on that port, Sentinel would reach the
+ * master there, mistake it for the replica, and make it replicate from itself.
  */
 export const MASTER_PROXY_PORT = 8402;
 export const READ_PROXY_PORT = 8403;
@@ -64,7 +64,10 @@ export const PROXY_STATUS_PORT = 8404;
 export const RELAY_MASTER_PORT = 6380;
 /** The gateway sidecar's port for clients that read from a replica, in the durable profile. */
 export const RELAY_READ_PORT = 6381;
-/** The port on which Sentinel listens in the durable profile, in which the gateway sidecar takes `SENTINEL_PORT`. */
+/**
+ * The port on which Sentinel listens in the durable profile. In that profile, the gateway sidecar listens on
+ * `SENTINEL_PORT`.
+ */
 export const MEMBER_SENTINEL_PORT = 26380;
 /** The gateway's HTTP port, for probes, metrics and drain requests. */
 export const GATEWAY_PORT = 8385;

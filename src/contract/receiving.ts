@@ -40,7 +40,8 @@ export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
  * - `receiving`: the server is a read-only replica, and data may be loaded into it.
  * - `promoting`: server 0 has recorded the order to become writable. This promotion is final as soon as any server
  *   reports `active`.
- * - `active`: the topology was promoted, or started without a load. No order can load or flush it in this phase.
+ * - `active`: the topology is writable, because it was promoted or never had data to load. Agents refuse orders that
+ *   would replace or flush its data.
  */
 export type Phase = (typeof PHASES)[number];
 
@@ -60,7 +61,10 @@ export interface LoadRecord {
   readonly problem?: string;
 }
 
-/** The state of a migration. An agent only stores it for the migration pod, and does not copy it to other agents. */
+/**
+ * The state of a migration. An agent stores this record on behalf of the migration pod, and does not copy it to other
+ * agents.
+ */
 export interface MigrationRecord {
   readonly version: number;
 }
@@ -81,7 +85,10 @@ export interface IncarnationRecord {
   readonly promotedOffset?: number;
   /** The state of a migration into this topology. It is dropped when `id` changes. */
   readonly migration?: MigrationRecord;
-  /** Whether this volume has ever been in the phase `receiving`. */
+  /**
+   * Whether the server on this volume has ever been in the phase `receiving`, in which data is loaded into the
+   * topology.
+   */
   readonly hasReceived?: boolean;
   /** The topology's role as an active or standby site. Undefined unless the topology has ever had `standbyOf`. */
   readonly site?: SiteRecord;
@@ -119,7 +126,8 @@ export interface OrderReply extends IncarnationStatus {
 
 /**
  * A request to an agent from the program that loads data into the topology. Once the topology is writable (phase
- * `active`), agents refuse `attach` and `record`. They then accept `promote` only if it repeats the earlier order.
+ * `active`), agents refuse `attach` and `record`, and accept `promote` only as a retry of the order that made it
+ * writable.
  */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {
@@ -136,12 +144,17 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | { readonly order: 'record'; readonly load: LoadRecord }
   /** Stores the next version of the site's record, and changes the phase to match the role in that record. */
   | { readonly order: 'site'; readonly site: SiteRecord }
-  /** Allows the server to start after all pods were down. Sent if the other site has no more recent promotion. */
+  /**
+   * Allows the server to start after all pods were down. It is sent unless the other site was promoted more recently.
+   */
   | { readonly order: 'allow-start' }
   /** Saves the server's `dump.rdb` under the name `file`, so that the next full sync does not overwrite it. */
   | { readonly order: 'keep-dump'; readonly file: string }
   | {
-      /** Ends the receiving phase. It is refused unless the load is `complete` and all servers have reached `offset`. */
+      /**
+       * Makes the topology writable. The agent refuses unless the load is `complete` and all servers have reached
+       * `offset`.
+       */
       readonly order: 'promote';
       readonly offset: number;
     }

@@ -22,8 +22,8 @@ export const DRAIN_PATH = '/drain';
 
 /**
  * The prefix of the name under which the relay (the durable profile's proxy) appears in `CLIENT LIST`. The rest of the
- * name is a random token. To drain the relay, another pod must POST to `DRAIN_PATH/TOKEN`, so it needs permission to
- * run `CLIENT LIST`.
+ * name is a random token, which another pod needs to drain the relay (by a POST to `DRAIN_PATH/TOKEN`). Only a pod that
+ * may run `CLIENT LIST` can therefore drain the relay.
  */
 export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
 

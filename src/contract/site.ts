@@ -30,7 +30,8 @@ export interface SiteRecord {
   /** A counter that increases with each promotion of a site, and never decreases. */
   readonly term: number;
   /**
-   * An ID that two sites share once one has replicated from the other. Sites with different IDs do not compare `term`.
+   * An ID that two sites share after one has replicated from the other. Their `term` values are compared only if they
+   * have the same ID.
    */
   readonly pair?: string;
   /** The ID of the other site's data set. Only data with that ID may replace this site's data. */
@@ -40,7 +41,7 @@ export interface SiteRecord {
    * every 10 s.
    */
   readonly syncedAt?: number;
-  /** Whether the site was promoted without proof that it had all writes. */
+  /** Whether the site was promoted without proof that it had received all of the other site's writes. */
   readonly isForced?: boolean;
 }
 
@@ -48,7 +49,10 @@ export interface SiteRecord {
 export interface SitePosition {
   readonly replicationId: string;
   readonly offset: number;
-  /** The point at which this stream took over from an earlier one, after a failover or a promotion. */
+  /**
+   * The replication ID and final offset of the earlier stream that this stream continues, after a failover or
+   * promotion.
+   */
   readonly previous?: Omit<SitePosition, 'previous'>;
 }
 
@@ -165,14 +169,14 @@ export type SiteRequest =
 /** A command for a bridge. The CLI passes it as JSON to the program in the bridge's pod. */
 export type BridgeCommand = SiteRequest | { readonly command: 'status' };
 
-/** An event in a bridge's log, or in the output of a command. That output ends with `done` or `failed`. */
+/** An event in a bridge's log, or in the output of a bridge command. A command's last event is `done` or `failed`. */
 export type BridgeEvent = LogEvent &
   (
     | { readonly event: 'state' | 'full-sync' | 'heartbeat-failed' | 'accepted' | 'progress' | 'done' | 'failed' }
     | { readonly event: 'status'; readonly status: BridgeStatus }
   );
 
-/** Whether the data at `position` includes every write up to `other`. */
+/** Whether a server at `position` has every write that a server at the position `other` has. */
 export function includesPosition(position: SitePosition | undefined, other: SitePosition | undefined): boolean {
   const reaches = (end?: SitePosition) =>
     end !== undefined && end.replicationId === other?.replicationId && end.offset >= other.offset;

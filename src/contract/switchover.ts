@@ -4,7 +4,10 @@ export interface SwitchoverRequest {
   readonly id: string;
   /** The ordinal of the server to promote. Undefined for any replica that is in sync. */
   readonly to?: number;
-  /** The Sentinels' configuration epoch when the request was made. The request is refused in any other epoch. */
+  /**
+   * The Sentinels' configuration epoch when the request was made. The agent refuses the request if the epoch has
+   * changed.
+   */
   readonly epoch: number;
 }
 

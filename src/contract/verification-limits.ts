@@ -9,11 +9,11 @@ export const POLL_INTERVAL_MS = 500;
 
 /**
  * How long a check retries before it reports a problem that may be temporary. For example, an agent may make a Sentinel
- * reconnect at any time. That takes 0.1 s, and the Sentinel checks each connection only once a second.
+ * reconnect at any time. Reconnecting takes only 0.1 s, but the Sentinel checks each connection only once a second.
  */
 export const SETTLE_MS = 2000;
 
-/** The interval at which the Job logs its reason for waiting again, even if the reason has not changed. */
+/** How often the Job repeats the log message that explains why it is waiting, if the reason has not changed. */
 export const WAITING_NOTICE_MS = 15_000;
 
 /** The deadline for all checks together, once the topology is ready. They normally take less than 2 s. */
@@ -69,15 +69,15 @@ export const DRILL_WRITES = 60_000;
 /** The timeouts and durations of a failover drill's steps. */
 export const DRILL_STEPS_MS = {
   /**
-   * The timeout for the replicas to become eligible for promotion. Their agents need 1 to 2 s to make them eligible,
-   * and Sentinels can take another 10 s to notice.
+   * How long the drill waits for the replicas to become eligible for promotion. Their agents need 1 to 2 s to make them
+   * eligible, and the Sentinels can take another 10 s to notice.
    */
   promotable: 15_000,
-  /** The timeout for every writer's first acknowledged write. */
+  /** How long the drill waits until every client has had a write acknowledged. */
   flowing: 10_000,
   /** How long the clients write before the switchover, and how long they continue once the topology is healthy. */
   steady: 1000,
-  /** The timeout for the Sentinel to promote a replica or abort the failover. */
+  /** How long the drill waits for the Sentinel to promote a replica or abort the failover. */
   promoted: 15_000,
   /** The timeout for reading all keys back, and for deleting them. */
   readBack: 30_000,

@@ -30,8 +30,8 @@ export interface DrillMeasurements {
   /** The longest time without an acknowledged write, in milliseconds. */
   readonly outageMs: number;
   /**
-   * The time until the topology was healthy again, or null if it did not recover. It counts from the switchover request
-   * or, if the drill made none, from the last acknowledged write before the outage.
+   * The time until the topology was healthy again, or null if it did not recover. It is measured from the switchover
+   * request. If the drill requested no switchover, it is measured from the last acknowledged write before the outage.
    */
   readonly healthyMs: number | null;
   /** The time for which writes were paused on the old master. Null if the drill did not pause them. */
@@ -49,7 +49,7 @@ export interface DrillMeasurements {
   readonly unanswered: number;
 }
 
-/** The result of a verification. Fields may be added; any other change raises `version`. */
+/** The result of a verification. Fields may be added without notice. Any other change of format increases `version`. */
 export interface VerificationReport {
   readonly report: 'redis-sentinel-verification';
   readonly version: 1;

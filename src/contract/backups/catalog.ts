@@ -112,11 +112,11 @@ export interface Collapse {
 }
 
 /**
- * Returns the collapses (sharp drops in size) that are protected, newest first. Retention must keep the last backup
- * before each of these drops.
+ * Returns the sharp drops in backup size (collapses) for which retention must keep the last backup before the drop. The
+ * newest comes first.
  *
- * A collapse stays protected until a later collapse starts from at least as much data. Without that condition, a second
- * flush of the now almost empty topology would allow the last large backup to be deleted.
+ * A drop stays in the result until a later drop starts from at least as much data. Otherwise, a second flush of the now
+ * almost empty topology would allow the last large backup to be deleted.
  */
 export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   const sorted = backups.toSorted(newestFirst);
@@ -131,10 +131,10 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
 }
 
 /**
- * Whether the `later` collapse (sharp drop in backup size) ends the protection of the backup before the `earlier` one.
+ * Whether the last backup before the `earlier` drop in size may be deleted now that the `later` drop has happened.
  *
- * A slow decline looks like a collapse once the backups in between are deleted. Such a decline never ends the
- * protection of a backup from before a sudden collapse.
+ * This requires that the later drop started from at least as much data. Also, a sudden drop can only be superseded by
+ * another sudden drop, because a slow decline looks like a drop too once the backups in between are deleted.
  */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;

@@ -7,8 +7,8 @@ interface Since {
 }
 
 /**
- * The engine and minimum version for each directive that some servers reject or cannot use safely. A key is either a
- * directive's name, or its name and value.
+ * Lists the directives that only some servers support, each with the engine and minimum version that it requires. A key
+ * is a directive's name, optionally followed by a value.
  */
 const SINCE: Readonly<Record<string, Since>> = {
   'maxmemory-policy allkeys-lrm': { engine: 'redis', version: '8.6.0' },

@@ -9,7 +9,9 @@ export interface Vulnerability {
   readonly effect: string;
   /** The first affected version. If undefined, all versions before the fix are affected. */
   readonly since?: string;
-  /** The first fixed version of each release line, in ascending order. Unlisted older release lines have no fix. */
+  /**
+   * The first fixed version of each release line, in ascending order. An older release line that is missing has no fix.
+   */
   readonly fixedIn: readonly string[];
 }
 
