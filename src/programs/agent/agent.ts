@@ -38,10 +38,13 @@ import { CertificateRenewal } from './tls/renewal.js';
 
 /** A proxy counts as present for this long after its last health check. Each proxy checks several times per second. */
 const PROXY_CHECK_MAX_AGE_MS = 2000;
-/** Replies older than this are stale. The pod's server is polled once per second. */
+/** The maximum age of a reply that the agent still relies on. The pod's server is polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
-/** How often the pod's memory volume is polled without inotify. A crash may be noticed this much later. */
+/**
+ * How often the pod's memory volume is polled if inotify is unavailable. Polling can delay the detection of a crash by
+ * this long.
+ */
 const FILE_POLL_MS = 100;
 
 /** A periodic task that runs alongside the decision loop. */
@@ -184,7 +187,7 @@ export class Agent implements DriverHost {
     return mayAdmitClients(this.observed, this.lifecycle.hasStarted, this.stalledAt);
   }
 
-  /** Records that the agent has stalled for so long that another server may now be the master. */
+  /** Records that the agent's process was stalled for long enough that a failover may have happened in the meantime. */
   stalled(): void {
     this.stalledAt = this.clock.now();
     this.changed();
@@ -219,7 +222,7 @@ export class Agent implements DriverHost {
     this.driver.changed();
   }
 
-  /** Records a proxy's health check for the master. */
+  /** Records that a proxy has just checked whether this pod's server is the master. */
   onProxyCheck(): void {
     this.proxyCheckedAt = this.clock.now();
   }

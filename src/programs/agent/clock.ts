@@ -6,9 +6,9 @@ export const STALL_THRESHOLD_MS = 50;
  * CPU. Without this, a stall would count as a server's failure to reply, and a healthy server could be killed on a busy
  * node.
  *
- * Before sleeping, the caller announces its latest wake-up time with `expect()`. If the clock is next read more than
- * `STALL_THRESHOLD_MS` after that time, the excess counts as a stall. A stall that ends before the wake-up time is not
- * detected, so the agent must wake up often while a timeout is running.
+ * Before sleeping, the caller passes the time by which it should wake up to `expect()`. If the clock is next read more
+ * than `STALL_THRESHOLD_MS` after that time, the excess counts as a stall. A stall that ends before the wake-up time is
+ * not detected, so the agent must wake up often while a timeout is running.
  */
 export class Clock {
   /** The number of stalls so far. Exported as a metric, together with their total and longest duration. */
@@ -30,7 +30,9 @@ export class Clock {
     return this.real();
   }
 
-  /** Announces the time, on the scale of `now()`, by which the agent should run again. */
+  /**
+   * Sets the time by which the agent should wake up, on the same clock as `now()`. A later wake-up counts as a stall.
+   */
   expect(at: number): void {
     this.due = at + this.stalledMs;
   }

@@ -13,7 +13,10 @@ import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.
 
 /** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
 const REQUEST_TIMEOUT_MS = 3000;
-/** The delay before a failed write to the volume is reported. Without it, the agent would retry in a tight loop. */
+/**
+ * How long the agent waits before it handles a failed write to the volume. The delay keeps it from retrying in a tight
+ * loop.
+ */
 const FAILED_SAVE_DELAY_MS = 1000;
 
 /**

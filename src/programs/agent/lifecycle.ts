@@ -18,7 +18,7 @@ import { type SavedState, StateFile } from './state-file.js';
 
 /** The interval between attempts to use a volume that has failed. */
 const VOLUME_RETRY_MS = 5000;
-/** The key in `WaitTracker` for a server that fails to start. */
+/** The name under which `WaitTracker` reports a server that fails to start. */
 const START_WAIT_KEY = 'start';
 /** A shell's exit status for a process that was killed by a signal is this number plus the signal number. */
 const SIGNAL_STATUS = 128;
@@ -37,7 +37,7 @@ export class Lifecycle {
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
-  /** The unique ID (token) of the container run in which this agent process started the server. */
+  /** Identifies the run of the server's container in which this agent process started the server. */
   private startedHere?: string;
 
   constructor(

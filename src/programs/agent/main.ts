@@ -34,9 +34,9 @@ const SECRET_RETRY_MS = 500;
 const LIVENESS_TIMEOUT_MS = 30_000;
 
 /**
- * The readiness result while the agent's forwarding listener is closed. That listener accepts both plaintext and TLS,
- * and exists only while TLS is being turned on or off. It is closed for a moment after the server, the Sentinel or the
- * agent starts.
+ * The readiness result while the agent is not yet forwarding clients to the server or Sentinel. The agent forwards
+ * connections only while TLS is being turned on or off. Forwarding begins a moment after the server, the Sentinel or
+ * the agent starts.
  */
 const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
@@ -144,7 +144,9 @@ async function run(settings: AgentSettings): Promise<void> {
   process.exit(0);
 }
 
-/** Creates the listeners that accept both plaintext and TLS. There are none outside a TLS transition. */
+/**
+ * Creates the listeners that accept both plaintext and TLS. The result is empty unless TLS is being turned on or off.
+ */
 function createDualModeListeners(settings: AgentSettings, agent: Agent): DualModeListener[] {
   const { bind, redisPort, sentinelPort, hasServer, hasSentinel, downAfter: staleMs } = settings;
   const common = { bind, staleMs, log, stalled: () => agent.stalled() };
@@ -228,7 +230,7 @@ function endpoints(
     readonly start: { readonly hasNames: boolean };
     readonly volume?: DiskUsageGauge;
     readonly listeners: readonly DualModeListener[];
-    /** The stage of the TLS transition, if one is in progress. */
+    /** The value of `tls.transition`, while TLS is being turned on or off. */
     readonly transition?: string;
   },
   running: () => Agent | undefined,
@@ -310,7 +312,7 @@ function endpoints(
   };
 }
 
-/** Logs an unexpected error and exits. The kubelet restarts the agent, and the engines keep running. */
+/** Logs an unexpected error and exits. The kubelet restarts the agent, and the server and Sentinel keep running. */
 function fail(error: unknown): never {
   const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
   const [, where = ''] = stack.split('\n');

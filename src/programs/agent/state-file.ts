@@ -21,8 +21,8 @@ export interface SavedState {
   /** The last failure to load the data files. */
   readonly failure?: LoadFailure;
   /**
-   * Whether the server has also failed without its data files. If so, further failures are not attributed to those
-   * files until the server has started successfully.
+   * Whether the server has failed to start even without its data files. If so, the agent does not treat those files as
+   * damaged until the server has started successfully.
    */
   readonly blameless?: boolean;
   /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */

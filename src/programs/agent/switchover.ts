@@ -16,8 +16,8 @@ const REQUEST_FILE = 'switchover.json';
 /** How long the subcommand waits for the result of a switchover. It exceeds the sum of the timeouts of all steps. */
 const RESULT_TIMEOUT_MS = 40_000;
 /**
- * How often the subcommand polls the agent for the result. Each poll makes the agent serialize its status, so polling
- * more often could lengthen the pause of writes.
+ * How often the `switchover` subcommand polls the agent for the result. Each poll makes the agent serialize its status,
+ * so polling more often could slow down the switchover.
  */
 const RESULT_POLL_MS = 250;
 
@@ -50,7 +50,10 @@ export async function requestSwitchover(settings: AgentSettings, args: readonly 
   throw new Error(`The agent reported no result within ${RESULT_TIMEOUT_MS / 1000} s. It may have been restarted.`);
 }
 
-/** Reads and deletes the pending request, so that a restarted agent does not repeat it. Ignores a malformed file. */
+/**
+ * Reads the pending switchover request. The file is deleted, so that a restarted agent does not repeat the request. A
+ * malformed file is ignored.
+ */
 export function takeSwitchoverRequest(runDir: string, realNow: number): ReceivedSwitchover | undefined {
   const path = join(runDir, REQUEST_FILE);
   const text = readText(path);

@@ -20,9 +20,9 @@ export interface AddressRepairHooks {
 }
 
 /**
- * Moves this pod's server and Sentinel to new ClusterIPs, as `decideAddressRepair` orders. It runs only in pods that
- * have seen a Service change its ClusterIP. It queries the server and the Sentinel itself, because the agent's regular
- * polls hide former addresses by translating them into current ones.
+ * Switches this pod's server and Sentinel to the Services' new ClusterIPs. `decideAddressRepair` chooses the steps.
+ * This class runs only in pods that have seen a ClusterIP change. It sends its own queries to the server and the
+ * Sentinel, because the agent's regular polls replace old addresses with current ones and so hide the problem.
  */
 export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);

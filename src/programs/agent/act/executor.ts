@@ -28,8 +28,8 @@ const COMMAND_TIMEOUT_MS = 1000;
  */
 export class Executor {
   /**
-   * The connection that writes the master's epoch and offset into the AOF. These writes have their own connection,
-   * because during a pause of writes they block, along with every command behind them.
+   * The connection on which the agent writes the master's epoch and offset into the AOF. It is used for nothing else,
+   * because these writes block while writes are paused, and would hold up any command behind them.
    */
   private readonly markLink: Link;
   private readonly lease: Lease;
@@ -125,9 +125,9 @@ export class Executor {
   }
 
   /**
-   * Pauses writes on the local server. In the durable profile, a switchover first lets the gateway release the replies
-   * that it is holding back. Only a switchover passes `number`. Without it, the pause fences an isolated master and
-   * starts at once.
+   * Pauses writes on the local server. `number` is set for a switchover, and undefined when an isolated master is
+   * fenced. In the durable profile, a switchover first lets the gateway send the replies that it is holding back.
+   * Fencing never waits.
    */
   private pause(ms: number, number: number | undefined): void {
     const { local, gatewayPort } = this.context.settings;

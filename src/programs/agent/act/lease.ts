@@ -11,15 +11,19 @@ import { serverLink } from '../observe/servers.js';
  */
 const UNREACHABLE_REPLICA_COUNT = 999;
 /**
- * After the master's lease has expired, a timer allows writes again. This extra delay is added to that timer, so that
- * it need not be replaced at every renewal of the lease. Each new timer needs a new connection.
+ * Extra time on the timer that allows writes again after the master's lease has expired. With this margin, one timer
+ * lasts for several lease renewals. Replacing the timer is costly, because it needs a new connection.
  */
 const RELEASE_STEP_MS = 2500;
 
-/** One period of the master's lease, which begins with a renewal. */
+/**
+ * One period of the master's lease (its time-limited permission to accept writes). Each renewal begins a new period.
+ */
 interface LeaseTerm {
   readonly link: Link;
-  /** The latest real time at which this period ends. Infinity until the server has started its timer. */
+  /**
+   * The latest time at which this period ends, by `Clock.realNow()`. Infinity until the server has started its timer.
+   */
   endsBy: number;
   isRevoked: boolean;
 }
@@ -27,13 +31,13 @@ interface LeaseTerm {
 /**
  * Implements the master's lease: the local server blocks writes by itself unless the agent renews the lease in time.
  *
- * A WAIT that can only time out serves as a timer, and the command that blocks writes is pipelined behind it. On
- * another connection, the command that allows writes again is pipelined behind a longer WAIT. The timers work even if
- * the agent hangs. If the agent's process exits, its connections close and neither command runs.
+ * The timers run in the server, so they work even if the agent hangs. Each timer is a WAIT that can only time out,
+ * followed by a pipelined command. One timer blocks writes. A longer timer on another connection allows them again. If
+ * the agent's process exits, its connections close and neither command runs.
  *
- * To cancel the previous timer, a renewal pipelines the command that allows writes behind the command that blocks them.
- * The server runs both with no other client in between, and the connection can be reused. Closing the connection would
- * also cancel the timer, but a new connection for each renewal takes twice the CPU time, plus a handshake if TLS is on.
+ * A renewal cancels the previous blocking timer by appending a command that allows writes. The server then blocks and
+ * allows writes with no other client in between, and the connection can be reused. Closing the connection would also
+ * cancel the timer, but a new connection for each renewal takes twice the CPU time, plus a handshake if TLS is on.
  */
 export class Lease {
   private term?: LeaseTerm;
@@ -122,8 +126,7 @@ export class Lease {
   }
 
   /**
-   * Opens a connection, and closes `old` only once the new one has replied or failed.
-   *
+   * Opens a connection to replace `old`. `old` is closed once a PING on the new connection has succeeded or failed.
    * @param refused called if the server is alive but has no room for another client
    */
   private openReplacement(old: Link | undefined, refused?: () => void): Link {

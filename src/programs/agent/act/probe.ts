@@ -7,12 +7,13 @@ const PROBE_TIMEOUT_MS = 1000;
 const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
 
 /**
- * Checks whether a node responds to a new connection, however busy its processes are. If there is no response, `done`
- * is never called.
+ * Checks whether a node is up by opening a connection, which its kernel answers even if its processes are busy. If
+ * there is no response, the callback is never called.
  *
- * The result is `done` if the node accepts or refuses the connection. It is `refused` if the error comes from
- * elsewhere: no route, an unknown name, or a Service without endpoints behind Cilium's socket load balancer (EPERM).
- * With kube-proxy, a Service without endpoints gives `done`, because its refusal looks like the node's own.
+ * The callback gets `'done'` if the node accepts or refuses the connection. It gets `'refused'` for an error that does
+ * not come from the node: no route, an unknown name, or a Service without endpoints behind Cilium's socket load
+ * balancer (EPERM). With kube-proxy, a Service without endpoints gives `'done'`, because kube-proxy's refusal looks
+ * like a refusal by the node.
  */
 export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });

@@ -27,8 +27,8 @@ export class SentinelOrders {
   ) {}
 
   /**
-   * Requests every Sentinel's vote to replace `old`, and stores the votes in the observed state. Without `old`, each
-   * Sentinel is asked about the master that it reports.
+   * Asks every Sentinel to vote for this agent as the leader of a failover, and stores the votes in the observed state.
+   * `old` is the master to replace. If it is undefined, each request names the master that the Sentinel reports.
    */
   requestVotes(old: MemberAddress | undefined, epoch: number, number: number): void {
     this.askForLeader(old, epoch, this.context.plan.electorId, number);
@@ -69,7 +69,10 @@ export class SentinelOrders {
     this.send(plan.nearest, ['SENTINEL', 'FAILOVER', settings.masterName], () => {}, COMMAND_TIMEOUT_MS);
   }
 
-  /** Makes the local Sentinel reconnect. Setting a password, even the same one, resets its connections. */
+  /**
+   * Makes the local Sentinel reconnect by setting its passwords again. Sentinel resets its connections even if the
+   * passwords are unchanged.
+   */
   reconnect(): void {
     const { settings, plan, passwords, sentinelPasswords } = this.context;
     const login = (password?: string) => loginOf(settings, 'sentinel', password).password ?? '';

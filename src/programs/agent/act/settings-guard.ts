@@ -60,9 +60,7 @@ export class SettingsGuard {
     if (plan.hasSentinel) this.expectedSentinel = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
-  /**
-   * The changed settings: those that were restored in the last 15 minutes, and those that still have the wrong value.
-   */
+  /** The settings that a client has changed. A setting is listed until 15 minutes after the agent has restored it. */
   get status(): SettingChange[] {
     const now = this.context.clock.now();
     return [...this.changes.values()].flatMap(({ seenAt, ...change }) => {
@@ -114,8 +112,9 @@ export class SettingsGuard {
   }
 
   /**
-   * Returns the Sentinel's changed settings, except for changes that agents made. An unexpected down-after counts only
-   * if two checks in a row find it, because an agent needs a moment to undo its own change.
+   * Returns the Sentinel's settings that were changed by someone other than an agent. Agents change
+   * `down-after-milliseconds` temporarily, and need a moment to undo that. An unexpected value of that setting
+   * therefore counts only if two checks in a row find it.
    */
   private withoutAgentsChanges(expected: SettingValues, master: SettingValues): ChangedSetting[] {
     const isForeign =
@@ -126,9 +125,9 @@ export class SettingsGuard {
   }
 
   /**
-   * Undoes SENTINEL REMOVE by restarting the Sentinel with its last master and epoch. SENTINEL MONITOR would reset the
-   * epochs, and so allow a second vote in an epoch. If the last master is unknown or not a member, the Sentinel starts
-   * with the master that the other Sentinels report.
+   * Undoes SENTINEL REMOVE by restarting the Sentinel with its last master and epoch. SENTINEL MONITOR is not used,
+   * because it resets the epochs, so the Sentinel could vote twice in one epoch. If the last master is unknown or not a
+   * member, the Sentinel starts with the master that the other Sentinels report.
    */
   private async monitorAgain(): Promise<boolean> {
     const { dataDir, masterName, redisPort, quorum } = this.context.settings;

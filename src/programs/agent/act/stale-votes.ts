@@ -9,8 +9,8 @@ import type { SentinelConnections } from '../observe/sentinels.js';
 const REQUEST_TIMEOUT_MS = 1000;
 
 /**
- * Restarts the local Sentinel if it keeps counting old `master_down` votes. `StaleVotesDriver` makes the decision, and
- * this class connects it to the real Sentinel.
+ * Restarts the local Sentinel if it keeps counting other Sentinels' outdated reports that the master is down.
+ * `StaleVotesDriver` makes the decision, and this class connects that driver to the real Sentinel.
  */
 export class StaleVotes implements StaleVotesHost {
   private readonly driver = new StaleVotesDriver(this);

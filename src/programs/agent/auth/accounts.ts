@@ -20,9 +20,9 @@ export interface Login {
 }
 
 /**
- * Returns the credentials of an internal ACL user, whose password is derived from the topology's `password`. If `users`
- * is not set, or the topology's processes still log in as `default`, the result is the unchanged `password` without a
- * user name.
+ * Returns the user name and password with which an internal ACL user logs in. The password is derived from the
+ * topology's `password`. If the topology has no `users`, or its processes still log in as `default`, the result is
+ * `password` itself and no user name.
  */
 export function loginOf(
   { users }: Pick<AgentSettings, 'users'>,

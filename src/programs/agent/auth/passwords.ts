@@ -40,9 +40,9 @@ export const NO_SECRET =
  * The password that this pod logs in with and, during a rotation, a second one that its server and Sentinel also
  * accept.
  *
- * The pod's processes use these passwords instead of the mounted Secret, because the kubelet can update the Secret at
- * any time to a password that no other pod accepts yet. The passwords are stored on the pod's memory volume for the
- * lifetime of the pod.
+ * The pod's processes do not read the mounted Secret directly. The kubelet can update the Secret at any time, and the
+ * other pods may not accept the new password yet. The passwords are stored on the pod's memory volume for the lifetime
+ * of the pod.
  */
 export class Passwords {
   /** Returns an instance without a password, for when authentication is disabled. */

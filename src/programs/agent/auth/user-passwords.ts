@@ -12,9 +12,9 @@ export interface SecretReadResult {
 }
 
 /**
- * The passwords of users that have their own Secret. Each user has its newest password and the previous one, which
- * stays valid until the pod is recreated. The pod never logs in as these users, so it stores only hashes, on its memory
- * volume.
+ * The passwords of users that have their own Secret. Each user has up to two passwords: the newest and the previous
+ * one. The previous password stays valid until the pod is recreated. The pod never logs in as these users, so it stores
+ * only hashes, on its memory volume.
  */
 export class UserPasswords {
   private readonly path: string;

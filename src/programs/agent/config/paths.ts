@@ -8,7 +8,7 @@ const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   'had-data': 'sentinel/had-data',
 };
 
-/** The path of the file on the data volume whose existence means that the flag `fact` is set. */
+/** Returns the path of the file on the data volume that stores the flag `fact`. The flag is set if the file exists. */
 export function factPath(dataDir: string, fact: VolumeFact): string {
   return join(dataDir, FACT_FILES[fact]);
 }
@@ -19,9 +19,9 @@ export function serverAddressesPath(dataDir: string): string {
 }
 
 /**
- * The path of the server's PID file, which the server writes after parsing its configuration and before loading its
- * data. If the server exits without writing the PID file, the data files were not the cause. If it exits later, the
- * cause may be the data files, a module, or a command in an ACL rule.
+ * The path of the server's PID file. The server writes this file after it parses its configuration and before it loads
+ * its data, so the file helps to explain a failed start. If the file is missing, the data files were not the cause. If
+ * it exists, the cause may be the data files, a module, or a command in an ACL rule.
  */
 export function pidFilePath(runDir: string): string {
   return join(runDir, 'redis.pid');

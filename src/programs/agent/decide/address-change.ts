@@ -1,11 +1,11 @@
 /**
- * How long DNS must keep returning a Service's former address before the pod switches back to it. Until then, the DNS
- * reply may be stale, because CoreDNS caches replies for up to 30 s.
+ * If DNS returns an address that a Service used to have, the pod waits this long before it switches back to that
+ * address. The DNS reply may be stale, because CoreDNS caches replies for up to 30 s.
  */
 const STALE_DNS_MS = 45_000;
 /**
- * The longest delay of the Sentinel's restart after the members' addresses have changed. The restart waits for the
- * replicas to announce their new addresses, and for a running failover to finish.
+ * The maximum time for which the agent postpones its Sentinel's restart after the Services' addresses have changed. The
+ * agent waits for the replicas to announce their new addresses, and for a running failover to finish.
  */
 const SENTINEL_RESTART_DEADLINE_MS = 10_000;
 /** The minimum interval between two restarts of the local Sentinel. */
@@ -15,8 +15,8 @@ const SENTINEL_RESTART_INTERVAL_MS = 10_000;
 export type AddressMap = Readonly<Record<string, string>>;
 
 /**
- * An address change that is not confirmed yet: the new addresses, and the time of the first DNS lookup that returned
- * them. Every later lookup has returned them too.
+ * An address change that is not confirmed yet. `changed` holds the new addresses, and `since` is the time of the first
+ * of the consecutive DNS lookups that returned them.
  */
 export interface PendingChange {
   readonly changed: AddressMap;
@@ -24,14 +24,15 @@ export interface PendingChange {
 }
 
 /**
- * Decides whether the members' Services have new ClusterIPs, as they do after they were deleted and applied again.
+ * Decides whether to adopt new ClusterIPs for the Services of the servers and Sentinels. A Service gets a new ClusterIP
+ * when it is deleted and applied again.
  *
- * | DNS result | Action |
+ * | Condition | Action |
  * |---|---|
- * | The current addresses, or no addresses | None |
- * | New addresses, for the first time | Wait, because more Services may be about to change |
- * | The same new addresses again | Adopt the new addresses |
- * | An address that this pod has already replaced | Wait 45 s, because the reply may come from a DNS cache |
+ * | DNS returns the current addresses, or no addresses | None |
+ * | DNS returns new addresses for the first time | Wait, because more Services may be about to change |
+ * | DNS returns the same new addresses again | Adopt the new addresses |
+ * | DNS returns an address that this pod has already replaced | Wait 45 s, because the reply may come from a cache |
  *
  * @param resolved the result of one lookup of each name; names that did not resolve are absent
  * @param former the addresses that this pod has replaced
@@ -57,9 +58,7 @@ export function decideAddressChange(
 export interface FormerAddressUse {
   /** The state of this pod's server as a replica. Undefined unless it replicates from another member. */
   readonly replica?: { readonly usesFormerMaster: boolean; readonly isSyncing: boolean };
-  /**
-   * The former addresses that appear in the master's list of replicas. The master is queried at its current address.
-   */
+  /** Whether the master still lists this replica, or any replica, under an old address. */
   readonly master?: { readonly listsThisReplicaAsFormer: boolean; readonly listsFormerReplica: boolean };
   readonly sentinel?: {
     /** The Sentinel was started before the addresses changed, or reports the master under a former address. */
@@ -78,18 +77,19 @@ export interface AddressRepairMemory {
 }
 
 /**
- * Moves this pod's server and Sentinel to the new addresses. No server restarts and no role changes, so no data is
- * lost.
+ * Switches this pod's server and Sentinel to the Services' new IP addresses. No server restarts and no role changes, so
+ * no data is lost.
  *
- * A Sentinel learns replicas from the master and never forgets one. The agent therefore does not restart the Sentinel
- * until the master lists only current addresses.
+ * A Sentinel learns the replicas from the master and never forgets them. The agent therefore does not restart the
+ * Sentinel until the master lists only current addresses.
  *
- * | Condition | Postponed while | Action |
- * |---|---|---|
- * | The replica uses its master's old IP | The master is silent or changing, or a full sync runs | Send `REPLICAOF` |
- * | The master lists this replica's old IP | The master is silent or changing, or a full sync runs | Reconnect |
- * | The Sentinel is outdated | The master lists an old IP, is silent or changes (up to 10 s) | Restart Sentinel |
- * | The Sentinel lists a replica's old IP | The master lists an old IP, is silent or changes | Restart Sentinel |
+ * | Condition | Action |
+ * |---|---|
+ * | The master does not reply, or is being replaced | Postpone all actions |
+ * | The local replica uses its master's old IP | Send `REPLICAOF` with the new IP, once no full sync is running |
+ * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running |
+ * | The Sentinel lists a replica under its old IP | Restart the Sentinel, once the master lists no old IP |
+ * | The Sentinel predates the change, or reports the master's old IP | Restart it likewise, but wait at most 10 s |
  */
 export function decideAddressRepair(
   use: FormerAddressUse,

@@ -34,7 +34,7 @@ const ANNOUNCE_DEADLINE_MS = 3000;
  * | 3 s have passed | Leave the announcement to the Sentinels |
  * | No leader has a majority of the votes | Wait |
  * | The leader is a Sentinel that lists this server as `promoted` | Announce this server in the leader's epoch |
- * | The leader is a Sentinel that does not | Wait |
+ * | The leader is a Sentinel that does not list this server as `promoted` | Wait |
  * | The leader is an agent, and a Sentinel already reports its epoch | None |
  * | The leader is an agent, 500 ms have passed, and the old master is down or no longer master | Announce this server in the leader's epoch |
  * | Otherwise | Wait |

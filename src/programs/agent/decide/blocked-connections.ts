@@ -5,8 +5,8 @@ import type { SwitchoverPhase } from './switchover-phases.js';
 import { localServer } from './views.js';
 
 /**
- * How often the Sentinels' connections are closed while a pause of writes blocks them. The value is half of the lowest
- * allowed `down-after-milliseconds`.
+ * How often the agent closes the Sentinels' connections to the master while a pause of writes blocks them. The value is
+ * half of the lowest allowed `down-after-milliseconds`.
  */
 const CLOSE_INTERVAL_MS = 500;
 
@@ -22,8 +22,8 @@ const CLOSE_INTERVAL_MS = 500;
  * | Condition | Action |
  * |---|---|
  * | The master is fenced | Close the Sentinels' blocked connections every 500 ms |
- * | A switchover waits for a replica or for a Sentinel failover | Close them every 500 ms |
- * | A switchover has ended, and the same process is still master | Close them every 500 ms |
+ * | A switchover waits for a replica or for a Sentinel failover | Close the blocked connections every 500 ms |
+ * | A switchover has ended, and the stopping server is still master | Close the blocked connections every 500 ms |
  * | Otherwise | None |
  */
 export function decideBlockedConnections(

@@ -4,18 +4,19 @@ import type { ObservedState, PodConfig } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 
 /**
- * How much sooner the server must start to reply BUSY than a failover could begin. The agent needs this time to raise
- * the Sentinels' `down-after-milliseconds`, because each Sentinel saves its configuration file before it replies.
+ * The time that the agent needs to raise the Sentinels' `down-after-milliseconds` when the master runs a long script.
+ * The server must start to reply BUSY at least this long before a failover could begin. Raising the value is slow
+ * because each Sentinel saves its configuration file before it replies.
  */
 const RAISE_MARGIN_MS = 1000;
 /**
- * After a script has run for this long, the local Sentinel may kill it. A master sends nothing to its replicas during a
- * script, so the replicas disconnect after 20 s (`repl-timeout`).
+ * After a script has run for this long, the agent lets the local Sentinel kill it. The limit is below `repl-timeout`
+ * (20 s), after which the replicas would disconnect, because a master sends them nothing during a script.
  */
 const SCRIPT_KILL_AFTER_MS = 10_000;
 /**
- * After a script has run for this long, the agent allows a failover. The gap after `SCRIPT_KILL_AFTER_MS` gives the
- * local Sentinel time to kill the script with its next PING.
+ * After a script has run for this long, the agent allows a failover. The value is higher than `SCRIPT_KILL_AFTER_MS`,
+ * so that the local Sentinel first has time to kill the script.
  */
 const SCRIPT_FAILOVER_AFTER_MS = 13_000;
 const KILL_RETRY_MS = 5000;

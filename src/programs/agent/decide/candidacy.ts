@@ -26,25 +26,24 @@ export interface CandidacyState {
  * majority of the servers are candidates, the most up-to-date one promotes itself. A running replica that has never
  * synced with its master becomes a candidate too, after the same delay as a server that waits to start.
  *
- * With `promote-if-certain`, as in `strict`, the new master must have every write that WAIT confirmed. A confirmed
- * write is on the master and on enough replicas that every majority of the servers includes one that has it. A
- * promotion therefore requires exact positions from a majority, and the best position must be in the latest epoch that
- * the Sentinels report. A position is not exact if the server's data file predates a full sync. If these conditions
- * cannot be met, an operator decides.
+ * With `promote-if-certain`, as in `strict`, the new master must have every write that WAIT confirmed. Any majority of
+ * the servers includes at least one server that has a given confirmed write. A promotion therefore requires exact
+ * positions from a majority, and the best position must be in the latest epoch that the Sentinels report. A position is
+ * not exact if the server's data file predates a full sync. If these conditions cannot be met, an operator decides.
  *
  * The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|
  * | The server is not a replica, or its replication link is up | None |
- * | Not a candidate, and has been in sync since it started | None: the normal failover applies |
- * | Not a candidate, and a master or a promotable replica exists or may exist | Wait |
- * | Not a candidate, and no master for `whenAbandonedAfter`, or an operator ran `promote` | Become a candidate and publish the position |
- * | Candidate that is still loading, or another server is master or has yet to be polled | Wait |
- * | Candidate, and an operator ran `promote` | Run an election and promote the local server |
+ * | The server is not a candidate, and has synced at least once since it started | None: the normal failover applies |
+ * | The server is not a candidate, and a master or a promotable replica exists or may exist | Wait |
+ * | There has been no master for `whenAbandonedAfter`, or an operator ran `promote` | Become a candidate, if not one already |
+ * | The candidate is still loading, or another server is master or has yet to be polled | Wait |
+ * | The server is a candidate, and an operator ran `promote` | Run an election and promote the local server |
  * | Fewer than a majority of the servers are candidates, or fewer than a majority of the Sentinels reply | Wait |
  * | `promote-if-certain`: no majority has an exact position, or the best position is older than the Sentinels' epoch | Wait for the last master or an operator |
- * | Candidate for less than 10 s | Wait for servers that start later |
+ * | The server has been a candidate for less than 10 s | Wait for servers that start later |
  * | Another candidate is more up to date, or equal with a lower ordinal | Wait |
  * | Otherwise | Run an election and promote the local server |
  */

@@ -1,7 +1,7 @@
 import type { ObservedState } from './observed-state.js';
 import { infoAt, majority, reportedMaster, runningInfo } from './views.js';
 
-/** Older replies from the server and the Sentinels are ignored when deciding whether clients may connect. */
+/** The maximum age of the server and Sentinel replies that decide whether clients may connect. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
 /**

@@ -4,9 +4,12 @@ import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { isSilent, majority, runningInfo } from './views.js';
 
-/** The time that the other side of a network partition needs to elect a master, once down-after has passed. */
+/**
+ * The time that the Sentinels on the other side of a network partition need to elect a new master, after they have
+ * marked the old master as down.
+ */
 const REMOTE_ELECTION_MS = 1000;
-/** How long an isolated master's Sentinel is kept down, so that client libraries try another Sentinel. */
+/** How long the agent of an isolated master keeps its own Sentinel stopped, so that clients ask another Sentinel. */
 const SENTINEL_DOWNTIME_MS = 10_000;
 /**
  * How often an isolated master disconnects its clients. It does so repeatedly, because clients can come back through a
@@ -34,9 +37,10 @@ const SENTINEL_POLL_MS = 500;
  * | Condition | Action |
  * |---|---|
  * | The server is not master, or `minReplicasToWrite` is 0 | None |
- * | Enough replicas acknowledged within down-after plus 1 s, or it never had enough | None |
+ * | Enough replicas have acknowledged within the last down-after plus 1 s | None |
+ * | The master has never had enough replicas | None |
  * | A majority of the Sentinels replies or refuses connections | None: the master is not isolated |
- * | This was already done in the last 10 minutes | None |
+ * | Clients were already redirected in the last 10 minutes | None |
  * | Otherwise | For 10 s, keep the local Sentinel down and disconnect clients every 2 s |
  */
 export function decideClientRedirect(
@@ -89,7 +93,7 @@ export function decideClientRedirect(
 
 const EMPTY_MEMORY: ClientRedirectMemory = {};
 
-/** Returns `memory` with any redirect of clients ended, so that the local Sentinel may run and clients may stay. */
+/** Returns a copy of `memory` in which clients are no longer being redirected, so the local Sentinel may run again. */
 function withoutRedirect(memory: ClientRedirectMemory, hadReplicas = memory.hadReplicas): ClientRedirectMemory {
   return memory.isSentinelStopped || hadReplicas !== memory.hadReplicas
     ? { hadReplicas, sentAt: memory.sentAt }

@@ -11,12 +11,14 @@ import { freshInfo, freshView, isDetached, localServer, majority, reportedMaster
  */
 const CONFIRMATION_GAP_MS = 200;
 const MAX_OBSERVATION_AGE_MS = 1500;
-/** The maximum age of the Sentinel replies from which the agent reads the current epoch when its server is promoted. */
+/**
+ * When its server is promoted, the agent records the Sentinels' current epoch. This is the maximum age of the replies
+ * that it uses.
+ */
 const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 /**
- * In the `strict` profile, how long an old master waits for the new master to reply. After this timeout, the old master
- * becomes a replica anyway. The Sentinels report only servers that were promoted, so the new master is assumed to have
- * exited since.
+ * In the `strict` profile, how long an old master waits for the new master to reply before it becomes a replica anyway.
+ * The Sentinels report a server as master only after its promotion, so a silent new master is assumed to have crashed.
  */
 const NEW_MASTER_TIMEOUT_MS = 3000;
 /** The delay before a REPLICAOF that had no effect is sent again. */
@@ -32,12 +34,12 @@ const REPLICAOF_RETRY_MS = 1000;
  * | Condition | Action |
  * |---|---|
  * | A switchover is in progress | None |
- * | No majority of the Sentinels reports a master other than this server or its current master | None |
+ * | The Sentinels have no majority, or their majority reports this server or its current master | None |
  * | The reported master is not a member, and this server is master or was not its replica | None (see `decideForeignMaster`) |
  * | This server was just promoted, and the Sentinels still report its previous master with no newer epoch | Wait for the announcement, up to the failover timeout |
  * | This replica was detached from the reported master for an election | Wait 5 s, then reattach it, because the election has failed |
  * | A second poll 200 ms later agrees, and the reported master replies as master | Replicate from it. A former master also disconnects its clients |
- * | `strict`: this server is master, and a majority has reported another for 3 s | Do the same without that server's reply. It may have accepted writes, and cannot restart while this server is master |
+ * | `strict`: this server is master, and a majority has reported another master for 3 s | Replicate from the reported master even without its reply. It may have accepted writes, and cannot restart while this server is master |
  * | Otherwise | Poll again |
  */
 export function decideDemotion(

@@ -30,7 +30,7 @@ const DISAGREEMENT_TIMEOUT_MS = 10_000;
  * | Condition | Action |
  * |---|---|
  * | The local server is not master, or a switchover or failover is in progress | None |
- * | In the highest epoch, all Sentinels or none report this server | None |
+ * | The Sentinels in the highest epoch all report this server, or none of them does | None |
  * | The disagreement has lasted less than 10 s | Wait |
  * | Another server replies as master | Wait for an operator, because both may have accepted writes |
  * | No majority reports this server, and another reported server is not known to be its replica | Wait for an operator, because that server may be master |
@@ -124,8 +124,8 @@ function countReportedMasters(observed: ObservedState): Map<MemberAddress, numbe
 }
 
 /**
- * Returns another server that may be master. That is a server that replies as master, or else the first of `suspects`
- * that is not known to replicate from the local server.
+ * Returns another server that may be master. A server that replies as master is returned first. Otherwise, the result
+ * is the first of `suspects` that is not known to replicate from the local server.
  */
 function findPossibleMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
   const { plan, now, servers } = observed;

@@ -46,8 +46,8 @@ export type ElectionStep =
 /**
  * Creates an election to replace the master `old`.
  *
- * @param after the new election uses a higher epoch than this. Pass an epoch that this agent has already won and may
- *   have used for a promotion.
+ * @param after the last epoch that this agent has won, if it may have promoted a replica in that epoch. The new
+ * election uses a higher epoch.
  */
 export function newElection(observed: ObservedState, old: MemberAddress, after = 0): Election {
   const { now, realNow } = observed;
@@ -88,13 +88,13 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stall
  * | Views | No majority of the Sentinels replies within 1 s | Lost |
  * | Views | The Sentinels no longer report the old master, and the election is not meant to resolve a disagreement | Lost |
  * | Views | A Sentinel has been elected for a failover | Lost: that failover continues |
- * | Views | Otherwise, even if a Sentinel is requesting votes itself | Request votes in a higher epoch. A tie would block both for seconds |
+ * | Views | Otherwise, even if a Sentinel is requesting votes itself | Request votes in a higher epoch. In the same epoch, a tie would block both for seconds |
  * | Votes | A Sentinel has been elected, or has started a failover and has a majority of the votes | Lost |
  * | Votes | A majority voted for this agent, and the agent has not stalled | Elected |
  * | Votes | Outstanding replies may still change the result | Wait up to 1 s |
  * | Votes | No majority replied, or this was the fifth attempt | Lost |
- * | Votes | Another agent received a vote | Return to the views after 1 s, plus 200 ms per ordinal |
- * | Votes | Otherwise | Return to the views at once |
+ * | Votes | Another agent received a vote | Restart the `views` phase after 1 s, plus 200 ms per ordinal |
+ * | Votes | Otherwise | Restart the `views` phase at once |
  */
 export function stepElection(observed: ObservedState, election: Election, nextNumber: () => number): ElectionStep {
   return election.phase === 'views' ? awaitViews(observed, election, nextNumber) : countVotes(observed, election);

@@ -9,13 +9,13 @@ const PROMOTION_TIMEOUT_MS = 2000;
 /** The timeout for each of two failover steps: detaching the replicas, and comparing their offsets. */
 const DETACH_TIMEOUT_MS = 1000;
 /**
- * How long a replica stays without a master after a failover has disconnected it. By then the failover has timed out,
- * so the replica's own agent reconnects it.
+ * How long a replica stays without a master after a failover has detached it from the old master. By then the failover
+ * has timed out, so the replica's own agent reconnects the replica.
  */
 export const REATTACH_AFTER_MS = 5000;
 /**
- * How often the agent repeats its announcement of a new master. Sentinels apply the announcement (a hello message) at
- * once, so all of them have replied within this time.
+ * How often the agent repeats its announcement of a new master to the Sentinels. They apply an announcement at once, so
+ * this interval is long enough for all of them to reply.
  */
 const ANNOUNCE_INTERVAL_MS = 500;
 /** How long the agent keeps announcing a new master. After that, it relies on the Sentinels to inform each other. */
@@ -38,9 +38,9 @@ export type FailoverStep =
  * Creates the state of a failover that replaces the master `old` with the replica `chosen`.
  *
  * @param followers the replicas that may still confirm the old master's writes. Empty if the old master's process is
- *   known to be dead.
- * @param after the new election uses a higher epoch than this. Pass an epoch that this agent has already won and may
- *   have used for a promotion.
+ * known to be dead.
+ * @param after the last epoch that this agent has won, if it may have promoted a replica in that epoch. The new
+ * election uses a higher epoch.
  */
 export function newFailover(
   observed: ObservedState,
@@ -193,9 +193,9 @@ export function newCompletedPromotion(
 }
 
 /**
- * Repeats the announcement of a new master until a majority of the Sentinels reports its epoch, or the timeout expires.
- * After that, `promoted` is undefined in the result. The repeats go to the Sentinels only, which ignore an outdated
- * epoch. A server would obey an outdated REPLICAOF.
+ * Repeats the announcement of a new master until a majority of the Sentinels reports the new epoch, or the timeout
+ * expires. The result then has no `promoted`. Only the Sentinels get the repeats. They ignore an outdated announcement,
+ * whereas a server would obey an outdated REPLICAOF.
  */
 export function repeatAnnouncement(
   observed: ObservedState,

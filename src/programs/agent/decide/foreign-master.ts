@@ -11,13 +11,14 @@ const REPLY_MAX_AGE_MS = 2500;
 /** The delay after an election, before the next one can start. */
 const ELECTION_RETRY_MS = 1000;
 /**
- * The maximum number of replicas outside the configured servers that the agent remembers. No scale-up adds this many.
- * The limit keeps clients from exhausting the agent's memory by registering as replicas with PSYNC.
+ * The maximum number of unknown replicas (those that are not configured servers) that the agent remembers. It is more
+ * than any scale-up adds. Without a limit, clients could exhaust the agent's memory by registering as replicas with
+ * PSYNC.
  */
 const MAX_NEW_REPLICAS = 32;
 /**
- * The polling intervals in milliseconds while the Sentinels report a master outside the topology. They are short
- * because the Sentinels demote the real master after 8 s, or promote a replica after down-after.
+ * The polling intervals in milliseconds while the Sentinels report a master outside the topology. The agent must act
+ * quickly, because the Sentinels would demote the real master after 8 s, or promote a replica after down-after.
  */
 const POLL_NEEDS: PollNeeds = { sentinels: 200, servers: 200 };
 
@@ -43,13 +44,15 @@ export interface ForeignMasterMemory {
  * An unknown address can also belong to a server that a scale-up has added and a failover has promoted. Replacing that
  * server would lose writes, so the agent acts only if there is no sign of a failover.
  *
- * | Master in the newest epoch | Other servers | Action |
- * |---|---|---|
- * | A member, or a former replica | Any | None |
- * | A non-member, and this server was never reported as master | Any | None |
- * | A non-member | One is master, or replicates from another server | Wait |
- * | A non-member | This server and its replicas are not a majority | Wait |
- * | A non-member | This server and its replicas are a majority | Run an election and announce this server |
+ * The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The reported master is a member, or has been a replica of this server | None |
+ * | The Sentinels have never reported this server as master | None |
+ * | Another server is master, or replicates from a different server | Wait |
+ * | This server and its replicas are not a majority of the servers | Wait |
+ * | Otherwise | Run an election and announce this server |
  */
 export function decideForeignMaster(
   observed: ObservedState,

@@ -7,14 +7,15 @@ import { localServer } from './views.js';
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
 export const HANG_TIMEOUT_MS = 60_000;
 /**
- * How long INFO must be pending before an unanswered WAIT also counts as a sign that the server hangs. An unanswered
- * WAIT by itself proves nothing, because it also blocks while writes are paused.
+ * An unanswered WAIT counts as a sign of a hung server only if an INFO has also been unanswered for this long. WAIT by
+ * itself proves nothing, because it also blocks while writes are paused.
  */
 const INFO_PENDING_MS = 500;
 const KILL_RETRY_MS = 5000;
 /**
- * How long the agent must have run without a stall before it kills the server. Right after a stall, the server's reply
- * may still be unread. If the whole node was frozen, the server also needs time to reply.
+ * After a stall of its own process, the agent waits this long before it kills a server that seems to hang. The server's
+ * reply may have arrived during the stall and still be unread. If the whole node was frozen, the server also needs time
+ * to reply.
  */
 const MIN_RUN_WITHOUT_STALL_MS = 50;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
@@ -35,7 +36,7 @@ const STALL_THRESHOLD_MS = 20;
  * | Any server has not replied for 60 s | Kill the server |
  * | The limit is reached, but the agent itself has just stalled | Wait another 50 ms |
  *
- * This cannot handle a hang of the whole pod, including the agent.
+ * If the whole pod hangs, the agent hangs too and cannot kill the server.
  */
 export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMaster: boolean): Step<HangMemory> {
   const { plan, now } = observed;

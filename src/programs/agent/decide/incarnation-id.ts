@@ -19,14 +19,14 @@ export interface IncarnationIdMemory {
 }
 
 /**
- * Keeps the data set's ID on this pod's volume up to date. The ID is random, and all servers with
- * the same data share it. A server that starts as an empty master creates a new ID (see `startMaster`).
+ * Keeps the data set's ID on this pod's volume up to date. The ID is random, and all servers with the same data share
+ * it. A server that starts as an empty master creates a new ID (see `startMaster`).
  *
- * | Local server | Condition | Action |
- * |---|---|---|
- * | Replica | Its replication link has come up, or 60 s have passed | Adopt the master's ID |
- * | Master without an ID | Another server has an ID | Adopt that ID |
- * | Master without an ID | All other servers report that they have no ID, or 5 s have passed | Create an ID |
+ * | Condition | Action |
+ * |---|---|
+ * | A replica has connected to its master, or last compared IDs 60 s ago | Adopt the master's ID |
+ * | The master has no ID, and another server has one | Adopt that ID |
+ * | The master has no ID, and all other servers report none or 5 s have passed | Create an ID |
  */
 export function decideIncarnationId(observed: ObservedState, memory: IncarnationIdMemory): Step<IncarnationIdMemory> {
   const { incarnation, now } = observed;

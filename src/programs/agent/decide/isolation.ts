@@ -13,8 +13,8 @@ const ISOLATION_TIMEOUT_MS = 2000;
 /** The polling interval while the replica receives nothing from its master. */
 const ISOLATION_POLL_MS = 500;
 /**
- * How long a replica waits after a partition for a majority of the servers to reply, before it becomes promotable
- * again. Any running server has replied by then.
+ * After a network partition has ended, how long a replica waits for a majority of the servers to reply. It then becomes
+ * promotable again anyway, because every running server would have replied by then.
  */
 const REJOIN_WAIT_MS = 5000;
 
@@ -35,13 +35,13 @@ export interface IsolationState {
  * | Condition | Action |
  * |---|---|
  * | The server is not a replica, is a candidate, or receives data from its master | Clear the isolated state |
- * | Nothing from the master, and for 2 s neither a majority of the Sentinels nor of the servers is reachable | Mark as isolated: set priority 0 |
- * | `strict`: the link has been down for 2 s although the master replies to the agent, if only with a certificate error | Mark as isolated: set priority 0 |
- * | Isolated, and no majority of the Sentinels is reachable | Keep priority 0 |
- * | Isolated, and another server is master or has a higher offset | Keep priority 0 |
- * | `strict`: isolated, and connections to the master fail with a certificate error | Keep priority 0 |
- * | Isolated, and it has the highest offset among a majority of the servers | Restore priority 100 |
- * | Isolated, and for 5 s too few servers reply, none with a higher offset | Restore priority 100 |
+ * | The master sends nothing, and for 2 s the agent has reached no majority of the Sentinels or of the servers | Mark as isolated: set priority 0 |
+ * | `strict`: the link has been down for 2 s although the agent gets a reply or a certificate error from the master | Mark as isolated: set priority 0 |
+ * | The replica is marked as isolated, and no majority of the Sentinels is reachable | Keep priority 0 |
+ * | It is marked, and another server is master or has a higher offset | Keep priority 0 |
+ * | `strict`: it is marked, and connections to the master fail with a certificate error | Keep priority 0 |
+ * | It is marked, and has the highest offset among a majority of the servers | Restore priority 100 |
+ * | It is marked, fewer than a majority of the servers have replied for 5 s, and none has a higher offset | Restore priority 100 |
  */
 export function decideIsolation(observed: ObservedState, { cutOff, durable }: IsolationState): Step<IsolationState> {
   if (observed.server.state !== 'running' || durable.candidate)

@@ -11,8 +11,9 @@ import { runningInfo } from './views.js';
  */
 export const LEASE_MS = 700;
 /**
- * The minimum time for which the server blocks writes after the lease expires, unless the agent allows them again.
- * After this time, the master has been replaced, or `min-replicas-max-lag` rejects writes.
+ * The minimum time for which the server blocks writes after the master's lease expires, unless the agent allows them
+ * sooner. Blocking is not needed for longer: by then another server is master, or `min-replicas-max-lag` rejects the
+ * writes.
  */
 const MIN_WRITE_BLOCK_MS = 5000;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
@@ -20,7 +21,7 @@ const STALL_THRESHOLD_MS = 10;
 
 export interface LeaseState {
   readonly lease: LeaseMemory;
-  /** Whether the lease has just expired on a writable master, which must now be fenced. */
+  /** Whether the master's lease (its permission to accept writes) has just expired, so the agent must pause writes. */
   readonly mustFence: boolean;
 }
 
@@ -32,9 +33,9 @@ export interface LeaseState {
  * | Condition | Action |
  * |---|---|
  * | Enough replicas confirm, or a majority of the Sentinels replies | Renew the lease every 250 ms |
- * | Neither | None: the lease expires after 700 ms, and the server blocks writes |
+ * | Too few replicas confirm, and too few Sentinels reply | None: the lease expires after 700 ms, and the server blocks writes |
  * | The agent has started or stalled since the last confirmation | Get a new confirmation first |
- * | The lease has expired | Fence the master. The fence is lifted like any other |
+ * | The lease has expired | Fence the master (pause its writes) until fence.ts lifts the fence |
  * | The fence has been lifted after an expiry | Allow writes again |
  * | The master is fenced or in a switchover | End the lease without allowing writes |
  * | The server is no longer master | End the lease and undo any refusal of writes |
@@ -78,7 +79,7 @@ export function decideLease(
 }
 
 /**
- * Whether the master's lease has expired, by the server's clock or by the agent's. The server's clock is not enough,
+ * Whether the master's lease has expired, by either the server's clock or the agent's. The agent's clock is needed
  * because a stalled server reads the renewal late, and so starts its timer late.
  */
 function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
@@ -86,9 +87,9 @@ function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infi
 }
 
 /**
- * Renews the master's lease if replicas or Sentinels have confirmed since the last renewal that it is not isolated. The
- * lease counts from when the agent asked for that confirmation, not from the reply, because the master may have become
- * isolated in between.
+ * Renews the master's lease if a check since the last renewal has shown that the master is not isolated. Replies from
+ * the replicas or the Sentinels show this. The lease counts from the start of the check, because the master may have
+ * become isolated before the replies were read.
  */
 function renew(
   observed: ObservedState,

@@ -20,16 +20,17 @@ const PROPAGATION_POLL_MS = 50;
 /** How often an idle master writes its epoch and offset into the AOF (see observe/marks.ts). */
 const IDLE_MARK_MS = 10_000;
 /**
- * How much the server's change counter increases when the agent writes the epoch and offset into the AOF. The agent
- * sets a key and deletes it again (see observe/marks.ts).
+ * The amount by which `rdb_changes_since_last_save` increases when the agent writes the epoch and offset into the AOF.
+ * The agent makes two changes: it sets a key and deletes it again (see observe/marks.ts).
  */
 export const MARK_CHANGES = 2;
 /**
- * The shortest gap between two regular polls, as a fraction of the interval. Regular polls may run somewhat early (see
- * drive/periodic.ts). A poll after a shorter gap is an extra one that another decision requested.
+ * The shortest gap between two regular polls, as a fraction of the polling interval. It is below 1 because regular
+ * polls may run early (see drive/periodic.ts). A poll that follows sooner is an extra poll, requested by another part
+ * of the agent.
  */
 const MIN_POLL_GAP_FRACTION = 0.7;
-/** The maximum age of a Sentinel's reply that still counts. */
+/** The maximum age of a Sentinel's reply that the agent still relies on. */
 const VIEW_MAX_AGE_MS = 2500;
 
 export interface MaintenanceState {
@@ -46,13 +47,13 @@ export interface MaintenanceState {
  * | Condition | Action |
  * |---|---|
  * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync. End its candidacy |
- * | Persistent master that a majority of the Sentinels reports, with no switchover or fence | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
- * | Replica in sync | Set its priority to 100, unless it is marked as isolated. End its candidacy |
- * | Persistent replica that loads a full sync | Record on the volume that the data file is outdated |
- * | Master or replica in sync, and no rewrite of the data file is in progress | Record on the volume that the data file is complete |
- * | Replica that is not in sync | Poll it every 200 ms, and leave its priority unchanged |
- * | Replica that its Sentinel reports as master | Poll it at once |
- * | Master that some Sentinels do not report yet | Poll the Sentinels every 50 ms |
+ * | The server is a writable master with persistence, and a majority of the Sentinels reports it | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
+ * | The server is a replica in sync | Set its priority to 100, unless it is marked as isolated. End its candidacy |
+ * | The server is a replica with persistence, and is loading a full sync | Record on the volume that the data file is outdated |
+ * | The server is master or in sync, and its data file is not being rewritten | Record on the volume that the data file is complete |
+ * | The server is a replica that is not in sync | Poll it every 200 ms, and leave its priority unchanged |
+ * | The server was a replica, but its Sentinel now reports it as master | Poll it at once |
+ * | The server is master, but some Sentinels do not report that yet | Poll the Sentinels every 50 ms |
  */
 export function decideMaintenance(
   observed: ObservedState,
@@ -219,7 +220,7 @@ function trackDataFile(
 
 /**
  * Whether the nearest Sentinel reports the local server as master, in a reply that is newer than the server's last
- * INFO. If the server was a replica in that INFO, this means that another pod's agent has just promoted it.
+ * INFO. For a replica, a true result means that another pod's agent has just promoted it.
  */
 function isReportedAsMaster(observed: ObservedState): boolean {
   const nearest = observed.sentinels.get(observed.plan.nearest);

@@ -42,7 +42,7 @@ export interface Memory {
   readonly chain: ChainMemory;
   readonly feederOrder: FeederOrderMemory;
   readonly promotion: PromotionMemory;
-  /** Whether the topology was still waiting for imported data, or being promoted, when the decisions last ran. */
+  /** Whether the topology was still receiving imported data, or being made writable, at the agent's last decision. */
   readonly isReceiving?: boolean;
 }
 
@@ -50,7 +50,7 @@ export interface Memory {
 export interface DurableMemory {
   /** Whether the server was master when it was last observed. */
   readonly seenAsMaster: boolean;
-  /** Whether the replica has been in sync since it started or was last master. */
+  /** Whether the replica has synced with a master at least once since it started or was demoted. */
   readonly linked: boolean;
   /**
    * Set while the server is a candidate for master after a full outage. `position` shows the other agents how up to
@@ -59,11 +59,14 @@ export interface DurableMemory {
   readonly candidate?: { readonly position: DataPosition };
   /** Whether the replica's priority was set to 0 because it was isolated. */
   readonly cutOff?: boolean;
-  /** Whether the master is fenced. */
+  /** Whether the agent has paused writes on this master because it is isolated. */
   readonly fenced: boolean;
   /** The epoch of a manually requested switchover. It is set for as long as that switchover keeps writes paused. */
   readonly switchoverEpoch?: number;
-  /** Whether the local Sentinel runs with a raised down-after because it has not reached the master yet. */
+  /**
+   * Whether the agent has raised the local Sentinel's `down-after-milliseconds` because that Sentinel has not reached
+   * the master yet.
+   */
   readonly patient: boolean;
 }
 
@@ -81,13 +84,16 @@ export interface StartMemory {
   /** The time at which another server, which may be a promotable replica, stopped replying. */
   readonly silentSince?: number;
   /**
-   * The start of the current period in which this server cannot start because its data is incomplete, although the
-   * Sentinels report it as master and no replica is promotable.
+   * The time at which this server began to wait as a master with incomplete data. It waits while the Sentinels report
+   * it as master and no replica can be promoted.
    */
   readonly emptySince?: number;
   /** The start of the current period in which the reported master is down and no replica can be promoted. */
   readonly abandonedSince?: number;
-  /** The progress of storing epoch 1 in the Sentinels, which a new topology must do before its master starts. */
+  /**
+   * The progress of a new topology's first start. Before the master starts, the Sentinels must record that start by
+   * storing epoch 1.
+   */
   readonly firstStartProgress?: {
     readonly phase: 'announce' | 'flush' | 'check';
     readonly number: number;
@@ -106,7 +112,7 @@ export interface MaintenanceMemory {
    * - `complete`: the file holds all data, and the volume records that.
    * - `copying`: the server is loading a full sync, and the file still holds the old data.
    * - `outdated`: the file has not been rewritten since the full sync.
-   * - `unknown`: the file is in use and being rewritten.
+   * - `unknown`: the file is being rewritten, and its earlier state was not observed.
    */
   readonly file?: 'complete' | 'copying' | 'outdated' | 'unknown';
   /**
@@ -130,8 +136,8 @@ export interface IsolationMemory {
    */
   readonly isolatedSince?: number;
   /**
-   * The start of the current period in which the replica reaches a majority of the Sentinels again, but finds neither a
-   * master nor a server with a higher offset.
+   * The time at which an isolated replica reached a majority of the Sentinels again. It is cleared if the replica finds
+   * a master, or a server with a higher offset.
    */
   readonly reconnectedSince?: number;
   /** The time at which the agent last set the replica priority. */
@@ -149,7 +155,8 @@ export interface FenceMemory {
   /** The time at which the agent noticed that the nearest Sentinel gets no reply, although replicas confirm writes. */
   readonly pingOverdueSince?: number;
   /**
-   * The time at which the agent fenced the master by pausing its writes. `pausedAt` is the time of the last renewal.
+   * The time at which the agent paused the isolated master's writes. `pausedAt` is the time at which it last extended
+   * the pause.
    */
   readonly fencedAt?: number;
   readonly pausedAt?: number;
@@ -158,7 +165,10 @@ export interface FenceMemory {
 }
 
 export interface LeaseMemory {
-  /** The time at which the check that allowed the last lease renewal began. The next renewal needs a later check. */
+  /**
+   * The start time of the last check that showed that the master is not isolated. Each renewal of the master's lease
+   * needs a newer check.
+   */
   readonly verifiedAt?: number;
   /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
   readonly stalledMs?: number;
@@ -175,8 +185,8 @@ export interface NodeLossMemory {
   readonly master?: MemberAddress;
   readonly since?: number;
   /**
-   * Describes how the master's node responded to a connection attempt. While this field is set, no more attempts are
-   * made. It is cleared when the master next renews its write lease.
+   * Describes how the master's node responded to a test connection. While this field is set, the agent opens no more
+   * test connections. The field is cleared when the master next renews its write lease.
    */
   readonly probeResult?: string;
   /** The time at which the agent last restored the local Sentinel's down-after. */
@@ -212,7 +222,9 @@ export interface DemotionMemory {
   readonly master?: MemberAddress;
   /** The time at which the agent last sent REPLICAOF. */
   readonly orderedAt?: number;
-  /** The local server's last promotion: its previous master, the Sentinels' epoch at that time, and the time. */
+  /**
+   * The local server's last promotion: its previous master (`from`), the Sentinels' epoch then, and the time (`at`).
+   */
   readonly lastPromotion?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
 }
 
@@ -296,8 +308,8 @@ export interface DisagreementMemory {
 
 export interface TakeoverMemory {
   /**
-   * The start of the current period in which a majority of the Sentinels considers the master down but has elected no
-   * leader.
+   * The start of the current period in which a majority of the Sentinels considers the master down, but no Sentinel has
+   * been elected to fail over.
    */
   readonly downSince?: number;
   /** The time at which this agent began to wait for the agent of a more up-to-date replica. */
@@ -339,8 +351,8 @@ export interface BlockedConnectionsMemory {
 
 export interface SentinelMemory {
   /**
-   * The time at which the agent began to ask the other Sentinels for the master, in order to start the local Sentinel.
-   * If an election may be running, the local Sentinel's start is delayed until `heldUntil`.
+   * The time at which the agent began to ask the other Sentinels which server is master. The local Sentinel needs the
+   * answer to start. If an election may be running, its start is also delayed until `heldUntil`.
    */
   readonly adoptingSince?: number;
   readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
@@ -373,7 +385,7 @@ export interface BusyLoopMemory {
   readonly seenAt: number;
 }
 
-/** The reason and start time of the pod's current wait, with the state that limits how often the wait is logged. */
+/** Why the pod is waiting and since when. The other fields limit how often the reason is logged. */
 export interface WaitingMemory {
   readonly reason?: string;
   readonly since: number;

@@ -6,8 +6,8 @@ import { idle, type Order, type Step } from './orders.js';
 import { freshView, runningInfo } from './views.js';
 
 /**
- * A master regularly renews a short permission to write (its lease). After this long without a renewal, a replica's
- * agent starts to test whether the master's node responds. Renewals are due every 250 ms.
+ * How long a replica's agent waits for the master to renew its lease (its permission to accept writes). The agent then
+ * starts to test whether the master's node responds. Renewals are due every 250 ms.
  */
 const PROBE_AFTER_MS = 350;
 /**
@@ -16,7 +16,8 @@ const PROBE_AFTER_MS = 350;
  */
 const LEASE_EXPIRED_MS = LEASE_MS + 200;
 /**
- * How long a replica must have received the master's lease renewals before their absence may trigger a fast failover.
+ * How long a replica must have been receiving the master's lease renewals before it relies on them. Until then, missing
+ * renewals do not trigger a fast failover.
  */
 const LEASE_TRUST_AFTER_MS = 3000;
 /**
@@ -28,8 +29,8 @@ const MIN_PROBES = 10;
 /** A connection attempt to the master's node counts as unanswered after this long (over one round trip). */
 const PROBE_TIMEOUT_MS = 200;
 /**
- * The local Sentinel's `down-after-milliseconds` once the master's node is declared lost. The value is lower than any
- * that a topology may configure.
+ * The `down-after-milliseconds` that the agent sets on the local Sentinel when it declares the master's node lost. The
+ * value is below the minimum that a topology may configure.
  */
 const NODE_LOST_DOWN_AFTER_MS = 400;
 

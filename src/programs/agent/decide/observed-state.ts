@@ -100,8 +100,8 @@ export interface VolumeData {
    */
   readonly there: boolean;
   /**
-   * Whether this server was about to become the first master of a new topology, but exited before it had replied as
-   * master.
+   * Whether this server was being started as the first master of a new topology, and exited before it had replied to
+   * the agent as master.
    */
   readonly firstStart: boolean;
   /** The position of the data file, which shows how up to date it is. The epoch is 0 if the file does not record it. */
@@ -139,7 +139,10 @@ export interface PodConfig extends Policy {
   readonly sentinels: readonly MemberAddress[];
   /** The Sentinel to poll first: this pod's, if it has one. */
   readonly nearest: MemberAddress;
-  /** The ID under which this agent requests votes. It differs from every Sentinel's ID. */
+  /**
+   * The ID under which this agent asks the Sentinels for their votes in an election. It differs from every Sentinel's
+   * ID.
+   */
   readonly electorId: string;
   /** The IDs of the Sentinels, by ordinal. */
   readonly sentinelIds: readonly string[];
@@ -154,8 +157,8 @@ export interface PeerReport {
 }
 
 /**
- * A signed order that the agent has not replied to yet. Orders come from the process that loads data into the topology:
- * the migration's mover, the restore Job, or the bridge to another site.
+ * A signed request (order) that the agent has not replied to yet. Orders come from the process that loads data into the
+ * topology: the migration pod, the restore Job, or the bridge to another site.
  */
 export interface PendingOrder {
   readonly order: ReceiveOrder;
@@ -224,15 +227,15 @@ export interface ObservedState {
    */
   readonly incarnation?: ObservedIncarnation;
   /**
-   * How many replicas confirmed the latest check, and when that check was sent. A check is `PUBLISH` followed by
-   * `WAIT minReplicas 100` on a dedicated connection.
+   * The number of replicas that confirmed the agent's latest test message, and when that message was sent. The agent
+   * sends `PUBLISH` followed by `WAIT minReplicas 100` on a dedicated connection.
    */
   readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
   /** The time at which the agent sent the WAIT that has not returned yet. Undefined if none is pending. */
   readonly confirmPendingSince?: number;
   /**
-   * The arrival time of the master's last lease renewal, and the start of the current series of renewals without a gap.
-   * Set only on a replica.
+   * When this replica last received a renewal of the master's write lease (`renewedAt`), and since when the renewals
+   * have arrived without a gap (`steadySince`). Undefined on a master.
    */
   readonly lease?: { readonly renewedAt: number; readonly steadySince: number };
   /**

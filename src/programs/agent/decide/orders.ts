@@ -40,8 +40,8 @@ export type Order =
   | { readonly do: 'pause'; readonly ms: number; readonly number?: number }
   | { readonly do: 'unpause'; readonly number?: number }
   /**
-   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If that time (the lease)
-   * runs out, the server blocks writes for `refuseMs`, and the order's result is `done`.
+   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If no new order arrives in
+   * that time, the server blocks writes for `refuseMs`. The result `done` means that this has happened.
    */
   | { readonly do: 'hold-lease'; readonly ms: number; readonly refuseMs: number; readonly number: number }
   /**
@@ -74,8 +74,8 @@ export type Order =
   /** Reads each Sentinel's last vote without requesting a new one. */
   | { readonly do: 'ask-given-votes'; readonly old: MemberAddress; readonly number: number }
   /**
-   * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The result arrives once every Sentinel
-   * has been notified.
+   * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The order's result is set once every
+   * Sentinel has replied or failed.
    */
   | { readonly do: 'announce'; readonly master: MemberAddress; readonly epoch: number; readonly number?: number }
   /** Makes all Sentinels write their state to disk. */
@@ -83,14 +83,15 @@ export type Order =
   /** Sends SENTINEL FAILOVER to the nearest Sentinel. */
   | { readonly do: 'ask-failover' }
   /**
-   * Sets `down-after-milliseconds` on all Sentinels or on the local one. The result arrives when all have applied it.
+   * Sets `down-after-milliseconds` on all Sentinels or on the local one. With `all`, the order's result is set once
+   * every Sentinel has replied or failed.
    */
   | { readonly do: 'set-down-after'; readonly ms: number; readonly of: 'all' | 'own'; readonly number?: number }
   /** Makes the local Sentinel open new connections. */
   | { readonly do: 'reconnect-sentinel' }
   /** Makes the local server replicate from the process that imports data: the mover, the restore Job or the bridge. */
   | { readonly do: 'follow-feeder'; readonly host: string; readonly port: number; readonly number: number }
-  /** Links the server's `dump.rdb` to another name in the same folder. */
+  /** Creates a hard link named `file` to the server's `dump.rdb`, so that the dump survives the next full sync. */
   | { readonly do: 'keep-dump'; readonly file: string; readonly number: number }
   /** Writes the data set's ID and the topology's phase, such as `receiving` or `active`, to the volume. */
   | { readonly do: 'save-incarnation'; readonly record: IncarnationRecord }
@@ -111,8 +112,8 @@ export type VolumeFact =
   | 'had-data';
 
 /**
- * The observations that a decision needs, each with its maximum age in milliseconds. An observation that no decision
- * needs is not polled.
+ * The data that a decision function needs the agent to poll. Each field is the maximum age of that data, in
+ * milliseconds. The agent polls only the data that at least one decision function needs.
  */
 export interface PollNeeds {
   /** The maximum age, in milliseconds, of the local server's INFO. */
@@ -129,7 +130,9 @@ export interface PollNeeds {
   replicas?: number;
   /** The maximum age, in milliseconds, of the SENTINEL REPLICAS reply from every Sentinel. */
   allReplicas?: number;
-  /** The maximum age, in milliseconds, of the WAIT result that counts the replicas that confirm a PUBLISH. */
+  /**
+   * The maximum age, in milliseconds, of the count of replicas that confirm writes. The agent measures it with WAIT.
+   */
   confirmed?: number;
   /**
    * On a replica, the maximum age, in milliseconds, of the master's last write lease renewal. When the renewal gets
@@ -147,7 +150,7 @@ export interface PollNeeds {
   reconnect?: number;
 }
 
-/** The result of one decision function: its state for the next run, its actions and an explanation. */
+/** The result of one decision function: the state to pass to its next run, the actions to take, and an explanation. */
 export interface BaseStep<Memory, Does> {
   readonly memory: Memory;
   readonly orders: readonly Does[];
@@ -156,10 +159,13 @@ export interface BaseStep<Memory, Does> {
   readonly log?: readonly AgentEvent[];
 }
 
-/** A `BaseStep` for decisions about roles and failovers, which also states what to poll and when to run again. */
+/**
+ * The result of a decision function that deals with roles and failovers. In addition to the fields of `BaseStep`, it
+ * states what to poll and when to run the function again.
+ */
 export interface Step<Memory> extends BaseStep<Memory, Order> {
   readonly needs: PollNeeds;
-  /** The longest time until the decision must run again, in milliseconds. */
+  /** The longest time until the decision function must run again, in milliseconds. */
   readonly again?: number;
 }
 

@@ -53,8 +53,8 @@ export interface PasswordMemory {
   /** The last logged reason why the Secret cannot be used. */
   readonly ignored?: string;
   /**
-   * How many checks in a row have found that all peers accept the new password. Pods with higher ordinals wait for more
-   * checks, so that the pods switch one at a time.
+   * The number of consecutive checks in which all peers have accepted the new password. A pod with a higher ordinal
+   * waits for more checks before it uses the password, so that the pods switch one at a time.
    */
   readonly turn: number;
   readonly unansweredSince?: number;
@@ -68,12 +68,12 @@ export interface PasswordMemory {
    */
   readonly seesDownSince?: number;
   readonly polls: number;
-  /** The start time of the last evaluated attempt to log in to all servers and Sentinels. */
+  /** The start time of the last survey that was evaluated. A survey tries a password on all servers and Sentinels. */
   readonly surveyedAt: number;
 }
 
 export type PasswordOrder =
-  /** Saves both passwords, for every process that starts in this pod from now on. */
+  /** Saves both passwords, so that any process that starts in this pod later is configured with them. */
   | { readonly do: 'activate'; readonly used: string; readonly accepted: string }
   | { readonly do: 'apply-step'; readonly part: PasswordProcess; readonly step: PasswordStepName }
   /** Tries the password on all servers and Sentinels. */
@@ -123,7 +123,7 @@ export function newPasswordMemory(): PasswordMemory {
  * | The master accepts only the new password | Use the new password at once |
  * | A peer rejects the new password | Wait |
  * | A peer does not reply | Wait, up to down-after plus 10 s |
- * | All peers accept the new password | Use it after two more polls per ordinal, and keep accepting the old one |
+ * | All peers accept the new password | Wait 2 s times the pod's ordinal, then use it. Keep accepting the old one |
  *
  * Pods take turns, because a Sentinel reconnects when its password changes. If a majority reconnected at once, that
  * could cause a failover. The function is called once per second with `isPollDue` set, and whenever a survey finishes.
@@ -134,7 +134,7 @@ export function newPasswordMemory(): PasswordMemory {
  *
  * | Survey result | Action |
  * |---|---|
- * | Peers had rejected the password, and the set of those peers has changed | Reconnect the local Sentinel |
+ * | Some peers rejected the password last time, and the list has changed | Reconnect the local Sentinel |
  * | All peers accept it, but the local Sentinel has considered one down for 5 s | Reconnect the local Sentinel |
  * | All peers accept it, none is considered down, and down-after plus 10 s has passed | Stop the surveys |
  */
@@ -264,9 +264,9 @@ function reconnectSentinel(
 }
 
 /**
- * Orders the pod's server and Sentinel to apply the rotation step, unless they already have. Logs once when both have
- * applied the step. The order is repeated even for a process that is not running, because that process may be starting
- * with the previous passwords.
+ * Orders the pod's server and Sentinel to apply the password rotation step, unless they already have. Logs one event
+ * when both have applied it. The order is also repeated for a process that does not reply yet, because that process may
+ * be starting with the previous passwords.
  */
 function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];

@@ -9,10 +9,10 @@ export interface ClassifiedPeers {
   readonly promotable?: MemberAddress;
   /**
    * The servers that are alive but do not report their role, because of a password or certificate error or a long
-   * script. They may be master or promotable.
+   * script. Any of them may be the master or a promotable replica.
    */
   readonly opaque: readonly MemberAddress[];
-  /** The servers that neither reply nor refuse connections. They may be master or promotable. */
+  /** The servers that neither reply nor refuse connections. Any of them may be the master or a promotable replica. */
   readonly silent: readonly MemberAddress[];
   /** The servers whose reply is still awaited. */
   readonly unknown: readonly MemberAddress[];

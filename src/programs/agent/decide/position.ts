@@ -1,8 +1,8 @@
 import type { DataPosition, ObservedState, ServerInfo } from './observed-state.js';
 
 /**
- * The `DataPosition` of a data file that records no epoch and offset. It ranks above an empty volume, and below every
- * other file.
+ * The position of a data file that records no epoch and offset. When servers are compared to find the newest data, this
+ * position ranks above an empty volume and below every other file.
  */
 export const UNKNOWN_POSITION: DataPosition = { epoch: 0, offset: 0, bytes: 1 };
 export const NO_DATA: DataPosition = { epoch: 0, offset: 0, bytes: 0 };

@@ -48,8 +48,8 @@ export interface RenewalMemory {
   /** The time of the last poll that was evaluated. */
   readonly polledAt: number;
   /**
-   * The start of the local Sentinel's turn to restart. Its turn begins when all other Sentinels are healthy,
-   * and those with lower ordinals use the new certificate.
+   * The time at which it became the local Sentinel's turn to restart. Its turn comes when all other Sentinels are
+   * healthy, and all Sentinels with lower ordinals use the new certificate.
    */
   readonly turnSince?: number;
   readonly killedAt?: number;
@@ -73,11 +73,14 @@ export const CERTIFICATE_POLL_MS = 5000;
  */
 const HEALTHY_BEFORE_RESTART_MS = 10_000;
 /**
- * How long to wait before restarting the local Sentinel despite another Sentinel being unhealthy. If the cause was a
- * restart or a failover, it has finished by then.
+ * How long the agent waits for another Sentinel to become healthy before it restarts the local Sentinel anyway. A
+ * restart or a failover would have finished in this time.
  */
 const UNHEALTHY_WAIT_MS = 30_000;
-/** The minimum interval between restarts of the local Sentinel, whose container Kubernetes may start late. */
+/**
+ * The minimum interval between restarts of the local Sentinel. It is long because Kubernetes may delay restarting the
+ * container.
+ */
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 export function newRenewalMemory(): RenewalMemory {
@@ -98,8 +101,8 @@ export function newRenewalMemory(): RenewalMemory {
  * | The server uses an old certificate | Reload the certificate files |
  * | The Sentinel uses an old, trusted certificate, and another Sentinel is unreachable, considers a peer down or runs a failover | Wait |
  * | The Sentinel uses an old certificate, and a Sentinel with a lower ordinal has not renewed | Wait for its turn |
- * | The lower ordinals have renewed, and all others have been healthy or untrusted for 10 s | Restart the Sentinel |
- * | The Sentinel's certificate is untrusted, and the reachable lower ordinals have been renewed for 30 s | Restart the Sentinel, whatever the health of the others |
+ * | It is this Sentinel's turn, and all other Sentinels have been healthy or untrusted for 10 s | Restart the Sentinel |
+ * | The Sentinel's certificate is untrusted, and all reachable Sentinels with lower ordinals have had the new one for 30 s | Restart the Sentinel, whatever the health of the others |
  *
  * After a certificate expires, or a CA is replaced in one step, Sentinels with the old certificate are untrusted. They
  * do not count as unhealthy, because only a restart makes them trusted again. A pod that starts in the meantime waits
@@ -173,7 +176,7 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
 
 /**
  * Whether a Sentinel is healthy enough that another Sentinel may restart. A Sentinel with an untrusted certificate
- * counts as healthy, because waiting would not help: it stays untrusted until it restarts itself.
+ * counts as healthy. Waiting for it would not help, because only its own restart replaces that certificate.
  */
 function isHealthy({ healthy, untrusted }: SentinelCertificate): boolean {
   return healthy || untrusted === true;

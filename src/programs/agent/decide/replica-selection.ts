@@ -6,7 +6,10 @@ import { freshInfo, isSilent } from './views.js';
  * promoted last.
  */
 const SLOW_REPLY_MS = 400;
-/** A replica is chosen only from INFO this recent, because it may since have exited or been promoted. */
+/**
+ * The maximum age of the INFO replies that are used to choose a replica for promotion. After an older reply, the
+ * replica may have exited or been promoted.
+ */
 const INFO_MAX_AGE_MS = 2000;
 
 export type ReplicaSelection =
@@ -22,9 +25,9 @@ export interface SelectionCriteria {
   /** Only replies to requests sent at or after this time count. */
   readonly since: number;
   /**
-   * Whether a replica may be chosen while its link to the old master is up. Use false after a crash, because a
-   * replica's offset is final only once it has read the last byte and the link has closed. Use true after a node loss,
-   * because the link then does not close.
+   * Whether a replica may be chosen while its replication link to the old master is still up. Pass false after a crash,
+   * because a replica's offset is final only once the link has closed. Pass true after a node loss, because the link
+   * stays open in that case.
    */
   readonly linked: boolean;
   readonly slow: readonly MemberAddress[];

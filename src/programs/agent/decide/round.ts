@@ -11,10 +11,11 @@ export interface Decision {
   /** Each decision's explanation, by decision name. */
   readonly why: Readonly<Record<string, string>>;
   /**
-   * The reason and start time of the pod's wait, either to start or for a master. Undefined if the pod is not waiting.
+   * Why the pod is waiting, and since when. A pod can wait to start or wait for a master. Undefined if it is not
+   * waiting.
    */
   readonly waiting?: { readonly reason: string; readonly since: number };
-  /** The longest time until the decisions must run again, in milliseconds. */
+  /** The longest time until the decision functions must run again, in milliseconds. */
   readonly again: number;
 }
 
@@ -106,7 +107,7 @@ class RoundResult implements Decision {
   }
 }
 
-/** Creates an empty `PollNeeds` with every key present, so that all instances have the same shape for V8. */
+/** Creates an empty `PollNeeds`. Every key is present, because V8 is faster if all instances have the same keys. */
 function newNeeds(): PollNeeds {
   return {
     own: undefined,

@@ -107,7 +107,7 @@ function delay(memory: SentinelSupervision): Step<SentinelSupervision> {
 }
 
 interface PeerSurvey {
-  /** A Sentinel whose reply, or timeout, is still outstanding. */
+  /** A Sentinel whose request has neither been answered nor timed out yet. */
   readonly asking?: MemberAddress;
   readonly denied: number;
   readonly untrusted: number;

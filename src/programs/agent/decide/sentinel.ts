@@ -7,11 +7,12 @@ import type { Order, PollNeeds, Step } from './orders.js';
 import { SENTINEL_ORDER_RETRY_MS, type SentinelSupervision, startSentinel } from './sentinel-start.js';
 import { freshView } from './views.js';
 
-/** The down-after of a newly started Sentinel until it has reached the master. */
+/** The `down-after-milliseconds` that a newly started Sentinel uses until it has reached the master. */
 const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
- * How long a newly started Sentinel keeps `STARTUP_DOWN_AFTER_MS` while the master is unreachable. The limit applies
- * only if the topology has had data. It allows a failover if a replica has come up but the master has not.
+ * How long a newly started Sentinel waits for an unreachable master before its normal `down-after-milliseconds` is
+ * restored. The Sentinel can then fail over to a replica that has started. A topology that never had data waits without
+ * a limit.
  */
 export const STARTUP_GRACE_MS = 10_000;
 /**
@@ -20,8 +21,8 @@ export const STARTUP_GRACE_MS = 10_000;
  */
 const FIRST_FAILOVER_EPOCH = 2;
 /**
- * The local Sentinel counts as stuck on a dead connection if, for this long, the master replies to the agent but not to
- * the Sentinel.
+ * If the master replies to the agent but not to the local Sentinel for this long, the Sentinel's connection is assumed
+ * to be dead.
  */
 const STUCK_LINK_MS = 3000;
 
@@ -32,26 +33,28 @@ const STUCK_LINK_MS = 3000;
  * The agent generates a new configuration file at each start, because the file that Sentinel last wrote may contain
  * stale addresses, or duplicates that keep it from starting. Only the master and the epochs are carried over.
  *
- * | Saved master | Other Sentinels | Action |
- * |---|---|---|
- * | Yes | Any | Start with the saved master and epochs |
- * | No | None replies, and some reject the password or a certificate | Wait |
- * | No | One considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
- * | No | One is silent | Wait in the same way, but only while it stays silent, because its network may just be coming up |
- * | No | They reply, and none considers the master down | Adopt the newest configuration and start |
- * | No | None is running | Start with server 0 as master, in epoch 0 |
+ * The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The Sentinel has saved a master | Start with the saved master and epochs |
+ * | No other Sentinel replies, and some reject the password or a certificate | Wait |
+ * | Another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
+ * | Another Sentinel is silent | Wait equally long, or until it replies. Its network may just be coming up |
+ * | Other Sentinels reply | Adopt the newest configuration and start |
+ * | No other Sentinel is running | Start with server 0 as master, in epoch 0 |
  *
  * Epoch 0 means that the topology has never stored data. In that epoch server 0 may start empty, and its start raises
  * the epoch to 1. A Sentinel that has seen a replica in sync never starts in epoch 0. Elections start at epoch 2,
  * because two configurations with the same epoch cannot be ranked.
  *
- * | Running Sentinel | Action |
+ * | Condition | Action |
  * |---|---|
- * | Has not reached the master yet | Raise its down-after. A failover would fail while all pods start, and would delay the next attempt |
- * | Has not reached the master, which has replied to the agent for 3 s | Reset its connections. One that was opened while the master's pod was down is dead |
- * | Has reached the master | Restore the normal down-after |
- * | Has waited 10 s, the master does not reply to the agent either, and the topology has had data or a failover | Restore the normal down-after |
- * | Has not replied for 60 s | Kill it, so that it restarts |
+ * | The running Sentinel has not reached the master yet | Raise its down-after. A failover would fail while all pods start, and would delay the next attempt |
+ * | For 3 s, the master has replied to the agent but not to the Sentinel | Reset the Sentinel's connections, which may date from when the master's pod was down |
+ * | The Sentinel has reached the master | Restore the normal down-after |
+ * | After 10 s, the master replies to neither of them, and the topology has had data or a failover | Restore the normal down-after |
+ * | The Sentinel has not replied for 60 s | Kill it, so that it restarts |
  */
 export function decideSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
   const { plan, sentinel } = observed;
@@ -149,7 +152,7 @@ function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean
   draft.why = view.met ? 'the local Sentinel has reached the master' : "the local Sentinel's grace period has expired";
 }
 
-/** Resets the Sentinel's links if it cannot reach a master that replies to this agent. */
+/** Resets the Sentinel's connections if the master replies to this agent but not to the Sentinel. */
 function reconnectIfStuck(now: number, draft: StepBuilder): void {
   const { masterRepliesSince, reconnectAfter = STUCK_LINK_MS } = draft.sentinel;
   if (masterRepliesSince === undefined) draft.sentinel = { ...draft.sentinel, masterRepliesSince: now };
@@ -161,7 +164,10 @@ function reconnectIfStuck(now: number, draft: StepBuilder): void {
   }
 }
 
-/** Lowers a down-after that was raised for a long script, once the master replies to the Sentinel again. */
+/**
+ * Restores the Sentinel's normal `down-after-milliseconds` after a long script, once the master replies to the Sentinel
+ * again.
+ */
 function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: number, draft: StepBuilder): void {
   const { raisedForScriptSince } = draft.sentinel;
   if (draft.durable.patient || view.downAfter !== busyDownAfter(plan)) {

@@ -3,8 +3,8 @@ import { type ObservedState, REPORTED_MASTER } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 
 /**
- * How often the agent polls its Sentinel's list of replicas while the local master is fenced (isolated, with writes
- * paused). The interval is much shorter than the time that the other members need to promote a replica.
+ * How often the agent polls its Sentinel's list of replicas while the local master is isolated and its writes are
+ * paused. The interval is much shorter than the time that the other members need to promote a replica.
  */
 const FENCED_POLL_MS = 200;
 

@@ -14,23 +14,26 @@ export interface StaleVotesObservation {
 
 export interface StaleVotesMemory {
   /**
-   * The start of the current period in which the local Sentinel counts another Sentinel's `master_down` vote although
-   * the master is up.
+   * The start of the current period in which the master is up, but the local Sentinel still counts another Sentinel's
+   * report that the master is down (the `master_down` flag).
    */
   readonly since?: number;
   readonly killedAt?: number;
 }
 
-/** Sends SIGKILL to the local Sentinel, which restarts without the stale votes. */
+/** Sends SIGKILL to the local Sentinel, so that it forgets outdated reports that the master is down. */
 export type StaleVotesOrder = { readonly do: 'end-sentinel' };
 
 export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 
-/** How often the agent checks whether its Sentinel still counts old `master_down` votes. */
+/**
+ * How often the agent checks whether its Sentinel still counts other Sentinels' outdated reports that the master is
+ * down.
+ */
 export const STALE_VOTES_POLL_MS = 10_000;
 /**
- * How long the Sentinel may count an old `master_down` vote before it is restarted. Redis discards such a vote after 5
- * s.
+ * How long the local Sentinel may count another Sentinel's outdated report that the master is down. The agent then
+ * restarts the local Sentinel. Redis discards such a report after 5 s.
  */
 const STALE_VOTE_TIMEOUT_MS = 30_000;
 /**
@@ -38,7 +41,10 @@ const STALE_VOTE_TIMEOUT_MS = 30_000;
  * time.
  */
 const RESTART_STAGGER_MS = 30_000;
-/** The minimum interval between restarts of the local Sentinel, whose container Kubernetes may start late. */
+/**
+ * The minimum interval between restarts of the local Sentinel. It is long because Kubernetes may delay restarting the
+ * container.
+ */
 const MIN_RESTART_INTERVAL_MS = 60_000;
 
 /**

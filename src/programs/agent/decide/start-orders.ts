@@ -8,7 +8,8 @@ import { hasData, positionText, provenPosition } from './position.js';
 import type { ReportedMaster } from './views.js';
 
 /**
- * The maximum age of the observations that a start decision uses. Even on a busy node, a live peer replies within 1 s.
+ * The maximum age of the replies that decide whether the server may start. Even on a busy node, a live peer replies
+ * within 1 s.
  */
 export const MAX_OBSERVATION_AGE_MS = 1500;
 

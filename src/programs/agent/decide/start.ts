@@ -20,9 +20,15 @@ import { freshInfo, majority, reportedMaster } from './views.js';
  * promotable replica. Even a busy server replies within this time.
  */
 const SILENT_PEER_WAIT_MS = 5000;
-/** How long after `whenAbandonedAfter` the other servers get to elect a master, following a full outage. */
+/**
+ * The extra time, on top of `whenAbandonedAfter`, that a master with an outdated data file waits before it starts. In
+ * this time, the other servers can elect a new master.
+ */
 const PEER_ELECTION_MS = 20_000;
-/** If the server has not started this long after the order, the decision is made again. */
+/**
+ * If the server is still not running this long after the agent ordered its start, the agent decides again how to start
+ * it.
+ */
 const START_TIMEOUT_MS = 5000;
 
 export interface StartState {
@@ -40,14 +46,14 @@ export interface StartState {
  *
  * The first matching row applies.
  *
- * | Reported master | Condition | Action |
+ * | Master that the Sentinels report | Condition | Action |
  * |---|---|---|
  * | Unknown | No majority of the Sentinels replies, or they report two masters in one epoch | Wait |
  * | Any | The data file is from a newer or different engine | Do not start. The file is intact and stays in place |
  * | This server | Another server is master or promotable | Wait for the failover |
  * | This server | Another server is alive but does not report its role | Wait |
  * | This server | Another server is silent | Wait up to 5 s |
- * | This server | Its data is complete | Start as master |
+ * | This server | This server's data is complete | Start as master |
  * | This server | It has no data, and this is the topology's first start | Record the first start in the Sentinels, then start as master |
  * | This server | An operator ran `promote` | Start as master |
  * | This server | Its data file predates its last full sync | Start as master after `whenAbandonedAfter` plus 20 s. With `promote-if-certain`, keep waiting |
@@ -66,8 +72,8 @@ export function decideStart(observed: ObservedState, memory: StartState, nextNum
 }
 
 /**
- * Returns `durable` without the state of the previous server process if `orders` start a new server. Otherwise returns
- * it unchanged.
+ * Clears the fields of `durable` that describe the previous server process, if `orders` start a new one. Otherwise
+ * returns `durable` unchanged.
  */
 export function resetDurableOnStart(durable: DurableMemory, orders: readonly Order[]): DurableMemory {
   for (const order of orders) {

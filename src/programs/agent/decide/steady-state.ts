@@ -2,16 +2,19 @@ import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.
 import type { PollNeeds } from './orders.js';
 import { isPingOverdue, receivesFromMaster } from './views.js';
 
-/** The agent counts as idle (in the steady state) if its decisions request no polls at shorter intervals than this. */
+/** The agent counts as idle (in the steady state) if it needs no polls more often than this. */
 const STEADY_STATE_POLL_MS = 1000;
-/** The maximum lag of a replica that is on time. Replicas acknowledge every second, and INFO reports whole seconds. */
+/**
+ * The highest lag that INFO reports for a healthy replica. Replicas acknowledge once per second, and INFO reports whole
+ * seconds.
+ */
 const MAX_ON_TIME_LAG_MS = 1000;
 
 /**
- * Whether the agent is only monitoring a topology in which nothing changes. In this steady state, an unchanged reply
- * does not cause the decisions to run again. Those extra runs would take most of an idle agent's CPU time.
- *
- * @param again the time until the decisions are next scheduled to run, in milliseconds
+ * Whether the agent is only monitoring a topology in which nothing changes. In this steady state, the agent does not
+ * rerun its decision functions after a reply that reports no change. Rerunning them would take most of an idle agent's
+ * CPU time.
+ * @param again the time until the decision functions are next scheduled to run, in milliseconds
  */
 export function isSteadyState(needs: PollNeeds, again: number): boolean {
   if (again < STEADY_STATE_POLL_MS) return false;
@@ -23,7 +26,7 @@ export function isSteadyState(needs: PollNeeds, again: number): boolean {
   return true;
 }
 
-/** Whether two INFO replies are the same for the purposes of an idle agent. Offsets and counters are ignored. */
+/** Whether two INFO replies differ only in values that an idle agent ignores, such as offsets and counters. */
 export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefined): boolean {
   return (
     before !== undefined &&

@@ -16,7 +16,7 @@ import { freshView, runningInfo } from './views.js';
  *
  * | Condition | Action |
  * |---|---|
- * | The link has been down for twice the failover timeout plus down-after, and the master is objectively down | Raise down-after on all Sentinels by a tenth of the link's downtime. Repeat at that interval, because a Sentinel may restart |
+ * | The link has been down for twice the failover timeout plus down-after, and the master is objectively down | Raise down-after on all Sentinels by a tenth of the link's downtime. Repeat periodically, because a Sentinel may restart |
  * | The server is a candidate, or its link was never up | None |
  * | A master is available, and this agent raised down-after | Restore down-after on all Sentinels |
  * | A master is available, the server has run for 10 s, and a previous agent process may have raised down-after | Restore it, unless the nearest Sentinel has an expected value |

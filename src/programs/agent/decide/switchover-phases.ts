@@ -47,9 +47,11 @@ export interface SwitchoverElecting extends ElectionProgress {
 }
 
 interface PauseProgress extends ElectionProgress {
-  /** The epoch that the agent won. Undefined if it lost the election. */
+  /**
+   * The epoch in which the Sentinels elected this agent to perform the switchover. Undefined if it lost the election.
+   */
   readonly epoch?: number;
-  /** The time at which the pause of writes was ordered. This and `pausedUntil` use the `realNow` clock. */
+  /** The time at which the agent ordered the pause of writes. Like `pausedUntil`, it is on the `realNow` clock. */
   readonly pausedAt: number;
   readonly pausedUntil: number;
 }

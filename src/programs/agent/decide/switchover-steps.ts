@@ -27,11 +27,11 @@ const PREFERRED_REPLICA_WAIT_MS = 150;
 const REPLICA_REPLY_TIMEOUT_MS = 500;
 const LOCAL_REPLY_TIMEOUT_MS = 2000;
 /**
- * The part of the termination grace period that is reserved for the server's shutdown. The same value is the minimum
- * timeout of a switchover's CLIENT PAUSE.
+ * The part of the pod's termination grace period that is reserved for the server's shutdown. It is also the shortest
+ * timeout that a switchover passes to CLIENT PAUSE.
  */
 const SHUTDOWN_RESERVE_MS = 10_000;
-/** A switchover promotes no replica if its pause of writes expires within this time. */
+/** The minimum time that must be left in the pause of writes for a switchover to promote a replica. */
 const MIN_REMAINING_PAUSE_MS = 3000;
 
 /**
@@ -46,7 +46,7 @@ const MIN_REMAINING_PAUSE_MS = 3000;
  * | Phase | Action | If that fails |
  * |---|---|---|
  * | `begin` | Check within 2 s that the server is master, and find the connected, promotable replicas | Stop without a switchover |
- * | `elect` | Win an epoch from the Sentinels | Continue, and use `by-sentinel` instead of `promote` |
+ * | `elect` | Win an election among the Sentinels | Continue, and use `by-sentinel` instead of `promote` |
  * | `pause` | Pause writes | Stop without a switchover |
  * | `catch-up` | Wait up to 5 s for a replica to reach the master's offset. Prefer the lowest ordinal, which a rolling update replaces last | Stop with writes paused |
  * | `promote` | Promote that replica | Continue with `by-sentinel`, also if the agent has stalled since the election |
@@ -110,7 +110,10 @@ export function stepSwitchover(
   }
 }
 
-/** Whether a switchover is past its initial checks or has ended. If so, no other decision changes the master. */
+/**
+ * Whether a switchover has passed its initial checks, including one that has since ended. If so, no other part of the
+ * agent may change the master.
+ */
 export function isSwitchingOver({ phase }: SwitchoverPhase): boolean {
   return phase !== undefined && phase !== 'begin';
 }

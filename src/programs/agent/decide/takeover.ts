@@ -15,11 +15,14 @@ import {
 } from './views.js';
 
 const MAX_OBSERVATION_AGE_MS = 1000;
-/** The delay before the agent retries a failover. A failover that a Sentinel is running finishes within this time. */
+/**
+ * The delay before the agent retries a failover. If a Sentinel is running its own failover, this gives it time to
+ * finish.
+ */
 const TAKEOVER_RETRY_MS = 1000;
 /**
- * How long an agent leaves the failover to the agent of the most up-to-date replica, before it leads the failover
- * itself.
+ * How long an agent waits for the agent of the most up-to-date replica to lead the failover. After that, the waiting
+ * agent leads the failover itself.
  */
 const BEST_REPLICA_AGENT_WAIT_MS = 1000;
 /**

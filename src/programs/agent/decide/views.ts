@@ -27,12 +27,12 @@ export interface ReportedMaster {
 }
 
 /**
- * Returns the master that the Sentinels have reported since the time `since`, ignoring the Sentinel `except`. The
- * highest epoch wins. If two masters are reported in that epoch, `master` is undefined.
+ * Returns the master that the Sentinels report, using their replies since the time `since`. The Sentinel at `except` is
+ * ignored. The highest epoch wins. If two masters are reported in that epoch, `master` is undefined.
  *
- * A Sentinel that runs a failover already reports the new epoch, but still with the old master. That state can last a
- * long time if the promoted replica is gone. Such a report is therefore ignored if another Sentinel has the same epoch
- * and runs no failover.
+ * A Sentinel that is running a failover reports the new epoch with the old master, and can do so for a long time if the
+ * promoted replica is gone. Its report is therefore ignored if another Sentinel in the same epoch is not running a
+ * failover.
  */
 export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
   let answered = 0;

@@ -12,7 +12,10 @@ import { Scheduler } from './scheduler.js';
 import type { Transport } from './transport.js';
 
 export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
-/** The orders that the `DriverHost` (the pod or the simulator) executes. `Driver` executes the others itself. */
+/**
+ * The actions that `Driver` passes to its `DriverHost` (the pod or the simulator). `Driver` performs all other actions
+ * itself.
+ */
 export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
 export type Decide = (observed: ObservedState, memory: Memory) => Decision;
 
@@ -117,15 +120,15 @@ export class Driver<Query> {
     this.props.host.defer(() => this.runOnce());
   }
 
-  /** Handles a reply that reports no change. If the agent is only monitoring, the decisions do not run again. */
+  /** Handles a reply that reports no change. The decision functions run again, unless the agent is idle. */
   unchanged(): void {
     if (!this.scheduler.isSteadyState) this.changed();
     else if (!this.isDue) this.sleep(this.props.host.clock.now());
   }
 
   /**
-   * Records that this replica has received a renewal of the master's write lease. The decisions run again only if the
-   * renewal was late or unexpected.
+   * Records that this replica has received a renewal of the master's write lease. The decision functions run again only
+   * if the renewal was late or unexpected.
    */
   leaseRenewed(): void {
     const now = this.props.host.clock.now();
@@ -184,7 +187,10 @@ export class Driver<Query> {
     host.sleep(due - now, () => this.wake());
   }
 
-  /** Handles the timer: sends the polls that are due, or runs the whole main loop if the decisions are due too. */
+  /**
+   * Handles the timer. Runs the whole main loop if the decision functions are due, and otherwise only sends the polls
+   * that are due.
+   */
   private wake(): void {
     this.wakesAt = undefined;
     const now = this.props.host.clock.now();

@@ -11,8 +11,8 @@ import { otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
 /**
- * The delay before the next request to another agent, if the last request failed or its reply does not allow long
- * polling (it has no nonce).
+ * The delay before the next status request to another agent. It applies if the last request failed, or if the reply
+ * lacked the nonce that long polling needs.
  */
 const REQUEST_RETRY_MS = 250;
 
@@ -22,9 +22,15 @@ const REQUEST_RETRY_MS = 250;
  */
 export interface IncarnationHost {
   readonly mayReceive: boolean;
-  /** @default false */
+  /**
+   * Whether the topology is one of two disaster recovery sites (`standbyOf`).
+   * @default false
+   */
   readonly isSite?: boolean;
-  /** @default false */
+  /**
+   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`).
+   * @default false
+   */
   readonly isFormerSite?: boolean;
   /** The phase and data set ID that were stored on the volume when the agent started. */
   readonly stored?: IncarnationRecord;
@@ -36,8 +42,7 @@ export interface IncarnationHost {
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void;
   /**
    * Requests the status of another member's agent. Calls `done` without a status if the request fails or times out.
-   * @param after the nonce from the previous reply. The other agent delays its reply for up to 2 s, until its nonce
-   *   changes.
+   * @param after the nonce from the previous reply. The other agent replies when its nonce changes, or after 2 s.
    */
   fetch(member: MemberAddress, after: string | undefined, done: (status?: IncarnationStatus) => void): void;
 }
@@ -60,7 +65,7 @@ export class IncarnationDriver {
   private openSaves = 0;
   private replyToFeeder?: (reply: OrderReply) => void;
 
-  /** @param changed called when the state has changed, so that the decisions run again */
+  /** @param changed called when the state has changed, so that the decision functions run again */
   constructor(
     private readonly host: IncarnationHost,
     private readonly observedState: () => ObservedState,

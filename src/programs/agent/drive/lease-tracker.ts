@@ -1,8 +1,8 @@
 import type { ObservedState } from '../decide/observed-state.js';
 
 /**
- * The longest gap between two renewals of the master's lease that still counts as uninterrupted. Renewals are due every
- * 250 ms.
+ * The master's lease counts as held without interruption if its renewals arrive at most this far apart. Renewals are
+ * due every 250 ms.
  */
 const MAX_RENEWAL_GAP_MS = 600;
 

@@ -1,8 +1,8 @@
 import type { Contact } from '../decide/observed-state.js';
 
 /**
- * The outcome of a request to a server or Sentinel. Most values have the same meaning as in `Contact`. The exceptions
- * are:
+ * The outcome of a request to a server or Sentinel. The values that are not listed here have the same meaning as in
+ * `Contact`.
  * - `answered`: the reply reports a change.
  * - `same`: the reply reports no change.
  * - `again`: another request is needed before the reply can be interpreted.

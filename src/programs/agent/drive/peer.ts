@@ -24,8 +24,8 @@ interface PollEntry<Query> {
   attemptAt: number;
   inFlight: boolean;
   /**
-   * The time at which the next request is due. If the reply to the previous request arrives after this time, the
-   * decisions run again.
+   * The time at which the next request is due. If the reply to the previous request arrives later than this, the agent
+   * reruns its decision functions even if nothing has changed.
    */
   dueAt: number;
 }
@@ -41,13 +41,13 @@ export interface PeerPollerProps<Query> {
   /** Called when a reply reports no change. */
   unchanged(): void;
   /**
-   * Whether the time spent connecting is excluded from the time for which the peer has not replied. If true, a failure
-   * to connect counts as unresponsiveness only after `REQUEST_TIMEOUT_MS`.
+   * Whether to measure the peer's silence only while a connection is open. If true, time spent connecting counts as
+   * silence only after `REQUEST_TIMEOUT_MS`.
    */
   readonly connectedOnly?: boolean;
   /**
    * Whether the peer is in another pod. If so, a connection that is accepted and then closed does not count as a sign
-   * of life. A service mesh's proxy does that even while the peer is down or unreachable.
+   * of life. A service mesh's proxy accepts and closes connections even if the peer is down or unreachable.
    */
   readonly isRemote?: boolean;
   /**

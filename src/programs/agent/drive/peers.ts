@@ -23,7 +23,7 @@ export interface PeerPollersProps<Query> {
   unchanged(): void;
 }
 
-/** Polls all servers and Sentinels as often as the decisions need, and holds their observed state. */
+/** Polls all servers and Sentinels as often as the decision functions request, and stores the results. */
 export class PeerPollers<Query> {
   readonly servers = new Map<MemberAddress, MutableServerState>();
   readonly sentinels = new Map<MemberAddress, MutableSentinelState>();
@@ -61,9 +61,9 @@ export class PeerPollers<Query> {
   }
 
   /**
-   * The time at which the local server began to run a script, or undefined if no script is running. The agent polls the
-   * server on two connections. The script counts as running if the more recent request got BUSY. The result is the
-   * earlier of the two connections' first BUSY times.
+   * The time at which the local server began to reply BUSY because of a script, or undefined if no script is running.
+   * The agent polls the server on two connections. The more recent request decides whether a script is running, and the
+   * earlier BUSY reply gives the time.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;
@@ -94,7 +94,10 @@ export class PeerPollers<Query> {
     this.serverPollers[this.props.plan.servers.indexOf(address)]?.expire('info');
   }
 
-  /** Makes the next SENTINEL MASTER poll of the nearest Sentinel due at once, and schedules a run of the decisions. */
+  /**
+   * Makes the next SENTINEL MASTER poll of the nearest Sentinel due at once, and schedules a run of the decision
+   * functions.
+   */
   expireNearest(): void {
     this.nearest?.expire('view');
     this.props.changed();

@@ -15,16 +15,17 @@ const MAX_EARLY_MS = 250;
 const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
- * The longest time that the agent sleeps while a reply from the local server is pending. Waking up lets the agent
- * detect its own stall, so that it does not blame the delay on the server. The value equals a master's polling
- * interval. A shorter one would cost CPU time, because a timer wakes the process even if it is reset before it fires.
+ * The longest time that the agent sleeps while it waits for a reply from the local server. By waking up regularly, the
+ * agent can detect that its own process has stalled, and does not blame the server for the delay. The value equals a
+ * master's polling interval. A shorter value would cost CPU time, because a timer wakes the process even if the timer
+ * was reset.
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
 
 /** The fallback interval for checking the pod's in-memory volume. The kernel normally reports changes at once. */
 export const FILE_CHECK_INTERVAL_MS = 1000;
 
-/** Whether a task with this period is due, or nearly due. */
+/** Whether a periodic task is due, or close enough to its `due` time to run early. */
 export function isDue(due: number, period: number, now: number): boolean {
   return due - now <= Math.min(MAX_EARLY_MS, period * MAX_EARLY_FRACTION);
 }

@@ -1,8 +1,8 @@
 import type { EngineProcess } from '../decide/observed-state.js';
 
 /**
- * The minimum interval between polls of the local server. The other servers are polled right after the local one, and
- * this interval gives them time to reply.
+ * The minimum interval between polls of the local server. It gives the other servers, which are polled just after the
+ * local one, time to reply.
  */
 export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 /**
@@ -12,14 +12,17 @@ export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 export const LOCAL_SENTINEL_DELAY_MS = 50;
 
 /**
- * The intervals between attempts to connect to the local server, by the state of the server. They are short, so that
- * the agent notices at once when the server exits or returns.
+ * The interval between attempts to connect to the local server just after its start. The next three constants are for
+ * its other states. All are short, so that the agent notices at once when the server exits or returns.
  */
 const DELAY_AFTER_START_MS = 10;
 const DELAY_AFTER_EXIT_MS = 50;
 const DELAY_WHILE_DOWN_MS = 200;
 const DELAY_WHILE_WAITING_MS = 500;
-/** How long after its start the server counts as just started. `RECENT_EXIT_MS` is the equivalent after an exit. */
+/**
+ * For this long after the server starts, the agent tries to connect more often. `RECENT_EXIT_MS` is the corresponding
+ * time after the server exits.
+ */
 const RECENT_START_MS = 2000;
 const RECENT_EXIT_MS = 1000;
 

@@ -4,18 +4,19 @@ import { isSteadyState } from '../decide/steady-state.js';
 import { FILE_CHECK_INTERVAL_MS, isDue, MAX_SLEEP_WHILE_PENDING_MS } from './periodic.js';
 
 /**
- * Determines when the agent next wakes up and when it next runs its decisions. While nothing changes, the agent only
- * polls, until a reply reports a change or a second has passed. Times are in milliseconds on the agent's clock.
+ * Determines when the agent next wakes up, and when it next runs its decision functions. An idle agent only polls. It
+ * runs the decision functions when a reply reports a change, and at least once per second. Times are in milliseconds on
+ * the agent's clock.
  */
 export class Scheduler {
-  /** The polls that the decisions requested when they last ran. */
+  /** The polls that the decision functions requested when they last ran. */
   needs: PollNeeds = {};
   private steady = false;
   private decideAt = Number.NEGATIVE_INFINITY;
 
   /**
-   * Records that the decisions have run. `due` is the time of the next periodic task or connection timeout. The
-   * decisions run again by then at the latest.
+   * Records that the decision functions have run, and schedules their next run for no later than `due`. `due` is the
+   * time of the next periodic task or connection timeout.
    */
   decided({ needs, again }: Pick<Decision, 'needs' | 'again'>, now: number, due: number): void {
     this.needs = needs;
@@ -23,12 +24,14 @@ export class Scheduler {
     this.decideAt = Math.min(due, now + again);
   }
 
-  /** Whether the agent is only monitoring, so that an unchanged reply need not run the decisions again. */
+  /**
+   * Whether the agent is idle, so that it need not rerun the decision functions after a reply that reports no change.
+   */
   get isSteadyState(): boolean {
     return this.steady;
   }
 
-  /** Whether the agent, on waking up, only needs to send polls and can skip the decisions. */
+  /** Whether the agent, on waking up, only needs to send polls and can skip the decision functions. */
   onlyPolls(now: number, awaitsLocalReply: boolean): boolean {
     return this.steady && !awaitsLocalReply && !isDue(this.decideAt, FILE_CHECK_INTERVAL_MS, now);
   }

@@ -9,7 +9,7 @@ import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
 /**
- * The interface through which the check for old `master_down` votes uses its environment: a real pod or the simulator.
+ * The environment that `StaleVotesDriver` uses to query and restart the local Sentinel: a real pod or the simulator.
  */
 export interface StaleVotesHost {
   readonly plan: Pick<PodConfig, 'sentinels' | 'nearest'>;
@@ -22,7 +22,10 @@ export interface StaleVotesHost {
   log(event: AgentEvent): void;
 }
 
-/** Checks at a fixed interval whether the local Sentinel counts old `master_down` votes, and restarts it if needed. */
+/**
+ * Restarts the local Sentinel if it keeps counting other Sentinels' outdated reports that the master is down. The check
+ * runs at a fixed interval.
+ */
 export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */
   why = 'not checked yet';

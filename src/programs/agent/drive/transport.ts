@@ -33,7 +33,10 @@ export interface Transport<Query> {
    * receives each result, and must return true if nothing has changed.
    */
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query;
-  /** Returns the queries for a Sentinel, which store their replies in `seen`. Only the local one has `cpu`. */
+  /**
+   * Returns the queries for a Sentinel, which store their replies in `seen`. Only the local Sentinel has the `cpu`
+   * query.
+   */
   sentinelQueries(
     address: MemberAddress,
     seen: MutableSentinelState,

@@ -10,19 +10,19 @@ import {
 } from '../../../contract/receiving.js';
 import { SITE_ROLES, type SiteRecord } from '../../../contract/site.js';
 
-/** The pattern of a valid ID. It is restrictive because IDs become part of file names and of values in the AOF. */
+/** The pattern of a valid ID. It allows few characters, because IDs are used in file names and written into the AOF. */
 const ID = /^[\w-]{1,64}$/;
 const HOST = /^[\w.:-]{1,253}$/;
 const DUMP_FILE = /^diverged-\w{1,32}\.rdb$/;
 const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
 /**
- * The highest term (the counter of a site's promotions) that is accepted. The Sentinels' epochs are derived from the
- * term, and must stay within 15 digits.
+ * The highest accepted value of a site's promotion counter (`term`). The Sentinels' epochs are derived from this
+ * counter, and must stay within 15 digits.
  */
 const MAX_TERM = 100_000_000;
 /**
- * The size limit of a JSON message on `/incarnation`. The largest message is the agent's status, which can repeat the
- * contents of two `POST` requests (orders) and adds a few short fields.
+ * The size limit of a JSON message on `/incarnation`. The largest message is the agent's status. It can contain the
+ * data from two `POST` requests, plus a few short fields.
  */
 const MAX_MESSAGE_BYTES = 2 * MAX_ORDER_BYTES + 1024;
 

@@ -9,7 +9,10 @@ import type { ActivePasswords } from '../render/auth-directives.js';
 import { parseOrder, readJson } from './incarnation-messages.js';
 import type { LongPolls } from './long-polls.js';
 
-/** A long poll is answered after this time even without a change, so that the client can notice a dead agent. */
+/**
+ * How long the agent delays its reply to a long poll if nothing changes. Regular replies let the client notice a dead
+ * agent.
+ */
 const LONG_POLL_MS = 2000;
 
 export interface IncarnationEndpoint {

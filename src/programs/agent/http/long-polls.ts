@@ -16,9 +16,9 @@ export type ProxyState =
 export const HOLD_MS = 250;
 
 /**
- * The longest time that the agent delays its reply to a health check that has the parameter `unsure=404`. Proxies that
- * send this parameter tolerate an unresponsive agent, so a long delay is safe and saves requests. The value must stay
- * below the HTTP server's idle timeout of 5 s.
+ * The longest time that the agent delays its reply to a proxy's health check with the query parameter `unsure=404`.
+ * Such proxies keep working if the agent stops responding, so a long delay is safe and saves requests. The value must
+ * stay below the HTTP server's idle timeout of 5 s.
  */
 export const LONG_HOLD_MS = 4000;
 

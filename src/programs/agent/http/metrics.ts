@@ -16,7 +16,7 @@ export interface MetricsInput {
   readonly decision: Decision | undefined;
   readonly counters: Counters;
   readonly clock: Clock;
-  /** Undefined without TLS. */
+  /** The state of the pod's TLS certificate. Undefined without TLS. */
   readonly certificate?: CertificateStatus;
   /** How far this server's clock is ahead of the median of all servers, in milliseconds. Undefined if unknown. */
   readonly clockAheadMs?: number;

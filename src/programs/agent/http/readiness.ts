@@ -3,7 +3,7 @@ import type { ObservedState } from '../decide/observed-state.js';
 import { hasData, hasReplicated } from '../decide/position.js';
 import { majority, reportedMaster } from '../decide/views.js';
 
-/** A reply older than this no longer counts for readiness. Servers and Sentinels are polled once per second. */
+/** The maximum age of a reply that a readiness check relies on. Servers and Sentinels are polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
 export const READINESS = ['redis', 'sentinel', 'master', 'replica'] as const;
@@ -36,8 +36,8 @@ export function whyNotReady(
 
 /**
  * Returns why the pod is not ready while the topology imports data, or undefined if it is ready. The kubelet's probes
- * succeed, so that the Services have endpoints before the cutover. The proxies' checks for a master fail, and their
- * checks for a replica succeed only on a standby site.
+ * succeed, so that the Services have endpoints before the cutover. A proxy's check for a master always fails. Its check
+ * for a replica succeeds only on a standby site.
  */
 function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
   const { plan, servers } = observed;
@@ -48,8 +48,8 @@ function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | 
 }
 
 /**
- * Whether the local server belongs to a standby site and can serve reads. Its replication link may be down, because a
- * standby is needed most when the other site is down.
+ * Whether the local server belongs to a standby site and can serve reads. A working replication link is not required,
+ * because a standby is needed most when the other site is down.
  */
 function servesAsStandby(observed: ObservedState): boolean {
   const { contact, info } = observed.servers.get(observed.plan.me) ?? {};
@@ -75,8 +75,9 @@ function redis({ plan, servers }: ObservedState, now: number): string | undefine
 }
 
 /**
- * Returns why the Sentinel is not ready, or undefined if it is. A ready Sentinel reports a master. `CKQUORUM` is not
- * used, because during an outage it would make the remaining Sentinels unready, and clients could not reach them.
+ * Returns why the Sentinel is not ready, or undefined if it is. A ready Sentinel reports a master. The check does not
+ * require a quorum (`CKQUORUM`). If it did, an outage of some Sentinels would make the others unready too, and clients
+ * could reach none of them.
  */
 function sentinel({ plan, sentinels }: ObservedState, now: number): string | undefined {
   if (!plan.hasSentinel) return 'there is no Sentinel in this pod';

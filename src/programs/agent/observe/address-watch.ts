@@ -6,8 +6,9 @@ import { readText, remove, replaceFile, writePrivate } from '../files.js';
 import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
 
 /**
- * How often the members' names are resolved to detect a new ClusterIP. The goal is to repair a change within a minute.
- * DNS may cache for 30 s, and confirming the change takes two lookups, which leaves 20 s for the repair.
+ * How often the agent resolves the Services' DNS names to detect a new ClusterIP. The goal is to handle a change within
+ * a minute. DNS caching takes up to 30 s of that minute and two lookups take 10 s, which leaves 20 s to reconfigure the
+ * server and Sentinel.
  */
 const LOOKUP_INTERVAL_MS = 5000;
 
@@ -25,7 +26,7 @@ export function hasAddressChanged(runDir: string): boolean {
   return existsSync(join(runDir, FORMER_FILE));
 }
 
-/** Whether this pod's Sentinel was configured before the last change of addresses. */
+/** Whether this pod's Sentinel was configured before the Services' IP addresses last changed. */
 export function isSentinelOutdated(runDir: string): boolean {
   return existsSync(join(runDir, OUTDATED_FILE));
 }
@@ -66,8 +67,8 @@ export async function awaitAddressChange(
 }
 
 /**
- * Saves the former and the current addresses. The current ones are written last, so an agent that is killed halfway
- * detects the same change again.
+ * Saves the former and the current addresses. The current addresses are written last. If the agent is killed in
+ * between, it therefore detects the same change again.
  */
 function save(settings: DnsProps['settings'], before: AddressMap, changed: AddressMap): void {
   const { runDir } = settings;

@@ -12,8 +12,8 @@ const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
 const MAX_ROUND_TRIP_MS = 500;
 /**
- * Clock skew of at least this much is logged. The threshold is four times the largest measurement error, and far above
- * the few milliseconds that NTP allows.
+ * The smallest clock skew that is logged. It is four times the largest measurement error, and far above the few
+ * milliseconds that are normal with NTP.
  */
 const SKEW_THRESHOLD_MS = 1000;
 

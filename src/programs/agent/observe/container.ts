@@ -29,8 +29,8 @@ export class EngineContainer {
   private waiting?: ContainerRun;
   private running?: string;
   /**
-   * The unique ID (token) of the container run for which `prepare` was last called. `prepared` is set to the same ID
-   * when that call has finished.
+   * Identifies the run of the container for which `prepare` was last called. `prepared` gets the same value when that
+   * call has finished.
    */
   private preparing?: string;
   private prepared?: string;

@@ -64,8 +64,8 @@ interface LinkSession {
 }
 
 /**
- * A connection to a server or Sentinel that is opened on demand. If it closes, the next command reopens it. If one
- * password is rejected during a rotation, the other password is tried.
+ * A connection to a server or Sentinel that is opened on demand. If it closes, the next command reopens it. During a
+ * password rotation, it tries the second password if the first is rejected.
  */
 export class Link {
   private session?: LinkSession;

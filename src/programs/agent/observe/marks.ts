@@ -22,8 +22,9 @@ const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 const [ARRAY, BULK, ANNOTATION, CR, ZERO] = [0x2a, 0x24, 0x23, 0x0d, 0x30];
 const CHUNK_BYTES = 2 ** 20;
 /**
- * How many bytes two consecutive chunks overlap when the AOF is scanned. The overlap is longer than the command that
- * stores a `Mark` and than any RESP header line, so each of these appears whole in one chunk.
+ * The overlap between two consecutive chunks when the AOF is scanned. It is longer than any RESP header line, and
+ * longer than the command that records the master's epoch and offset. Each of these therefore appears whole in one
+ * chunk.
  */
 const LOOKAHEAD_BYTES = 256;
 

@@ -16,8 +16,8 @@ const MAX_PAGE_BYTES = 65_536;
  */
 export class MemoryLimitMonitor {
   /**
-   * The container's actual and configured memory limits. Undefined if the container has no limit, or does not report it
-   * (gVisor, cgroup v1).
+   * The container's actual and configured memory limits. Undefined if the container has no limit, or if the limit
+   * cannot be read (gVisor, cgroup v1).
    */
   status?: MemoryLimitStatus;
   private isLow = false;

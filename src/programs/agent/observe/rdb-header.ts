@@ -46,7 +46,7 @@ export interface EngineVersion {
   readonly engine: EngineProgram;
   readonly major: number;
   readonly minor: number;
-  /** For example, `Valkey 8.1.0`. */
+  /** The engine's name and version, such as `Valkey 8.1.0`. */
   readonly name: string;
 }
 
@@ -66,7 +66,8 @@ export function parseEngineVersion(line: string): EngineVersion | undefined {
 const VALKEY_FORMAT = 80;
 
 /**
- * The newest version of the `REDIS` RDB format that an engine can read. The engine can also read all older versions.
+ * Returns the newest version of the `REDIS` RDB format that an engine can read. The engine can also read all older
+ * versions.
  *
  * | engine | format | source |
  * |---|---|---|

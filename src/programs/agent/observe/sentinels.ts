@@ -23,7 +23,10 @@ import { RespConnection, type RespQuery } from './resp-connection.js';
  */
 export interface ReportedAddresses {
   master?: string;
-  /** The master's port. It differs from the servers' port only after a forged hello message. */
+  /**
+   * The master's port. It differs from the servers' usual port only if a client has sent the Sentinel a forged hello
+   * message.
+   */
   port?: number;
   replicas?: readonly string[];
 }
@@ -178,9 +181,9 @@ export function runningCertificate(dataDir: string): string | undefined {
 }
 
 /**
- * Extracts the ID of a Sentinel's certificate from its `CLIENT LIST` reply. The Sentinel's agent publishes the ID as
- * the name of its connection to that Sentinel. Any other client could choose such a name too, so only connections of
- * the users `agent` and `default` count.
+ * Extracts the ID of a Sentinel's certificate from that Sentinel's `CLIENT LIST` reply. The agent in the Sentinel's pod
+ * publishes the ID in the name of its own connection. Any client could set such a name, so only connections of the
+ * users `agent` and `default` are trusted.
  */
 export function announcedCertificate(clientList: string): string | undefined {
   const own = clientList.split('\n').filter((connection) => / user=(agent|default) /.test(connection));

@@ -41,7 +41,10 @@ export class ServerConnections {
     return this.links.get(address);
   }
 
-  /** Polls the disconnect counters. They are only reported, so a change does not trigger a decision. */
+  /**
+   * Returns the query for the number of clients that the server has disconnected. The numbers are used only in reports,
+   * so a change does not rerun the agent's decision functions.
+   */
   clientsQuery(): RespQuery {
     return {
       commands: () => [['INFO', 'stats']],

@@ -9,7 +9,10 @@ import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from '
 
 export interface VolumeInspection {
   readonly data: VolumeData;
-  /** A value that changes whenever a data file changes. It ties a recorded load failure to the files that caused it. */
+  /**
+   * A value that changes whenever a data file changes. The agent stores it after a failed load, to detect later whether
+   * the files are still the same.
+   */
   readonly fingerprint: string;
   /** The leftover files that were removed, each with its size in bytes. */
   readonly removed: readonly string[];
@@ -125,9 +128,9 @@ export class DataDirectory {
   }
 
   /**
-   * Moves back the files that `setAside()` has renamed, and returns their path. Returns undefined if there are none, or
-   * if the server has since written new data files. If the new files are only from an unfinished first sync, they are
-   * deleted and the old files are moved back.
+   * Moves back the data files that `setAside()` has renamed, and returns their path. Does nothing and returns undefined
+   * if there are no such files, or if the server has since written new data files. New files from an unfinished first
+   * sync do not count, and are deleted.
    */
   async restoreSetAside(): Promise<string | undefined> {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);

@@ -8,9 +8,9 @@ export interface ActivePasswords {
 }
 
 /**
- * Returns the configuration lines that set the passwords of the `default` user. With two passwords, a `user` line is
- * needed, and it must grant all permissions. Otherwise the server silently drops transactions from its own AOF at the
- * next start.
+ * Returns the configuration lines that set the passwords of the `default` user. Two passwords require a `user` line.
+ * That line must grant all permissions, because the server would otherwise silently drop transactions when it next
+ * loads its AOF.
  * @param rules ACL rules that remove permissions. They must not remove any that are needed to load an AOF.
  */
 export function authDirectives({ used, accepted }: ActivePasswords, rules: readonly string[] = []): string[] {

@@ -5,8 +5,8 @@ import { quoted } from './quoted.js';
 const AUTH_CLIENTS = { none: 'no', optional: 'optional', required: 'yes' } as const;
 
 /**
- * The port and TLS directives of a server or Sentinel. With TLS, the plaintext port is disabled. During a TLS
- * transition, the engine listens on two internal ports, and the agent owns the public port.
+ * Returns the port and TLS directives of a server or Sentinel. With TLS, the plaintext port is disabled. While TLS is
+ * being turned on or off, the process listens on two internal ports, and the agent listens on the public port.
  */
 export function listenDirectives(part: 'redis' | 'sentinel', port: number, tls: TlsConfig | undefined): string[] {
   if (!tls) return [`port ${port}`];

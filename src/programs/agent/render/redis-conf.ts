@@ -26,7 +26,7 @@ export interface RedisConfInput {
   readonly authLines: readonly string[];
   /** The credentials that the server uses to replicate from a master. */
   readonly login: Login;
-  /** Undefined without TLS. */
+  /** The TLS settings. Undefined without TLS. */
   readonly tls?: TlsConfig;
   /** The master to replicate from. If undefined, the server starts as a master. */
   readonly master?: MemberAddress;
@@ -65,9 +65,9 @@ export function redisConf(input: RedisConfInput): string {
 }
 
 /**
- * Encodes how up to date a server's data is as a value for `cluster-announce-hostname`, where other agents can read it.
- * That setting has no effect outside Redis Cluster, and is one of the few free-text settings that can change at
- * runtime. Its value may contain letters, digits, dots and dashes.
+ * Encodes a server's data position (how up to date its data is) for the setting `cluster-announce-hostname`, from which
+ * other agents read it. That setting has no effect outside Redis Cluster, and is one of the few free-text settings that
+ * can change at runtime. Its value may contain letters, digits, dots and dashes.
  */
 export function encodePosition({ epoch, offset, bytes }: DataPosition): string {
   return `position.${epoch}.${offset}.${bytes}`;

@@ -26,7 +26,7 @@ export interface SentinelConfInput {
   readonly serverLogin: Login;
   /** The credentials that the Sentinel uses for other Sentinels. */
   readonly sentinelLogin: Login;
-  /** Undefined without TLS. */
+  /** The TLS settings. Undefined without TLS. */
   readonly tls?: TlsConfig;
   readonly master: MemberAddress;
   readonly configEpoch: number;
@@ -37,8 +37,8 @@ export interface SentinelConfInput {
 /**
  * Renders a complete `sentinel.conf`, with all replicas and Sentinels, for every start. The file that Sentinel last
  * wrote is not reused, because it can contain stale addresses, or duplicates that keep Sentinel from starting. The
- * Sentinel keeps its ID and announces its Service's address, so the other Sentinels do not mistake it after a restart
- * for an additional voter.
+ * Sentinel keeps its ID and announces its Service's address, so that the other Sentinels do not count it twice after a
+ * restart.
  */
 export function sentinelConf(input: SentinelConfInput): string {
   const { masterName: name, port, redisPort, me, master, serverLogin, sentinelLogin } = input;
@@ -71,7 +71,7 @@ export function sentinelConf(input: SentinelConfInput): string {
 }
 
 /**
- * Derives a stable ID of 40 hex digits. Used as a Sentinel's `myid`, and as the ID for which an agent requests votes.
+ * Derives a stable ID of 40 hex digits. It serves as a Sentinel's `myid`, or as an agent's ID in a Sentinel election.
  */
 export function identity(...words: readonly (string | number)[]): string {
   return createHash('sha1').update(words.join('/')).digest('hex');

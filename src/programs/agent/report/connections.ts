@@ -15,8 +15,7 @@ import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
 
 /**
  * Tests new connections to each member's Service, to the master that each Sentinel returns, and to each of `services`.
- * The agent's existing connections cannot replace this test, because they keep working after a Service or a
- * NetworkPolicy has changed.
+ * New connections are needed, because existing ones keep working after a Service or a NetworkPolicy has changed.
  *
  * The test logs in only to the Sentinels. For the other targets, a `NOAUTH` error is enough to prove that a server
  * replied.

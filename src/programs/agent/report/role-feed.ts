@@ -2,8 +2,8 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { NotReady, ReadinessKind } from '../http/readiness.js';
 
 /**
- * The role in which the proxies may route clients to this pod's server. With `none`, they must not route to the server.
- * With `unsure`, the agent cannot confirm a role, but has no evidence that the previous role has changed.
+ * The server's role, as the agent reports it to the proxies. `none` means that they must not route clients to this
+ * server. `unsure` means that the agent cannot confirm a role, but has no evidence that the previous role has changed.
  */
 export type RoutingRole = 'master' | 'replica' | 'none' | 'unsure';
 
@@ -25,8 +25,9 @@ const MAX_LISTENERS = 2000;
 /** A proxy is disconnected if more than this many bytes are waiting to be sent to it. */
 const MAX_UNREAD_BYTES = 1024;
 /**
- * Matches the only input that a proxy may send on the role connection: newlines. A proxy sends one when it connects,
- * which service meshes need, and one for each role that it receives. Several can arrive together.
+ * Matches the only input that a proxy may send to the agent's role port: newlines. A proxy sends a newline when it
+ * connects, which service meshes require. It sends another for each role that it receives, and several can arrive
+ * together.
  */
 const KEEPALIVE = /^\n{1,64}$/;
 

@@ -65,7 +65,7 @@ const TLS_HANDSHAKE = 0x16;
  * covers only its loopback connection to the agent.
  */
 const KEEP_ALIVE_MS = 300_000;
-/** The number of stall checks per `staleMs`. */
+/** How many times the agent checks whether its own process has stalled, within each period of `staleMs`. */
 const STALL_CHECKS = 4;
 /** The listen backlog, equal to Redis's default `tcp-backlog`. */
 const BACKLOG = 511;
@@ -127,8 +127,8 @@ export class DualModeListener {
   }
 
   /**
-   * Closes all connections if the agent has stalled, and returns whether it has stalled. It is called both by the timer
-   * and for incoming data, because either can come first after a stall.
+   * Closes all connections if the agent's process has stalled, and returns true in that case. Both the timer and the
+   * handler for incoming data call this method, because either can run first after a stall.
    */
   private closeIfStalled(): boolean {
     const now = performance.now();
@@ -238,7 +238,7 @@ function listens({ host, plain }: InternalEndpoint): Promise<boolean> {
 
 interface ConnectionPairEvents {
   ended(): void;
-  /** Closes all connections if the agent has stalled, and returns whether it has. */
+  /** Closes all connections if the agent's process has stalled, and returns true in that case. */
   closeIfStalled(): boolean;
   /** Reports that the engine closed the connection. Resolves after the engine's port has been probed. */
   engineEnded(): Promise<void>;

@@ -14,7 +14,10 @@ export interface MemberNames {
    * returned unchanged.
    */
   canonical(reported: MemberAddress): MemberAddress;
-  /** Returns the hostname of `member` if the address `reported` is a hostname. Otherwise returns `member`. */
+  /**
+   * Returns the address of `member` in the same form as the address `reported`. If `reported` is a hostname, the result
+   * is the member's hostname. Otherwise it is `member` unchanged.
+   */
   like(reported: string | undefined, member: MemberAddress): MemberAddress;
   /**
    * Whether `address` belonged to a member before its Service got a new ClusterIP. `canonical` translates such an

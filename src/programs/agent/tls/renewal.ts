@@ -19,7 +19,7 @@ import { certificateIdIn, certificateRequirements, type TlsStore } from './tls-s
 
 const REQUEST_TIMEOUT_MS = 1000;
 const DAY_MS = 86_400_000;
-/** Once the certificate has less than this time left before it expires, a warning is logged every day. */
+/** The agent logs a daily warning once the certificate is this close to its expiry. */
 const EXPIRY_WARNING_MS = 14 * DAY_MS;
 
 /**

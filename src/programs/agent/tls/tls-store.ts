@@ -20,7 +20,7 @@ export interface TlsConfig {
    */
   readonly dir: string;
   readonly clients: 'none' | 'optional' | 'required';
-  /** Set only during a TLS transition. */
+  /** Set only while TLS is being turned on or off. */
   readonly transition?: TlsTransitionSettings;
 }
 

@@ -29,7 +29,10 @@ export function bindOf({ tls, bind, local }: Pick<AgentSettings, 'tls' | 'bind' 
   return tls?.transition ? local : bind;
 }
 
-/** The internal address and ports of the server or Sentinel. Undefined outside a TLS transition. */
+/**
+ * The address and ports on which the server or Sentinel listens inside the pod. Undefined unless TLS is being turned on
+ * or off.
+ */
 export function internalEndpointOf(
   { tls, local }: Pick<AgentSettings, 'tls' | 'local'>,
   part: 'redis' | 'sentinel',

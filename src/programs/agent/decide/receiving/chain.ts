@@ -9,38 +9,44 @@ import { headOf, isHead, type ReceivingState, unconfirmedMembers } from './state
 /** The minimum interval between two attempts to start the server or to send it REPLICAOF. */
 const REPEAT_ORDER_MS = 5000;
 /**
- * How long server 0 keeps trying to reconnect to the process that imports data. The limit is needed because Kubernetes
- * may give that process's address to another pod.
+ * How long server 0 keeps trying to reconnect to the process that imports data. It must not try forever, because
+ * Kubernetes may give that process's IP address to another pod.
  */
 const FEEDER_TIMEOUT_MS = 30_000;
-/** How often the agent repeats REPLICAOF on the master of a site that must become read-only. */
+/**
+ * How often the agent repeats REPLICAOF until the master has become a replica, when its disaster recovery site must
+ * stop accepting writes.
+ */
 const REPEAT_STOP_MS = 200;
 
 export interface ChainMemory {
   readonly orderedAt?: number;
-  /** The time at which the master of a demoted or fenced site was ordered to stop accepting writes. */
+  /**
+   * The time at which the master was ordered to stop accepting writes, because its disaster recovery site became
+   * read-only.
+   */
   readonly stoppedAt?: number;
   /**
-   * The start of the current period in which the server is a master, replicates from the wrong server, or has no link
-   * to the process that imports data.
+   * The start of the current period in which the server does not replicate as it should during a data import. It is a
+   * master, replicates from the wrong server, or has lost its link to the process that imports data.
    */
   readonly faultySince?: number;
 }
 
 /**
- * Keeps the local server a replica while the topology receives data from a feeder (the mover, the restore Job or the
- * bridge). Server 0 (the head) replicates from the feeder, and the other servers replicate from server 0. While no
- * feeder is attached, server 0 is configured to replicate from a closed port, which keeps it read-only.
+ * Keeps the local server a replica while data is imported by a migration, a restore or another site. Server 0
+ * replicates from the importing process (the feeder), and the other servers replicate from server 0. Without a feeder,
+ * server 0 replicates from a closed port, which keeps it read-only. The first matching row applies.
  *
- * | Local server | Condition | Action |
- * |---|---|---|
- * | Waits to start | Its data files are from a newer engine | Wait |
- * | Waits to start | Otherwise | Start the server as a replica |
- * | Is master | Its site is demoted or fenced | Make it a replica of a closed port, and disconnect its clients |
- * | Replicates from the wrong server | The site's last writes are still being replicated | Wait |
- * | Is master, or replicates from the wrong server | A peer does not reply, and may have been promoted | Wait |
- * | Is master, or replicates from the wrong server | All peers are `new` or `receiving` | Rejoin the chain |
- * | Is the head (server 0) | The link to the feeder has been down for 30 s | Stop replicating from the feeder |
+ * | Condition | Action |
+ * |---|---|
+ * | The server waits to start, and its data files are from a newer engine | Wait |
+ * | The server waits to start | Start it as a replica |
+ * | The server is the master of a demoted or fenced site | Make it read-only, and disconnect its clients |
+ * | The server has the wrong master, and its site's last writes are still being replicated | Wait |
+ * | The server is master or has the wrong master, and a peer may have been promoted | Wait |
+ * | The server is master or has the wrong master | Make it a replica of server 0 (server 0 uses a closed port) |
+ * | Server 0's link to the feeder has been down for 30 s | Stop replicating from the feeder |
  */
 export function decideChain(observed: ReceivingState, memory: ChainMemory): Step<ChainMemory> {
   const { now, plan, server } = observed;

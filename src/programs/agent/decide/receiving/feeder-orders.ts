@@ -19,31 +19,30 @@ import { executeSiteOrder, isSiteOrder } from './site-orders.js';
 import { isHead, isPastReceiving, type ReceivingState } from './state.js';
 
 /**
- * The longest time until the agent replies to an order from the process that imports data. If a promotion takes longer,
- * the reply is `promoting`, and the sender repeats its order.
+ * The maximum time that the agent takes to reply to an order from the process that imports data. If a promotion takes
+ * longer, the reply reports the phase `promoting`, and the sender repeats its order.
  */
 const REPLY_TIMEOUT_MS = 4000;
 const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports data).';
 
 /**
- * Executes or refuses an order from the feeder, which is the process that imports data: the mover, the restore Job or
- * the bridge. In the table, the head is server 0, the load is the imported data, and the nonce is a single-use token
- * that prevents replays. For the orders that only a bridge sends, see `executeSiteOrder`.
+ * Executes or refuses an order from the feeder, which is the process that imports data: the migration pod, the restore
+ * Job or the bridge. For the orders that only a bridge sends, see `executeSiteOrder`. The first matching row applies.
  *
- * | Order | Condition | Action |
- * |---|---|---|
- * | `promote` | The same order has already promoted this data set | Report success again |
- * | Any | The order's data set ID or nonce is not current | Refuse |
- * | `migration` | The phase is `receiving` or `active` | Store the mover's record |
- * | Any other | The phase is not `receiving`, or a peer is `active` | Refuse |
- * | Any other | This pod is not the head (server 0) | Refuse |
- * | Any other | The topology is a disaster recovery site | Refuse, except an `attach` to the data set that it follows |
- * | `attach` | A complete copy of another source would be replaced, and `discard` is not set | Refuse |
- * | `attach` | Otherwise | Record the load as `loading`, then replicate from the feeder |
- * | `record` | The order reports `complete`, but the head has no link to a feeder | Refuse |
- * | `record` | Otherwise | Record the state of the load |
- * | `promote` | The load is not complete, or a server is not in sync within 2 s | Refuse |
- * | `promote` | Otherwise | Stop replicating from the feeder, check again, then enter `promoting` |
+ * | Condition | Action |
+ * |---|---|
+ * | The order repeats a `promote` that has succeeded | Report success again |
+ * | The order lacks the current data set ID or nonce (a single-use token) | Refuse |
+ * | The order is `migration`, and the phase is `receiving` or `active` | Store the state of the migration |
+ * | The phase is not `receiving`, or a peer is `active` | Refuse |
+ * | This pod is not server 0 | Refuse |
+ * | The topology is a site, and the order is not an `attach` to the data set that it follows | Refuse |
+ * | `attach` would replace a complete copy of another source, and `discard` is not set | Refuse |
+ * | The order is `attach` | Record the import as `loading`, then replicate from the feeder |
+ * | `record` reports the import as `complete`, but server 0 has no link to a feeder | Refuse |
+ * | The order is `record` | Store the state of the import |
+ * | The order is `promote`, but the import is incomplete or a server is not in sync within 2 s | Refuse |
+ * | The order is `promote` | Detach from the feeder, check the servers again, then enter the phase `promoting` |
  */
 export function decideFeederOrder(
   observed: ReceivingState,

@@ -14,21 +14,20 @@ import {
 
 /**
  * Decides whether this pod waits for imported data (the phase `receiving`) or runs normally (`active`). The decision
- * uses the contents of its volume and the phases of the other members. In the table, the head is server 0, the ID
- * identifies the data set, and the load is the state of the import.
+ * uses the contents of the pod's volume and the phases of the other members.
  *
  * | This pod's phase | Condition | Action |
  * |---|---|---|
- * | None or `new` | The volume has data or a Sentinel epoch, or the server is running | Enter `active` |
- * | None | The volume is empty | Enter `new` |
- * | `new` | Any peer is `promoting` or `active` | Enter `active` |
- * | `new` | The receiving phase is not requested | Start like any other topology |
+ * | None or `new` | The volume has data or a Sentinel epoch, or the server is running | Become `active` |
+ * | None | The volume is empty | Become `new` |
+ * | `new` | Any peer is `promoting` or `active` | Become `active` |
+ * | `new` | No import is expected | Start normally |
  * | `new` | A peer does not reply | Wait |
- * | `new`, on server 0 | This pod has no data set ID | Propose a new ID |
- * | `new`, on server 0 | All peers are `receiving` with the proposed ID | Enter `receiving` with their load record |
- * | `new` or `receiving` | Server 0 has another ID, and all peers are in these phases | Enter `receiving` with its ID |
- * | `receiving` | A same-ID peer, or every peer, is `promoting` or `active` | Enter `active` (server 0: `promoting`) |
- * | `receiving`, not on server 0 | Server 0 has a different load record | Copy that record |
+ * | `new` | This pod is server 0, and has no data set ID | Propose a new ID |
+ * | `new` | This pod is server 0, and all peers have adopted its ID | Become `receiving`, and copy their import state |
+ * | `new` or `receiving` | Server 0 has a different ID, and all peers are `new` or `receiving` | Adopt that ID, and become `receiving` |
+ * | `receiving` | A peer with the same ID is `promoting` or `active`, or all peers are | Become `active`. Server 0 becomes `promoting` instead |
+ * | `receiving` | Server 0 has recorded a different import state | Copy that state |
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {
   const { record, isSaving } = observed.incarnation;

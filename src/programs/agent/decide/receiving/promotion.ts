@@ -15,9 +15,8 @@ import { headOf, isHead, otherMembers, type ReceivingState, WATCH_PEERS } from '
  */
 const PROMOTION_EPOCH = 2;
 /**
- * The number of Sentinel epochs that are reserved for each term. The term is a counter that increases with each
- * promotion of a disaster recovery site. Reserving a range gives each promotion a higher epoch than every failover
- * before it.
+ * The number of Sentinel epochs that are reserved for each promotion of a disaster recovery site. Each promotion starts
+ * a new range of epochs, so its epoch is higher than that of any earlier failover.
  */
 const EPOCHS_PER_TERM = 1_000_000;
 /**
@@ -36,19 +35,19 @@ export interface PromotionMemory {
 }
 
 /**
- * Makes server 0 (the head) the master after a data import, once the promotion is recorded on its volume. The other
- * members become `active` and start their Sentinels as soon as they see that record. If server 0 exits during the
- * promotion, this function does not restart it, because it may have lost data.
+ * Makes server 0 the master after a data import, once the promotion is recorded on its volume. The other members become
+ * `active` and start their Sentinels as soon as they see that record. If server 0 exits during the promotion, this
+ * function does not restart it, because it may have lost data. The first matching row applies.
  *
- * | Promotion recorded by | Server 0 | Sentinels | Action |
- * |---|---|---|---|
- * | Any members | Is master | Any | Enter `active` |
- * | No majority | Any | Any | Wait |
- * | A majority | Is not running | Any | Enter `active` |
- * | A majority | Is a replica | One considers server 0 down, or reports another master | Kill the server |
- * | A majority | Does not hold the loaded data | Any | Kill the server, so that a replica is elected |
- * | A majority | Is a replica | No majority reports server 0 as master yet | Wait |
- * | A majority | Is a replica | A majority reports server 0 as master | Send `REPLICAOF NO ONE` |
+ * | Condition | Action |
+ * |---|---|
+ * | Server 0 is master | Enter the phase `active` |
+ * | Fewer than a majority of the members have recorded the promotion | Wait |
+ * | Server 0 is not running | Enter the phase `active` |
+ * | A Sentinel considers server 0 down, or reports another master | Kill server 0 |
+ * | Server 0 does not hold the imported data | Kill server 0, so that a replica is elected |
+ * | Fewer than a majority of the Sentinels report server 0 as master | Wait |
+ * | Otherwise | Send `REPLICAOF NO ONE` |
  *
  * @param hasSynced whether the running server has been in sync with the process that imported the data
  */
@@ -93,8 +92,8 @@ export function decidePromotion(
 }
 
 /**
- * Whether server 0 holds the newest data. This check is needed only if server 0 has not been in sync since it started
- * or was last master.
+ * Whether server 0 holds the newest data. The promotion checks this if server 0 has not synced since it started or was
+ * demoted.
  */
 function holdsNewestData(observed: ReceivingState, info: ServerInfo): boolean {
   if (observed.incarnation.record?.site) {
@@ -110,9 +109,9 @@ function isBehindReplica(observed: ReceivingState, head: ServerInfo): boolean {
 }
 
 /**
- * Whether a majority of the servers, or a majority of all members, has recorded that the data import is over. The
- * calling pod counts as having recorded it. "All members" includes pods that run only a Sentinel. In a topology with
- * two servers, those pods allow one server to finish a promotion while the other is down.
+ * Whether a majority has recorded that the data import is over, counting this pod. Either a majority of the servers or
+ * a majority of all members is enough. Members include the pods that run only a Sentinel. With their help, one of two
+ * servers can finish a promotion while the other server is down.
  */
 export function isRecordedByMajority(observed: ReceivingState): boolean {
   const isActive = (address: MemberAddress) => observed.incarnation.peers.get(address)?.record.phase === 'active';
@@ -149,8 +148,9 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
 }
 
 /**
- * Sets the master and epoch that the local Sentinel starts with, if it has not run since the topology became writable
- * after a data import. Such a Sentinel cannot have voted yet, so it can start without waiting for the other Sentinels.
+ * Returns `observed` with the master and epoch that the local Sentinel must start with after a data import. Nothing is
+ * changed if the Sentinel has already run since the import. A Sentinel that has not run cannot have voted, so it can
+ * start without waiting for the other Sentinels.
  */
 export function withPromotedSentinel(observed: ObservedState): ObservedState {
   const { sentinelState, incarnation, plan } = observed;

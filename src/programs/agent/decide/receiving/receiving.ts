@@ -58,8 +58,8 @@ export function decideReceiving(input: ObservedState, before: Memory, round: Rou
 }
 
 /**
- * Resets the decisions' state after this disaster recovery site was demoted. Otherwise an unfinished failover or pause
- * of writes would resume after the site's next promotion.
+ * Resets the agent's in-memory state after this disaster recovery site was demoted. Otherwise an unfinished failover or
+ * pause of writes would resume when the site is promoted again.
  */
 function afterDemotion({ durable, maintenance, lease }: Memory): Memory {
   return { ...newMemory({ seenAsMaster: durable.seenAsMaster, linked: durable.linked }), maintenance, lease };

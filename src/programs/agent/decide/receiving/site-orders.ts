@@ -12,20 +12,20 @@ export function isSiteOrder(order: ReceiveOrder): order is SiteOrder {
 }
 
 /**
- * Executes or refuses an order from the bridge, which is the pod that connects two disaster recovery sites. In the
- * table, the head is server 0.
+ * Executes or refuses an order from the bridge, which is the pod that connects two disaster recovery sites. The order
+ * `site` carries a new site record, which holds the site's role.
  *
  * | Order | Condition | Action |
  * |---|---|---|
  * | Any | The topology file has no `standbyOf` | Refuse |
- * | `site` | The new record's version does not follow the stored version | Refuse |
- * | `site` | The phase is `active`, and this is the first site record | Store the record |
- * | `site` | The phase is `active`, and the new role is `demoted` or `fenced` | Enter `receiving` |
- * | `site` | Server 0 is `receiving`, and the new role is `active` | Stop replicating, then enter `promoting` |
- * | `site` | Server 0 is `receiving`, and the new role is not `active` | Store the record |
+ * | `site` | The new record's version is not the stored version plus 1 | Refuse |
+ * | `site` | The pod is `active`, and has no site record yet | Store the record |
+ * | `site` | The pod is `active`, and the new role is `demoted` or `fenced` | Enter the phase `receiving` |
+ * | `site` | The pod is server 0 and `receiving`, and the new role is `active` | Stop replicating, enter `promoting` |
+ * | `site` | The pod is server 0 and `receiving`, and the new role is not `active` | Store the record |
  * | `site` | Otherwise | Refuse |
  * | `allow-start` | Always | Allow the waiting server to start |
- * | `keep-dump` | Always | Preserve `dump.rdb` under a second file name |
+ * | `keep-dump` | The pod is `receiving` | Preserve `dump.rdb` under a second file name |
  */
 export function executeSiteOrder(context: OrderContext, order: SiteOrder): OrderStep {
   if (!context.observed.incarnation.isSite) return reply(order, "This pod's topology has no 'standbyOf'.");
@@ -85,9 +85,9 @@ export function asReadOnly({ id }: IncarnationRecord, site: SiteRecord): Incarna
 }
 
 /**
- * Returns the record that server 0 stores when its site is promoted. If the site has held data, the record's `load` is
- * set to `complete`. The promotion then checks that server 0 still has that data, so an empty server 0 cannot become
- * master.
+ * Returns the record that server 0 stores when its disaster recovery site is promoted. If the site has held data, the
+ * record marks that data as completely loaded. This makes the promotion check that server 0 still has the data, so that
+ * an empty server cannot become master.
  */
 export function asPromoting(record: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   const hasData = record.site?.syncedAt !== undefined || record.site?.role === 'fenced';

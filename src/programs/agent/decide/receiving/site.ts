@@ -17,15 +17,15 @@ const LACKS_STANDBY_OF =
 
 /**
  * Copies the site record from another member that has a newer one, and changes this pod's phase to match. The site
- * record holds the topology's role in a pair of disaster recovery sites.
+ * record holds the topology's role in a pair of disaster recovery sites. The first matching row applies.
  *
- * | Peer's site record | This pod's phase | Action |
- * |---|---|---|
- * | Is not newer | Any | None |
- * | Is from an earlier topology (another site pair and data set ID) | Any | Ignore the record |
- * | Is newer, with the role `active` | `receiving` | Copy the record and enter `active` (server 0: `promoting`) |
- * | Is newer, with a read-only role | `active` or `promoting` | If `standbyOf` is set, copy it and enter `receiving` |
- * | Is newer, in any other case | Any | Copy the record and keep the phase |
+ * | Condition | Action |
+ * |---|---|
+ * | The peer's volume is from an earlier topology (its data set ID and site pair both differ) | Ignore the peer |
+ * | The peer's site record is not newer than this pod's | None |
+ * | The record's role is `active`, and this pod is `receiving` | Copy the record and become `active`. Server 0 becomes `promoting` instead |
+ * | The record's role is read-only, and this pod is `active` or `promoting` | If the topology has `standbyOf`, copy the record and become `receiving` |
+ * | Otherwise | Copy the record and keep the phase |
  */
 export function decideSite(observed: ReceivingState): Step<undefined> {
   const { record, isSaving, isSite } = observed.incarnation;

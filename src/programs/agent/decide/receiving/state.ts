@@ -6,7 +6,7 @@ import type { PollNeeds } from '../orders.js';
 /** An `ObservedState` in which `incarnation` (the data set ID and the state of any import) is always set. */
 export type ReceivingState = ObservedState & { readonly incarnation: ObservedIncarnation };
 
-/** Long-polls the agents of all other members, so that changes to their phase or data set ID arrive at once. */
+/** Requests long polling of all other members' agents, so that changes to their phase or data set ID arrive at once. */
 export const WATCH_PEERS: PollNeeds = { agents: 2000 };
 
 export function headOf(plan: PodConfig): MemberAddress {
@@ -28,8 +28,8 @@ export function isPastReceiving({ phase }: IncarnationRecord): boolean {
 }
 
 /**
- * Returns the other members that may have recorded a promotion. A member is ruled out only if it has reported `new` or
- * `receiving` in reply to a request that was sent at or after `since`.
+ * Returns the other members that may have recorded that the topology is writable. The result leaves out a member only
+ * if it has reported the phase `new` or `receiving`, in reply to a request sent at or after `since`.
  */
 export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGATIVE_INFINITY): MemberAddress[] {
   return otherMembers(observed.plan).filter((address) => {

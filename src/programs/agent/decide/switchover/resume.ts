@@ -18,12 +18,12 @@ export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
  * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. From then on, the
  * Sentinels ignore any announcement of the aborted promotion.
  *
- * | Server that paused writes | Action |
+ * | Condition | Action |
  * |---|---|
- * | Is a replica | Lift the pause, which would block replication |
- * | Is master, and the switchover is in progress | None |
- * | Is master, and the switchover was aborted | Fence the server, run an election, and announce the server as master |
- * | Is master, and the Sentinels report it in the new epoch | Allow the fence to be lifted |
+ * | The local server has become a replica | End the pause, because it would block replication |
+ * | The switchover is still in progress | None |
+ * | The switchover was aborted | Fence the server, run an election, and announce the server as master |
+ * | The Sentinels report the server as master in the new epoch | Allow the fence to be lifted |
  */
 export function decideResume(
   observed: ObservedState,

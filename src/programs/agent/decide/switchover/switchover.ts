@@ -23,15 +23,15 @@ export type SwitchoverState = Pick<Memory, 'switchover' | 'switchoverPhase' | 'd
  * stops. Because the old master keeps running here, any problem aborts the switchover instead of causing a Sentinel
  * failover. `decideResume` then resumes writes.
  *
- * | Request | Condition | Action |
- * |---|---|---|
- * | Was already handled | Any | None |
- * | Is older than 5 s, or is from another epoch | Any | Refuse |
- * | Is new | The master is fenced, is stopping, or is already in a switchover | Refuse |
- * | Is new | For 3 s, the replica is down, is disconnected from the master, or lags by more than 0.1 s | Refuse |
- * | Is new | The Sentinels do not elect this agent | Refuse |
- * | Is new | Otherwise | Pause writes, and promote the replica when it has received all writes |
- * | Is in progress | The replica does not catch up in 1 s, or its promotion is not confirmed | Abort the switchover |
+ * | Condition | Action |
+ * |---|---|
+ * | The request was already handled | None |
+ * | The request is older than 5 s, or is from another epoch | Refuse |
+ * | The master is fenced, is stopping, or is already in a switchover | Refuse |
+ * | For 3 s, the replica is down, is disconnected from the master, or lags by more than 0.1 s | Refuse |
+ * | The Sentinels do not elect this agent | Refuse |
+ * | All checks pass | Pause writes, and promote the replica when it has received all writes |
+ * | The replica then does not catch up in 1 s, or its promotion is not confirmed | Abort the switchover |
  */
 export function decideSwitchover(
   observed: ObservedState,
