@@ -130,7 +130,7 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
  * confirm writes that are then lost.
  *
  * The promotion can follow 200 ms after the last Sentinel marks the master as down, and a slow agent needs longer than
- * that. The fence is therefore raised when half of `downAfter` has passed.
+ * that. The fence is therefore raised half of `downAfter` before that.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
@@ -145,16 +145,20 @@ function whileConfirmed(observed: ObservedState, memory: FenceState): Step<Fence
     if (view?.master !== plan.me) return false;
     if (isDown(view) && seen.viewAt >= now - SENTINEL_REPLY_TIMEOUT_MS) return true;
     // PINGs are also overdue just after a slow command, so the Sentinels first get time to read their replies.
-    return seen.viewAt >= pingOverdueSince + SENTINEL_REPLY_TIMEOUT_MS && isPingOverdue(view, plan.downAfter / 2);
+    if (seen.viewAt < pingOverdueSince + SENTINEL_REPLY_TIMEOUT_MS) return false;
+    // The agents raise the Sentinels' down-after while the master runs a slow script.
+    return isPingOverdue(view, Math.max(view.downAfter ?? 0, plan.downAfter) - plan.downAfter / 2);
   };
   if ([...sentinels.values()].filter(cannotReachMaster).length >= plan.sentinels.length)
     return fenceMaster(observed, memory, plan.sentinels.length, 'no-sentinel-reaches-master');
+  // One Sentinel can fail to reach the master for hours, for example with a wrong password.
+  const pollMs = now - pingOverdueSince > plan.downAfter ? CONFIRM_INTERVAL_MS : 50;
   return {
     memory: { fence: { pingOverdueSince }, durable: memory.durable },
     orders: [],
-    needs: { ...CONFIRM_NEEDS, sentinels: 50 },
+    needs: { ...CONFIRM_NEEDS, sentinels: pollMs },
     why: 'the nearest Sentinel gets no reply from the master; querying the other Sentinels',
-    again: 50,
+    again: pollMs,
   };
 }
 

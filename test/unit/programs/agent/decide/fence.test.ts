@@ -73,6 +73,14 @@ describe('the fence of a strict master', () => {
     expect(scenario.run(1000).orders('pause').length > 0).toBe(row.fenced);
   });
 
+  it('does not apply during a slow script, for which the Sentinels have a longer down-after', () => {
+    const scene = new Scene();
+    const scenario = play(scene).run(6000);
+    scene.sentinelsSay({ pingPendingMs: 5000, downAfter: 23_000 });
+    scene.askAll();
+    expect(scenario.run(1000).orders('pause')).toEqual([]);
+  });
+
   it.each<[string, (scene: Scene) => void, boolean]>([
     ['enough replicas confirm and a majority of Sentinels replies', () => {}, false],
     ['enough replicas confirm and no Sentinel replies', (scene) => scene.sentinelsSay('silent'), false],
