@@ -18,7 +18,8 @@ import { isDnsSubdomain, type Violation, violation } from '../violation.js';
 import type { MemberProps } from './members.js';
 import { annotationRules, labelRules } from './naming.js';
 import type { ProfileSettings } from './profile.js';
-import { atLeast, type ResourceSettings } from './resources.js';
+import { atLeast } from './resource-rules.js';
+import type { ResourceSettings } from './resources.js';
 
 /** The props for persistence. */
 export interface PersistenceProps {

@@ -1,0 +1,144 @@
+import type { Size } from 'cdk8s';
+import { proxyMaxClients } from '../../access/proxies.js';
+import { MIN_GATEWAY_MEMORY } from '../../gateway/connection-limits.js';
+import type { ContainerResources } from '../../kube/resources.js';
+import { sizeText } from '../../schema/quantities.js';
+import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../sentinel/sentinel-memory.js';
+import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
+import { bytes } from '../units.js';
+import type { Violation } from '../violation.js';
+import { millicores } from './resource-defaults.js';
+import type { ContainerResourceOptions, ResourceOptions, ResourceProps, ResourceSettings } from './resources.js';
+
+const MIB = 2 ** 20;
+/**
+ * The smallest memory limit of a Node.js container, in bytes. Node.js itself uses 45 MiB. The rest is twice the heap
+ * that the agent or a Job needs.
+ */
+const MIN_NODE_MEMORY = 96 * MIB;
+const MIN_EXPORTER_MEMORY = 32 * MIB;
+/** The smallest memory limit of a proxy, in bytes. It is enough for about 800 clients. */
+const MIN_PROXY_MEMORY = 64 * MIB;
+/** The largest memory limit of a server, in bytes. No node has this much, so the check only catches a wrong unit. */
+const MAX_MEMORY = 64 * 2 ** 40;
+
+export function* resourceRules(settings: ResourceSettings, props: ResourceProps): Generator<Violation> {
+  const { resources } = settings;
+  const memory = bytes(settings.memory);
+  const redisLimit = props.resources?.redis?.limits?.memory;
+  const path = props.memory === undefined && redisLimit ? ['resources', 'redis', 'limits', 'memory'] : ['memory'];
+  if (props.memory !== undefined && redisLimit && bytes(props.memory) !== bytes(redisLimit)) {
+    yield {
+      path: ['resources', 'redis', 'limits', 'memory'],
+      message: `'resources.redis.limits.memory' must equal 'memory', got ${redisLimit.asString()} and ${props.memory.asString()}. Remove one of them. Both set the server's memory limit.`,
+    };
+  }
+  const budget = memoryBudget(memory);
+  const left = `${Math.max(0, Math.floor(budget.data / MIB))}Mi for data`;
+  yield* atLeast(
+    path,
+    settings.memory,
+    MIN_MEMORY,
+    `The server needs ${describeBudget(budget)}, which leaves ${left}.`,
+  );
+  if (memory > MAX_MEMORY) {
+    yield {
+      path,
+      message: `'${path.join('.')}' must be at most ${sizeText(MAX_MEMORY)}, got ${settings.memory.asString()}. Choose a size that fits on a node.`,
+    };
+  }
+  const clients = withThousandsSeparators(sentinelClientCapacity(bytes(resources.sentinel.limits.memory)));
+  const minimums = [
+    [
+      'sentinel',
+      MIN_SENTINEL_MEMORY,
+      `Each subscribed client uses 25 KiB, so ${clients} clients would exhaust a Sentinel's memory.`,
+    ],
+    ['agent', MIN_NODE_MEMORY, 'The agent uses up to 64 MiB, and is OOM-killed at the limit.'],
+    [
+      'proxy',
+      MIN_PROXY_MEMORY,
+      `HAProxy uses up to 32 MiB plus 40 KiB per client, so this size allows ${proxyMaxClients(resources.proxy)} clients.`,
+    ],
+    ['gateway', MIN_GATEWAY_MEMORY, 'Node.js and the client buffers use up to 128 MiB.'],
+    ['jobs', MIN_NODE_MEMORY, 'Node.js uses up to 64 MiB.'],
+    ['backup', MIN_NODE_MEMORY, 'Node.js uses up to 64 MiB.'],
+    ['mover', MIN_NODE_MEMORY, 'Node.js uses up to 64 MiB.'],
+    [
+      'exporter',
+      MIN_EXPORTER_MEMORY,
+      'The exporter uses up to 25 MiB, and its pod is not ready while it restarts after an OOM kill.',
+    ],
+  ] as const;
+  for (const [container, min, why] of minimums) {
+    const form = props.resources?.[container]?.limits?.memory ? ['limits', 'memory'] : ['memory'];
+    yield* atLeast(['resources', container, ...form], resources[container].limits.memory, min, why);
+  }
+  if (settings.defaultCpuLimit !== undefined && !(millicores(settings.defaultCpuLimit) > 0)) {
+    yield {
+      path: ['defaultCpuLimit'],
+      message: `'defaultCpuLimit' must be a CPU quantity above 0, got '${settings.defaultCpuLimit}'. Use a value such as 1 or 500m.`,
+    };
+  }
+  for (const container of Object.keys(resources) as (keyof ResourceOptions)[]) {
+    yield* containerRules(container, resources[container], props.resources?.[container]);
+  }
+}
+
+/**
+ * Formats a number with commas, such as `2,600`. It avoids `toLocaleString`, because loading Node.js' locale data takes
+ * a tenth of the run time of a CLI command.
+ */
+function withThousandsSeparators(count: number): string {
+  return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
+}
+
+function* containerRules(
+  container: keyof ResourceOptions,
+  { requests, limits }: ContainerResources,
+  configured: ContainerResourceOptions = {},
+): Generator<Violation> {
+  const path = ['resources', container];
+  for (const [where, amount] of [
+    [configured.cpu === undefined ? ['requests', 'cpu'] : ['cpu'], requests.cpu],
+    [['limits', 'cpu'], limits.cpu],
+  ] as const) {
+    if (amount === undefined || millicores(amount) > 0) continue;
+    yield {
+      path: [...path, ...where],
+      message: `'cpu' must be a CPU quantity above 0, got '${amount}'. Use a value such as 100m or 0.5, or remove it to use the default.`,
+    };
+  }
+  for (const [short, long] of [
+    ['cpu', configured.requests?.cpu],
+    ['memory', configured.limits?.memory],
+    ['memory', configured.requests?.memory],
+  ] as const) {
+    if (configured[short] === undefined || long === undefined) continue;
+    yield {
+      path: [...path, short],
+      message: `'resources.${container}.${short}' must not be combined with a ${short} value in 'requests' or 'limits'. Remove the shorthand '${short}'.`,
+    };
+  }
+  if (limits.cpu !== undefined && millicores(requests.cpu) > millicores(limits.cpu)) {
+    yield requestAboveLimit([...path, 'limits', 'cpu'], requests.cpu, limits.cpu);
+  }
+  if (bytes(requests.memory) > bytes(limits.memory)) {
+    yield requestAboveLimit([...path, 'requests', 'memory'], requests.memory.asString(), limits.memory.asString());
+  }
+}
+
+function requestAboveLimit(path: string[], request: string, limit: string): Violation {
+  return {
+    path,
+    message: `'requests' must not exceed 'limits', got ${request} and ${limit}. Increase the limit, or reduce the request.`,
+  };
+}
+
+export function* atLeast(path: string[], configured: Size, min: number, why: string): Generator<Violation> {
+  if (bytes(configured) >= min) return;
+  yield {
+    path,
+    message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${configured.asString()}. Increase it. ${why}`,
+  };
+}
