@@ -1,17 +1,14 @@
-import { AGENT_STATUS_VERSION } from '../../contract/agent-status.js';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
-import { NO_SECRET, Passwords, readSecret } from './auth/passwords.js';
 import { UserPasswords } from './auth/user-passwords.js';
 import { prepareCliLogin } from './cli-login.js';
 import { Clock } from './clock.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { event } from './events.js';
+import { createEndpoints } from './http/endpoints.js';
 import { LongPolls } from './http/long-polls.js';
-import { metrics, startupMetrics } from './http/metrics.js';
-import { whyNotReady } from './http/readiness.js';
-import { type AgentEndpoints, serveEndpoints } from './http/server.js';
+import { serveEndpoints } from './http/server.js';
 import { awaitAddressChange, readFormerAddresses } from './observe/address-watch.js';
 import { DiskUsageGauge } from './observe/disk-usage.js';
 import { resolveMembers, writeHosts } from './observe/dns.js';
@@ -21,24 +18,12 @@ import { testConnections } from './report/connections.js';
 import { log, WaitTracker } from './report/log.js';
 import { RoleFeed, roleOf } from './report/role-feed.js';
 import { status } from './report/status.js';
+import { awaitCertificate, awaitPassword, awaitSentinelPassword } from './startup-secrets.js';
 import { requestSwitchover } from './switchover.js';
-import { isValidFor, readCertificate } from './tls/certificate.js';
 import { DualModeListener } from './tls/dual-mode-listener.js';
 import { memberNamesOf } from './tls/member-names.js';
-import { announcedAddresses, certificateRequirements, dialsTls, TlsStore } from './tls/tls-store.js';
+import { announcedAddresses } from './tls/tls-store.js';
 import { endpointResolver, internalEndpointOf } from './tls/transition.js';
-
-/** The interval at which a missing or invalid Secret is read again at startup. */
-const SECRET_RETRY_MS = 500;
-/** The liveness probe fails if the decision loop, which normally runs every second, has not run for this long. */
-const LIVENESS_TIMEOUT_MS = 30_000;
-
-/**
- * The readiness result while the agent is not yet forwarding clients to the server or Sentinel. The agent forwards
- * connections only while TLS is being turned on or off. Forwarding begins a moment after the server, the Sentinel or
- * the agent starts.
- */
-const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
 const USAGE = 'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login]';
 
@@ -79,7 +64,7 @@ async function run(settings: AgentSettings): Promise<void> {
   const start = { hasNames: false };
   const listeners: DualModeListener[] = [];
   const volume = settings.hasServer && settings.persistent ? new DiskUsageGauge(settings.dataDir) : undefined;
-  const all = endpoints(
+  const all = createEndpoints(
     clock,
     waiting,
     { start, volume, listeners, transition: settings.tls?.transition?.stage },
@@ -160,156 +145,6 @@ function createDualModeListeners(settings: AgentSettings, agent: Agent): DualMod
     ...(hasServer ? listener('redis', redisPort) : []),
     ...(hasSentinel ? listener('sentinel', sentinelPort) : []),
   ];
-}
-
-async function awaitSentinelPassword(
-  settings: AgentSettings,
-  passwords: Passwords,
-  waiting: WaitTracker,
-): Promise<Passwords> {
-  const { sentinelPassword: own } = settings;
-  if (own === 'same') return passwords;
-  return awaitPassword(settings, own === 'none' ? undefined : own.file, 'sentinel-passwords', waiting);
-}
-
-async function awaitPassword(
-  settings: AgentSettings,
-  file: string | undefined,
-  name: 'passwords' | 'sentinel-passwords',
-  waiting: WaitTracker,
-): Promise<Passwords> {
-  if (file === undefined) return Passwords.none();
-  for (;;) {
-    const secret = readSecret(file);
-    const passwords = Passwords.load(settings.passwordsDir, secret, name);
-    if (passwords) return passwords;
-    waiting.set(
-      'agent',
-      secret.missing ? NO_SECRET : `password: ${secret.fault}`,
-      secret.missing ? 'waiting' : 'error',
-    );
-    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
-  }
-}
-
-/**
- * Waits until a valid certificate is mounted. Neither the server nor the Sentinel starts until then, and there is no
- * fallback to plaintext. Returns undefined without TLS.
- */
-async function awaitCertificate(settings: AgentSettings, waiting: WaitTracker): Promise<TlsStore | undefined> {
-  const { tls, runDir, local } = settings;
-  if (!tls) return undefined;
-  for (;;) {
-    const { value, fault = '', missing } = readCertificate(tls.dir, certificateRequirements(settings, tls));
-    if (value) {
-      const exporterCannotConnect = settings.exporter !== undefined && dialsTls(settings) && !isValidFor(value, local);
-      if (exporterCannotConnect)
-        log(
-          event(
-            'error',
-            {},
-            `certificate: it does not include ${local}, so the exporter of this pod cannot connect to its server`,
-          ),
-        );
-      return new TlsStore({ tls, runDir, local }, value);
-    }
-    waiting.set('agent', `tls: ${fault}`, missing ? 'waiting' : 'error');
-    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
-  }
-}
-
-function endpoints(
-  clock: Clock,
-  waiting: WaitTracker,
-  {
-    start,
-    volume,
-    listeners,
-    transition,
-  }: {
-    readonly start: { readonly hasNames: boolean };
-    readonly volume?: DiskUsageGauge;
-    readonly listeners: readonly DualModeListener[];
-    /** The value of `tls.transition`, while TLS is being turned on or off. */
-    readonly transition?: string;
-  },
-  running: () => Agent | undefined,
-): AgentEndpoints {
-  const startupReason = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
-  return {
-    livez() {
-      const agent = running();
-      const late = agent ? clock.realNow() - agent.decidedAt : 0;
-      return late > LIVENESS_TIMEOUT_MS ? `no decision for ${Math.round(late / 1000)} s` : undefined;
-    },
-    startedz: () => (start.hasNames ? undefined : startupReason()),
-    readyz(of) {
-      const agent = running();
-      if (!agent) return { reason: startupReason(), certain: false };
-      const reason = whyNotReady(of, agent.observed, agent.memory, clock.now());
-      const listener = listeners.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
-      return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
-    },
-    incarnation: () => running()?.incarnation,
-    onProxyCheck(of) {
-      if (of === 'master') running()?.onProxyCheck();
-    },
-    metrics() {
-      const agent = running();
-      const diskUsage = volume?.read();
-      if (!agent) return startupMetrics(waiting.reasons, clock.realNow());
-      const { observed, memory, decision, counters, renewal } = agent;
-      const certificate = renewal?.status;
-      return metrics({
-        observed,
-        memory,
-        decision,
-        counters,
-        clock,
-        certificate,
-        clockAheadMs: agent.clockSkew?.aheadMs,
-        memoryLimit: agent.memoryLimit?.status?.limit,
-        waiting: waiting.reasons,
-        diskUsage,
-        now: clock.now(),
-      });
-    },
-    status() {
-      const agent = running();
-      if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
-      const { observed, memory, decision } = agent;
-      const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
-      return {
-        version: AGENT_STATUS_VERSION,
-        canTestConnections: true,
-        now: clock.now(),
-        incarnation: agent.incarnation?.driver.status,
-        waiting: waiting.all(server),
-        fenced: memory.durable.fenced,
-        isSwitchingOver: memory.switchoverPhase.phase !== undefined && memory.switchoverPhase.phase !== 'over',
-        switchovers: memory.switchover.results,
-        isCandidate: memory.durable.candidate !== undefined,
-        why: { ...why, password, staleVotes: agent.staleVotes?.why },
-        transition,
-        ...(listeners.length > 0 && {
-          listeners: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
-        }),
-        ...(agent.renewal && { certificate: agent.renewal.status }),
-        passwords: agent.passwordStates,
-        clockAheadMs: agent.clockSkew?.aheadMs,
-        memoryLimit: agent.memoryLimit?.status,
-        settingChanges: agent.settingsGuard.status,
-        needs,
-        known: {
-          ...observed,
-          servers: Object.fromEntries(observed.servers),
-          sentinels: Object.fromEntries(observed.sentinels),
-        },
-        memory,
-      };
-    },
-  };
 }
 
 /** Logs an unexpected error and exits. The kubelet restarts the agent, and the server and Sentinel keep running. */

@@ -1,0 +1,114 @@
+import { AGENT_STATUS_VERSION } from '../../../contract/agent-status.js';
+import type { Agent } from '../agent.js';
+import type { Clock } from '../clock.js';
+import type { DiskUsageGauge } from '../observe/disk-usage.js';
+import type { WaitTracker } from '../report/log.js';
+import type { DualModeListener } from '../tls/dual-mode-listener.js';
+import { metrics, startupMetrics } from './metrics.js';
+import { whyNotReady } from './readiness.js';
+import type { AgentEndpoints } from './server.js';
+
+/** The liveness probe fails if the decision loop, which normally runs every second, has not run for this long. */
+const LIVENESS_TIMEOUT_MS = 30_000;
+
+/**
+ * The readiness result while the agent is not yet forwarding clients to the server or Sentinel. The agent forwards
+ * connections only while TLS is being turned on or off. Forwarding begins a moment after the server, the Sentinel or
+ * the agent starts.
+ */
+const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
+
+/** Creates the agent's HTTP endpoints. `running` returns undefined until the agent has started. */
+export function createEndpoints(
+  clock: Clock,
+  waiting: WaitTracker,
+  {
+    start,
+    volume,
+    listeners,
+    transition,
+  }: {
+    readonly start: { readonly hasNames: boolean };
+    readonly volume?: DiskUsageGauge;
+    readonly listeners: readonly DualModeListener[];
+    /** The value of `tls.transition`, while TLS is being turned on or off. */
+    readonly transition?: string;
+  },
+  running: () => Agent | undefined,
+): AgentEndpoints {
+  const startupReason = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
+  return {
+    livez() {
+      const agent = running();
+      const late = agent ? clock.realNow() - agent.decidedAt : 0;
+      return late > LIVENESS_TIMEOUT_MS ? `no decision for ${Math.round(late / 1000)} s` : undefined;
+    },
+    startedz: () => (start.hasNames ? undefined : startupReason()),
+    readyz(of) {
+      const agent = running();
+      if (!agent) return { reason: startupReason(), certain: false };
+      const reason = whyNotReady(of, agent.observed, agent.memory, clock.now());
+      const listener = listeners.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
+      return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
+    },
+    incarnation: () => running()?.incarnation,
+    onProxyCheck(of) {
+      if (of === 'master') running()?.onProxyCheck();
+    },
+    metrics() {
+      const agent = running();
+      const diskUsage = volume?.read();
+      if (!agent) return startupMetrics(waiting.reasons, clock.realNow());
+      const { observed, memory, decision, counters, renewal } = agent;
+      const certificate = renewal?.status;
+      return metrics({
+        observed,
+        memory,
+        decision,
+        counters,
+        clock,
+        certificate,
+        clockAheadMs: agent.clockSkew?.aheadMs,
+        memoryLimit: agent.memoryLimit?.status?.limit,
+        waiting: waiting.reasons,
+        diskUsage,
+        now: clock.now(),
+      });
+    },
+    status() {
+      const agent = running();
+      if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
+      const { observed, memory, decision } = agent;
+      const { why, needs, waiting: server } = decision ?? {};
+      const password = agent.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
+      return {
+        version: AGENT_STATUS_VERSION,
+        canTestConnections: true,
+        now: clock.now(),
+        incarnation: agent.incarnation?.driver.status,
+        waiting: waiting.all(server),
+        fenced: memory.durable.fenced,
+        isSwitchingOver: memory.switchoverPhase.phase !== undefined && memory.switchoverPhase.phase !== 'over',
+        switchovers: memory.switchover.results,
+        isCandidate: memory.durable.candidate !== undefined,
+        why: { ...why, password, staleVotes: agent.staleVotes?.why },
+        transition,
+        ...(listeners.length > 0 && {
+          listeners: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
+        }),
+        ...(agent.renewal && { certificate: agent.renewal.status }),
+        passwords: agent.passwordStates,
+        clockAheadMs: agent.clockSkew?.aheadMs,
+        memoryLimit: agent.memoryLimit?.status,
+        settingChanges: agent.settingsGuard.status,
+        needs,
+        known: {
+          ...observed,
+          servers: Object.fromEntries(observed.servers),
+          sentinels: Object.fromEntries(observed.sentinels),
+        },
+        memory,
+      };
+    },
+  };
+}
