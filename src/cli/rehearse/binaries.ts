@@ -13,7 +13,7 @@ export interface Binaries {
   readonly version: string;
   /** The `PATH` of the containers. */
   readonly path: string;
-  /** The program that replaces `/bin/sh`. */
+  /** The path of the local shell to run when a container's command calls `/bin/sh`. */
   readonly shell: string;
 }
 
@@ -21,8 +21,8 @@ export interface Binaries {
 const IMAGE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /**
- * Finds the engine's programs in `searchPath` and links them into `folder`, which comes first in the containers'
- * `PATH`. Throws if the server is not installed.
+ * Finds the Redis or Valkey programs in `searchPath` and symlinks them into `folder`, which comes first in the
+ * containers' `PATH`. Throws if the server is not installed.
  */
 export function gatherBinaries(folder: string, engine: EngineName, shell: ShellKind, searchPath: string): Binaries {
   mkdirSync(folder, { recursive: true });

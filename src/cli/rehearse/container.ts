@@ -5,7 +5,7 @@ import { handlesTerm, killSession, sessionMembers, signalAll, spawnSession } fro
 
 /** A container spec whose paths and addresses are translated, so that it can run as a local process. */
 export interface ContainerPlan {
-  /** The name, as `pod/container`. */
+  /** The pod name and the container name, as `pod/container`. */
   readonly title: string;
   readonly command: string[];
   readonly env: Record<string, string>;

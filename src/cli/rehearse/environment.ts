@@ -6,11 +6,11 @@ export interface PodContext {
   readonly plan: PodPlan;
   readonly manifest: RehearsedManifest;
   readonly address: string;
-  /** Returns the loopback address of any locally emulated pod, by the pod's name. */
+  /** Returns the loopback address of the pod with this name. */
   addressOf(pod: string): string;
   /**
-   * Returns the host to use instead of the DNS name of a pod's Service. This is the pod's IP address, or a host name if
-   * `RehearsalOptions.named` is set.
+   * Returns a pod's IP address, or its host name if `RehearsalOptions.named` is set. In a local run, this value
+   * replaces the DNS name of the pod's Service.
    */
   hostOf(pod: string): string;
 }
@@ -68,7 +68,7 @@ function expand(value: string, earlier: Record<string, string>): string {
   return value.replace(/\$\(([A-Za-z_][A-Za-z0-9_]*)\)/g, (whole, name: string) => earlier[name] ?? whole);
 }
 
-/** Replaces each Service name in a value with the host of the first pod that the Service selects. */
+/** Replaces each Service DNS name in `value` with the address of the first pod that the Service selects. */
 function toAddresses(value: string, { manifest, hostOf }: PodContext): string {
   const named = value.replace(SERVICE_NAME, (name, service: string) => {
     const [pod] = manifest.podsBehind(service);

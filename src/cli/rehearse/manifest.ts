@@ -18,7 +18,7 @@ export const SERVER_CONFIGURATION = 'redis.conf';
 /** Reads the pods, ConfigMaps and Secrets from a topology's manifest, in order to run them as local processes. */
 export class RehearsedManifest {
   readonly topology: string;
-  /** The namespace of the topology. @default 'default' - as `kubectl` does */
+  /** The topology's namespace, or `default` if the manifest sets none. */
   readonly namespace: string;
   /**
    * Whether the pods have metrics exporter containers. Those containers are not run locally, because the exporter's

@@ -13,8 +13,8 @@ export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly passwordSeed: string;
   /**
-   * The passwords that were changed during the run, by Secret key. The entry `''` is the fallback for all Secret keys
-   * that are not listed.
+   * Maps a Secret key to its new password, for passwords that were changed during the run. A password stored under the
+   * empty string applies to every key that has no entry of its own.
    */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
@@ -22,16 +22,16 @@ export interface SecretValue {
 }
 
 /**
- * The name of the ACL user with which a local run connects to the pods. If the topology has ACL users, this user is
- * added with all permissions. The topology's own users stay unchanged.
+ * The ACL user that a local run logs in as if the topology defines ACL users. It is appended to the ACL files with all
+ * permissions, so the topology's own users need no changes.
  */
 export const REHEARSAL_USER = 'rehearsal';
 const USER_FILES = ['users.acl', 'sentinel-users.acl'];
 
 /**
  * Emulates a pod's volumes as local folders, `<folder>/<volume>`. PVCs keep their data when the pod is recreated. All
- * other volumes are rebuilt at each start. The files from ConfigMaps and Secrets get three edits: local module paths,
- * an extra ACL user (`REHEARSAL_USER`), and any passwords that were changed during the run.
+ * other volumes are rebuilt at each start. ConfigMaps and Secrets are edited as they are written: module paths point to
+ * local files, `REHEARSAL_USER` is added to the ACL files, and changed passwords replace the original ones.
  */
 export class PodFiles {
   constructor(

@@ -10,7 +10,7 @@ import { signalAll } from './processes.js';
 
 /** The settings that are shared by all pods in a local run of a topology. */
 export interface SharedPodSettings {
-  /** The program that replaces `/bin/sh`. */
+  /** The path of the local shell to run when a container's command calls `/bin/sh`. */
   readonly shell: string;
   readonly path: string;
   readonly secret: SecretValue;

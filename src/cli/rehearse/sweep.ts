@@ -12,14 +12,14 @@ export function own(folder: string): void {
   writeFileSync(join(folder, OWNER), `${process.pid} ${processNamespace()}`);
 }
 
-/** Removes the PID file that `own()` wrote, so that `removeAbandonedRuns()` never deletes the folder. */
+/** Removes the PID file from a local run's folder, so that `removeAbandonedRuns()` keeps the folder. */
 export function disown(folder: string): void {
   rmSync(join(folder, OWNER), { force: true });
 }
 
 /**
- * Removes the leftovers of local runs whose owning process died, for example from SIGKILL. Kills their remaining
- * processes and deletes their folders. A folder that lacks the PID file from `own()` is kept.
+ * Cleans up after local runs whose main process died, for example from SIGKILL. Kills their remaining processes and
+ * deletes their folders. Folders without a PID file (see `own()`) are kept.
  */
 export function removeAbandonedRuns(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(FOLDER_PREFIX))) {

@@ -21,7 +21,7 @@ export interface RehearsalEndpoints {
   readonly redisPort: number;
   readonly sentinelPort: number;
   /**
-   * The port on which the gateway sidecar serves Sentinel clients. Set only with `profile: durable`.
+   * The port that clients use for Sentinel commands, served by the gateway sidecar. Set only with `profile: durable`.
    * @default - clients use `sentinelPort`
    */
   readonly frontPort?: number;

@@ -22,7 +22,6 @@ export type ResizeStep =
  */
 export interface FieldManager {
   readonly name: string;
-  /** Whether the manager uses server-side apply. */
   readonly usesServerSideApply: boolean;
 }
 
@@ -36,9 +35,9 @@ export interface ResizePlan {
  * Plans the steps that make the volumes in the cluster match the manifests. Steps that are already done are omitted.
  * This function does no I/O.
  *
- * Larger sizes, labels and annotations are patched into the existing PVCs. A smaller size or another storage class
- * needs new volumes, for which the plan lists manual commands. The StatefulSet is recreated with the new PVC templates,
- * so that Kubernetes accepts the manifests afterwards. Nothing else in the StatefulSet changes, so no pod restarts.
+ * Existing PVCs are patched with a larger size and with new labels and annotations. A smaller size or another storage
+ * class needs new volumes, for which the plan lists manual commands. PVC templates are immutable, so the StatefulSet is
+ * recreated with the new templates. Nothing else in the StatefulSet changes, so no pod restarts.
  *
  * @param wanted the StatefulSets in the manifests
  * @param sets the StatefulSets in the cluster
@@ -145,7 +144,7 @@ export function claimText(claim: Pvc): string {
   return textOf({ labels, annotations, storageClass: claim.spec.storageClassName, size: storageOf(claim) });
 }
 
-/** Removes the status and server-generated metadata, so that the StatefulSet can be created again. */
+/** Removes the status and the metadata that the API server generates, so that the StatefulSet can be recreated. */
 function withoutServerFields(set: Workload): Workload {
   const { name, namespace, labels, annotations } = set.metadata;
   const { status: _, ...rest } = set;

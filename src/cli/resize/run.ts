@@ -17,7 +17,7 @@ export interface ResizeOptions {
   readonly newVolumes: boolean;
   /** Whether to only validate and print the steps, without changing anything. */
   readonly isDryRun: boolean;
-  /** Skips the confirmation prompt. */
+  /** Whether to skip the confirmation prompt. */
   readonly isConfirmed: boolean;
   readonly signal: AbortSignal;
   /** Receives each line of progress output. */

@@ -3,9 +3,10 @@ import { readSummary, runningObjects } from '../shared/summary.js';
 import type { Target } from '../shared/target.js';
 
 /**
- * Returns the `restore` prop for a new topology that starts from a backup of `source`. Used if `source` has no topology
- * file to copy. The user then copies the other props by hand. They cannot be rebuilt from the manifests, which do not
- * record every prop (such as modules, users or TLS).
+ * Returns the `restore` prop for a new topology that starts from a backup of `source`.
+ *
+ * The CLI prints this prop if `source` has no topology file to copy. The user must add the other props by hand, because
+ * the manifests do not record all of them (for example modules, users and TLS).
  * @param select returns the backup or time to restore. It is called only after `source` has been validated.
  * @throws Error if the source has no `backup`
  */

@@ -8,23 +8,23 @@ import { fileOf, writeNew } from '../init/run.js';
 import { isName, pathOf } from '../shared/charts.js';
 
 export interface CopyOptions {
-  /** The file or the name of the topology that took the backups. */
+  /** The topology that took the backups, as a name or a file path. */
   readonly source: string;
-  /** The file or the name of the new topology. */
+  /** The new topology, as a name or a file path. */
   readonly output: string;
   readonly allowFunctions: boolean;
-  /** Overwrites an existing file. */
+  /** Whether to overwrite the new topology file if it already exists. */
   readonly force: boolean;
 }
 
-/** Returns the expected path of the topology file for a command-line argument, which is a name or a path. */
+/** Resolves a topology name or a path to the path of a topology file. The file may not exist. */
 export function sourceFileOf(operand: string): string {
   const found = pathOf(operand);
   return isName(found) ? fileOf(found) : found;
 }
 
 /**
- * Writes the file of a new topology that starts from a backup of `options.source` and shares its Secrets.
+ * Writes a copy of the topology file `options.source`. The copy starts from the source's backup and uses its Secrets.
  * @param select returns the backup or time to restore. It is called only after `options` has been validated.
  * @throws Error if the source has no `backup`, the name is not usable, or the file exists
  */

@@ -34,7 +34,7 @@ const NEEDED_PERMISSIONS = [
 ] as const;
 
 /**
- * Replaces a topology's data with a backup, under the same name, addresses and password.
+ * Replaces a topology's data with a backup. The topology keeps its name, addresses and password.
  *
  * A backup can only be loaded into a topology that has never accepted writes. So the pods and volumes are deleted, and
  * the backup is loaded as a new data set. Nothing is deleted until:
@@ -84,11 +84,11 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 }
 
 /**
- * Throws an error because `--replace` does not match the ID of the running data set.
+ * Throws the error for a `--replace` value that is not the ID of the running data set.
  *
- * One possible cause is that an earlier `restore` command was killed, but its Job still replaced the data. In that
- * case, this function first deletes the temporary ConfigMap that the earlier command left behind. The ConfigMap would
- * make the topology read-only whenever the topology starts without data.
+ * The IDs can differ because an earlier `restore` was killed while its Job went on to replace the data. In that case,
+ * this function first deletes the leftover ConfigMap from `wipe()`. Otherwise, pods that later start without data would
+ * wait for a backup instead of accepting writes.
  */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running data set is ${running}, not ${replace}.`;
@@ -136,8 +136,8 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
 }
 
 /**
- * Returns the ID of the running data set, and whether the data set is active. An inactive data set is still waiting for
- * its data, and has accepted no writes. Throws if the topology is not ready for a restore.
+ * Returns the ID of the running data set. `isActive` is false if the servers are still waiting to receive data, and so
+ * have accepted no writes. Throws if the topology is not ready for a restore.
  */
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);

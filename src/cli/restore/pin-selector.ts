@@ -7,8 +7,8 @@ import {
 } from '../../contract/backups/selection.js';
 
 /**
- * A restore point (a backup or a time), together with the backup folder of the data set that it belongs to. Naming the
- * folder ensures that every Job, and every repetition of the command, restores the same data.
+ * An exact restore point: a backup or a time, plus the folder that holds the backups of that data set. With the folder
+ * fixed, every Job and every rerun of the command restores the same data.
  */
 export interface PinnedSelector {
   readonly selector: RestoreSelector;

@@ -73,8 +73,8 @@ function selectorOf({ value, has }: Call): RestoreSelector {
 }
 
 /**
- * Resolves the restore point for a new topology (`restore --output`). If `--incarnation` names the data set, the
- * selector is not checked against the list of backups. The command then also works after the cluster has been lost.
+ * Resolves the restore point for a new topology (`restore --output`). With `--incarnation`, returns `selector`
+ * unchecked and does not contact the cluster, so that the command works even if the cluster is lost.
  */
 async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<RestoreSelector> {
   if (selector.incarnation !== undefined) return selector;

@@ -34,14 +34,14 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
   await waitUntilReceiving(jobs, new Set(old.map(({ metadata }) => metadata.uid)));
 }
 
-/** Deletes the temporary ConfigMap of an in-place restore, so that empty pods no longer wait for a backup. */
+/** Deletes the ConfigMap that `wipe()` created. While it exists, pods that start without data wait for a backup. */
 export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): Promise<void> {
   await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { uninterruptible: true });
 }
 
 /**
- * Returns the ID of the data set that an unfinished in-place restore is replacing. Returns an empty
- * string if there is no such restore.
+ * Returns the ID of the old data set, as `wipe()` recorded it in the temporary ConfigMap. Returns an empty string if
+ * the ConfigMap does not exist.
  */
 export async function replacedByRecovery({ kubectl, names, signal }: BackupJobs): Promise<string> {
   const command = ['get', 'configmap', names.recovery, '--ignore-not-found', '-o', 'jsonpath={.data.replaces}'];

@@ -2,7 +2,7 @@ import { AGENT, type ObservedPod, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
 import type { Kubectl } from './kubectl.js';
 
-/** The timeout for reading an agent's status. It keeps a command from hanging on a pod whose node is lost. */
+/** The timeout for reading an agent's status. Without it, `kubectl exec` can hang if the pod's node is down. */
 const STATUS_TIMEOUT_MS = 10_000;
 
 /**
@@ -55,7 +55,7 @@ export function ordinalOf(pod: string): number {
 /**
  * Runs a subcommand of the agent sidecar with `kubectl exec`, and parses the JSON that the subcommand prints.
  * @param timeout in milliseconds
- * @throws Error if the subcommand or kubectl fails. The error repeats that program's message.
+ * @throws Error if the subcommand or kubectl fails. The message includes the first line of standard error.
  */
 export async function runInAgent<T>(
   kubectl: Kubectl,

@@ -36,8 +36,8 @@ interface JobRequest {
 }
 
 /**
- * Runs the backup program in Jobs that are created from the templates of a topology's CronJobs. The CLI cannot access
- * the bucket itself, because the credentials are only in the cluster.
+ * Runs the backup program as one-off Jobs, like `kubectl create job --from=cronjob/NAME`. The CLI cannot access the
+ * bucket itself, because the credentials are only in the cluster.
  */
 export class BackupJobs {
   readonly names: Names;
@@ -52,7 +52,7 @@ export class BackupJobs {
     this.names = new Names(topology);
   }
 
-  /** Takes a backup now, which counts as a scheduled backup. */
+  /** Takes a backup now. The CronJob owns the Job, so `status` and the alerts count it as a scheduled backup. */
   backUp() {
     return this.run('taken', { cronJob: this.names.backup, isOwned: true });
   }
@@ -180,7 +180,10 @@ export function failureText({ reason, message }: { reason?: string; message?: st
   return problem ?? message ?? 'The Job failed.';
 }
 
-/** Returns the last log event from the backup container's termination message. Undefined until the container exits. */
+/**
+ * Returns a backup Job's result: the last log event in the container's termination message, or a `failed` event if the
+ * program crashed. Undefined until the container exits.
+ */
 export function finalEventOf({ status }: Pod): BackupEvent | undefined {
   const ended = status?.containerStatuses?.find(({ name }) => name === BACKUP_CONTAINER)?.state?.terminated;
   if (!ended) return undefined;

@@ -4,8 +4,9 @@ import { loadTopologies } from '../../topology-file/load.js';
 import { compare } from '../../topology-file/problem.js';
 import { UsageError } from './command.js';
 
-/** The default folders for topology files and for manifests. */
+/** The default folder for topology files. */
 export const CHARTS = 'charts';
+/** The default folder for generated manifests. */
 export const DIST = 'dist';
 
 /**
@@ -15,8 +16,8 @@ export const DIST = 'dist';
 const IGNORED = /^[._]/;
 
 /**
- * Whether charts/NAME.ts exists. Such a file is a cdk8s app that writes its own output, so the CLI must leave dist/NAME
- * alone.
+ * Whether charts/NAME.ts exists. Such a file is a cdk8s app that writes dist/NAME itself, so the CLI must not change
+ * that folder.
  */
 export function isTypeScriptChart(name: string): boolean {
   return existsSync(join(CHARTS, `${name}.ts`));
@@ -78,7 +79,7 @@ export function isName(operand: string): boolean {
   return !operand.includes('/') || (isFolder(join(CHARTS, dirname(operand))) && !existsSync(operand));
 }
 
-/** Returns the topologies in charts/ whose ID is `operand`. If no ID matches, searches by name instead. */
+/** Finds topologies in charts/ by ID (`prod/shop`) or, if no ID matches, by name (`shop`). */
 function findTopologies(operand: string) {
   const all = topologiesInCharts();
   const exact = all.filter((topology) => idOf(topology) === operand);
@@ -122,8 +123,8 @@ export function fileOfTopology(name: string): string {
 }
 
 /**
- * Lists all topologies in charts/. An invalid file is listed under its file name, so that a command can still select
- * the file and report its errors.
+ * Lists all topologies in charts/. A file that fails to load is listed as a topology named after the file, so that a
+ * command can still select the file and report its errors.
  */
 function topologiesInCharts(): { file: string; name: string; namespace?: string }[] {
   return topologyFilesIn(CHARTS).flatMap((file) => {

@@ -9,7 +9,7 @@ import { isFolder, isTypeScriptChart } from './charts.js';
 export const GENERATED_MARK = 'Made by cdk8s-redis-sentinel';
 const MANAGED_BY = 'app.kubernetes.io/managed-by: cdk8s-redis-sentinel';
 
-/** Whether a file's content shows that `synth` generated the file. */
+/** Whether `synth` generated a file: its content has this project's `managed-by` label or `GENERATED_MARK`. */
 export function isGenerated(content: Buffer | undefined): boolean {
   return [MANAGED_BY, GENERATED_MARK].some((mark) => content?.includes(mark));
 }

@@ -24,7 +24,7 @@ export const FROM_CLUSTER: readonly Option[] = [
   ...IN_CLUSTER,
 ];
 
-/** The help text for a command-line argument that can be the path of generated manifests. */
+/** The help paragraph that explains the `MANIFESTS` argument. */
 export const MANIFESTS_NOTE =
   'MANIFESTS is the output of a cdk8s app or of synth: a file, or a folder such as dist/. If it holds several topologies, select one with dist/:NAME or dist/:NAMESPACE/NAME.';
 

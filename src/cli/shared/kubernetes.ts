@@ -2,7 +2,7 @@ import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 
-/** Any Kubernetes object. `apiVersion`, `kind` and `metadata.name` are required, unlike in the published types. */
+/** Any Kubernetes object. Unlike in `kubernetes-types`, `apiVersion`, `kind` and `metadata.name` are required. */
 export interface KubeObject {
   readonly apiVersion: string;
   readonly kind: string;

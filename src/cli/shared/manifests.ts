@@ -15,8 +15,8 @@ export interface ManifestFile {
   readonly source: string;
   readonly objects: readonly KubeObject[];
   /**
-   * Synthesizes the topology again under another name and namespace. Comparing the result with `objects` shows where
-   * the name and the namespace occur. `namespace` is ignored if the topology file sets no namespace.
+   * Returns the objects that the topology would have under another name and namespace. The Helm and Kustomize output
+   * formats use it. `namespace` is ignored if the topology file sets no namespace.
    */
   readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
   /** Warnings about settings that are valid, but are unlikely to work as intended. */
@@ -41,8 +41,8 @@ export function topologyManifest({ name, file, props }: Named): ManifestFile {
 }
 
 /**
- * Synthesizes a topology's objects. Each topology gets its own App, because an App's run time grows quadratically with
- * the number of its charts.
+ * Synthesizes a topology's objects. Each topology gets its own cdk8s `App`, because synthesis time grows quadratically
+ * with the number of charts in an `App`.
  */
 function topologyObjects(props: NamedProps): readonly KubeObject[] {
   const chart = new Chart(new App(), props.name, { namespace: props.namespace });

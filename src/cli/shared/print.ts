@@ -2,8 +2,8 @@ import { writeSync } from 'node:fs';
 import { printable } from './terminal.js';
 
 /**
- * Writes a line to standard output. It writes to the file descriptor directly, because `console.log` initializes
- * `process.stdout`, which takes about as long as writing a manifest.
+ * Writes a line to standard output. Avoids `console.log`, whose first call is slow because it initializes
+ * `process.stdout`.
  */
 export function print(text: string): void {
   printBytes(Buffer.from(`${printable(text)}\n`));

@@ -11,20 +11,17 @@ import { serverSetAt } from './manifest-input.js';
 export interface Target {
   readonly name: string;
   readonly kubectl: KubectlProps;
-  /**
-   * The topology's settings, if the command-line argument is a topology file.
-   * @default - the topology was given by name, or as manifests
-   */
+  /** The topology's settings. Undefined unless the command-line argument is the path of a topology file. */
   readonly props?: NamedProps;
   /** The servers' StatefulSet. Undefined unless the command-line argument is the path of generated manifests. */
   readonly serverSet?: KubeObject;
 }
 
 /**
- * Resolves an operand to a topology's name, namespace and context.
- * @param operand a topology file, a path of manifests, a name, or an ID such as `prod/shop`
+ * Resolves a command-line argument to a topology's name, namespace and context.
+ * @param operand the path of a topology file or of generated manifests, a topology name, or an ID (`prod/shop`)
  * @throws TopologyFileError if the file is invalid, or UsageError if the name is ambiguous or `--namespace` conflicts
- *   with the operand
+ *   with the namespace in the file
  */
 export function targetOf(operand: string, namespace: string | undefined, context: string | undefined): Target {
   if (isName(operand)) {
