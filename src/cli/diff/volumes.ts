@@ -101,7 +101,7 @@ function persistenceChange(
     return {
       kind: 'refused',
       message: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
-      advice: 'Delete the StatefulSet without its pods, and apply. The PVCs stay until you delete them',
+      advice: 'Delete the StatefulSet but keep its pods, and apply. The PVCs stay until you delete them',
       commands: [replace, apply],
     };
   }
@@ -110,7 +110,7 @@ function persistenceChange(
     kind: 'refused',
     message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
     advice:
-      'Delete the StatefulSet without its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
+      'Delete the StatefulSet but keep its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
     commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],
   };
 }

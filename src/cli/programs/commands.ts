@@ -22,7 +22,7 @@ export const exportPrograms: Command = {
       short: '-o',
       value: 'FOLDER',
       example: DEFAULT_FOLDER,
-      meaning: `the build context, which must be new or empty; ${DEFAULT_FOLDER} unless given`,
+      meaning: `the build context, which must be new or empty; default: ${DEFAULT_FOLDER}`,
     },
   ],
   examples: [{ command: 'export-programs -o programs-image', meaning: 'the build context for docker build' }],
@@ -41,7 +41,7 @@ export const verifyPrograms: Command = {
   summary: 'Checks that a running topology has the programs of this release',
   usage: 'TOPOLOGY',
   notes: [
-    'Compares the SHA-256 of each program and script with this release: in the ConfigMaps that pods and workloads mount, and in the running Node.js containers, with kubectl exec. Exits with 1 if a file differs or cannot be read.',
+    'Compares the SHA-256 of each program and script with this release. Reads the ConfigMaps that pods and workloads mount, and the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
     'It does not check images or commands. Use diff --cluster for these.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

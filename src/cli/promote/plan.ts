@@ -46,7 +46,7 @@ export function planSwitch(target: BridgeStatus, source: BridgeStatus): SiteSwit
     if (source.state === 'blocked') {
       return {
         do: 'refuse',
-        reason: `The site to promote is active, but the other is not its standby. ${source.text}`,
+        reason: `The site to promote is already active, but the other site cannot follow it as a standby. ${source.text}`,
       };
     }
     return to.hasMaster ? { do: 'finish' } : wait('The promoted site has no master yet.');
@@ -72,7 +72,8 @@ function wait(reason: string): SiteSwitchStep {
 /** Describes the writes that could be lost if this standby is promoted with `--force`. */
 export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): string {
   const sentences = [`This site has ${site?.keys ?? 0} keys.`];
-  if (lagSeconds === undefined) sentences.push("It may not have the other site's data.");
+  if (lagSeconds === undefined)
+    sentences.push("Its replication lag is unknown, so it may lack some or all of the other site's data.");
   else {
     sentences.push(
       `The writes of the last ${lagSeconds} s may be missing, as well as any writes that the other site still accepts.`,
@@ -83,7 +84,7 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
   }
   if (peer?.record.role === 'active') {
     sentences.push(`The other site is still active, and has ${peer.keys} keys.`);
-    if (state === 'following') sentences.push('A switch with --from-context would lose nothing.');
+    if (state === 'following') sentences.push('A planned switch (--from-context) would lose nothing.');
   }
   return sentences.join(' ');
 }

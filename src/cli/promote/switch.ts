@@ -32,7 +32,7 @@ export async function switchSites(target: SiteBridge, source: SiteBridge, option
     if (step === 'finish') return report('The switch is complete.');
     const isSwitch = step === 'switch';
     if (taken[step] >= MAX_STEPS[step]) {
-      throw new Error("The switch has failed, and no write was lost. Run 'cdkrs status' on both sites.");
+      throw new Error("The switch failed, but no write was lost. Run 'cdkrs status' on both sites.");
     }
     if (!isConfirmed) {
       await options.confirm();
@@ -42,7 +42,7 @@ export async function switchSites(target: SiteBridge, source: SiteBridge, option
     }
     taken[step]++;
     if (!isSwitch)
-      report('The standby lacks the last writes, so the demoted site is made active again before a retry.');
+      report('The standby lacks the last writes. Making the demoted site active again, so that it can send them.');
     const [to, from] = isSwitch ? [target, source] : [source, target];
     await switchRoles(to, from, report).catch((error: Error) => report(`Warning: ${error.message}`));
   }

@@ -88,7 +88,8 @@ export class Assembly {
     trusted: readonly CertificateAuthority[] | undefined = by && [by],
     days?: number,
   ): void {
-    if (!by || !trusted) throw new Error('the rehearsal has generated no certificate that it could renew');
+    if (!by || !trusted)
+      throw new Error('there is no certificate to renew, because the rehearsal did not generate one');
     const addresses = [...this.hosts.keys()].map(this.addressOf);
     const names = addresses.flatMap((address) => [`IP:${address}`, `DNS:${nameOf(address)}`]);
     const externalHost = this.applied.declared('EXTERNAL_HOST', '');

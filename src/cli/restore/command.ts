@@ -3,13 +3,13 @@ import { IN_CLUSTER, MANIFESTS_NOTE } from '../shared/in-cluster.js';
 
 export const restore: Command = {
   name: 'restore',
-  summary: 'Restores a backup under the same address, or into a second topology',
+  summary: 'Restores a backup in place, or into a second topology',
   usage: 'FILE|NAME|MANIFESTS [--time TIME | --before-flush TIME] [--replace ID]',
   notes: [
-    'Without --replace, the command only shows what it would restore, prints the command that does it, and exits with 1. With --replace, it tests the restore on a disposable server, backs up the current data, deletes the pods and volumes, and loads the backup. Services, Secrets and the manifests do not change. If it is interrupted, run it again.',
-    'With --output, it writes the file of a second topology that starts from the backup and has the same password. Nothing happens in the cluster until you apply that file. If the topology has no file, as in a cdk8s app, it prints the restore prop for the second topology instead.',
+    'Without --replace, the command previews the restore, prints the command to run next, and exits with 1. With --replace, it tests the restore on a disposable server, backs up the current data, deletes the pods and volumes, and loads the backup. Services, Secrets and the manifests do not change. If it is interrupted, run it again.',
+    "With --output, it writes the file of a second topology that starts from the backup and has the same password. Nothing happens in the cluster until you apply that file. If the topology has no file, as in a cdk8s app, it prints the second topology's 'restore' prop instead.",
     MANIFESTS_NOTE,
-    "Uses your kubectl (or KUBECTL). It needs the permissions of 'backups', and with --replace also to list and delete persistentvolumeclaims and pods, and to get, create and delete configmaps.",
+    "Uses your kubectl (or KUBECTL). Needs the same permissions as 'backups'. --replace also needs to list and delete persistentvolumeclaims and pods, and to get, create and delete configmaps.",
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
@@ -30,7 +30,7 @@ export const restore: Command = {
       name: '--time',
       value: 'TIME',
       example: '2026-12-22T14:03:07Z',
-      meaning: 'restore to the end of this second (UTC)',
+      meaning: 'restore up to and including this second (UTC)',
     },
     {
       name: '--before-flush',
@@ -46,13 +46,13 @@ export const restore: Command = {
     },
     { name: '--skip-test', meaning: 'do not test the restore first, for example if no node has enough free memory' },
     { name: '--skip-backup', meaning: 'do not back up the current data first, for example if there is no master' },
-    { name: '--allow-functions', meaning: 'accept FUNCTION LOAD and FUNCTION RESTORE in the archive' },
+    { name: '--allow-functions', meaning: 'allow FUNCTION LOAD and FUNCTION RESTORE among the archived writes' },
     {
       name: '--output',
       short: '-o',
       value: 'FILE',
       example: 'shop-restored',
-      meaning: 'write a second topology with this name or file instead',
+      meaning: 'restore into a second topology; give its name or file',
     },
     { name: '--force', meaning: 'overwrite that file if it exists' },
   ],

@@ -12,7 +12,7 @@ import type { Target } from '../shared/target.js';
  */
 export async function restoreProp(source: Target, allowFunctions: boolean, select: () => Promise<RestoreSelector>) {
   const { backups } = readSummary(source.serverSet ?? (await runningObjects(source)).serverSet);
-  if (!backups) throw new Error(`${source.name} has no 'backup'. Name the topology that took the backups.`);
+  if (!backups) throw new Error(`${source.name} has no 'backup' setting. Pass the topology that took the backups.`);
   return { ...backups, ...(await select()), allowFunctions: allowFunctions || undefined };
 }
 
@@ -24,7 +24,7 @@ export function restorePropText(source: string, name: string, restore: object): 
     `name: ${JSON.stringify(name)},`,
     `restore: ${JSON.stringify(restore, undefined, 2)},`,
     '',
-    `Secrets and the backups' ServiceAccount are named after the topology by default. To share those of ${source}, name them`,
-    'in auth, backup.config and backup.serviceAccount.',
+    `Secrets and the backups' ServiceAccount are named after the topology by default. To use the same ones as`,
+    `${source}, set their names in auth, backup.config and backup.serviceAccount.`,
   ].join('\n');
 }

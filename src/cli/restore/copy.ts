@@ -34,7 +34,7 @@ export async function writeCopy(options: CopyOptions, select: () => Promise<Rest
   const original = standaloneText(source);
   const { name: oldName, props } = parseTopology(source, original);
   const { backup } = props;
-  if (!backup) throw new Error(`${source} has no 'backup'. Name the topology that took the backups.`);
+  if (!backup) throw new Error(`${source} has no 'backup' setting. Pass the topology that took the backups.`);
   const file = fileOf(options.output);
   const name = basename(file, extname(file));
   checkCopyName(name, oldName);

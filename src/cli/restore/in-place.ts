@@ -54,7 +54,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   if (replace === undefined) return { ...choice, outcome: 'needs-confirmation', running: id, isActive };
   if (selectsPoint(choice.selector) && !selectsPoint(options.selector)) {
     throw new Error(
-      `Choose the point to restore with --backup, --time or --before-flush. You must choose one, because the latest state of ${replace} is the data that you are replacing. Nothing was changed.`,
+      `Choose the point to restore with --backup, --time or --before-flush. The default would restore the latest state of ${replace}, which is the data that you want to replace. Nothing was changed.`,
     );
   }
   const env = {
@@ -93,11 +93,13 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running data set is ${running}, not ${replace}.`;
   if ((await replacedByRecovery(jobs)) !== replace) {
-    throw new Error(`${mismatch} Nothing was changed. An earlier run of this command may have replaced it already.`);
+    throw new Error(
+      `${mismatch} Nothing was changed. An earlier run of this command may have replaced ${replace} already.`,
+    );
   }
   await removeRecoveryConfigMap(jobs);
   throw new Error(
-    `${mismatch} An interrupted run replaced ${replace} already. This run only deleted the ConfigMap that was left over. Check the data, and run 'backup'.`,
+    `${mismatch} An interrupted run replaced ${replace} already. This run only deleted the temporary ConfigMap that the interrupted run left behind. Check the data, and run 'backup'.`,
   );
 }
 

@@ -64,7 +64,7 @@ function selectorOf({ value, has }: Call): RestoreSelector {
   const [first, second] = operand.map(([, option]) => option).filter((option) => option !== '--incarnation');
   if (second) throw new UsageError(`${first} and ${second} both choose the point to restore. Give only one of them.`);
   if (first && first !== '--backup' && !isUtcSecond(value(first) ?? '')) {
-    throw new UsageError(`${first} must be a second in UTC, such as 2026-12-22T14:03:07Z.`);
+    throw new UsageError(`${first} must be a UTC timestamp in whole seconds, such as 2026-12-22T14:03:07Z.`);
   }
   if (value('--incarnation') === '') throw new UsageError("--incarnation must be an ID, as listed by 'backups'.");
   const inPlace = value('--replace') === undefined ? IN_PLACE_SWITCHES.find(has) : '--replace';
@@ -97,7 +97,7 @@ function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: C
   const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running].join(' ');
   const effect = result.isActive
     ? `It would delete the pods and volumes of the running data set ${result.running}.`
-    : 'It would discard any data that the topology has received, and make it accept writes.';
+    : 'It would discard any data that the topology has loaded so far. After the restore, the topology would accept writes.';
   return [
     `This would restore ${result.description}.`,
     `${effect} Nothing has been changed yet.`,

@@ -59,7 +59,7 @@ async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string 
       ({ phase }) => phase,
     );
     if (phases.includes('active'))
-      throw new Error('A new pod joined an old pod that had not stopped yet, so it may hold the old data.');
+      throw new Error('A new pod may have copied the old data from an old pod that had not stopped yet.');
     if (phases.includes('receiving')) return;
   }
   throw new Error(`The new pods did not start within ${START_TIMEOUT_MS / 60_000} minutes.`);

@@ -11,7 +11,7 @@ export const simulate: Command = {
     'Each fault is injected once per seed while clients write. The table shows the longest time without an acknowledged write, lost and refused writes, and the recovery time, next to measurements from a real cluster. Without --fault, the most common faults are run.',
     'The same seed always gives the same run, and --explain prints its events.',
     MANIFESTS_NOTE,
-    'With --cluster, the first topology is a running one. Its settings are read from the cluster, and the faults are only simulated.',
+    "With --cluster, the first topology's settings are read from the cluster. The faults are still only simulated.",
   ],
   operands: { kind: 'topology', min: 0, max: 1 },
   options: [

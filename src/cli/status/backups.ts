@@ -121,7 +121,7 @@ function podFailure(pod: Pod, now: number): string | undefined {
   const final = finalEventOf(pod);
   if (final) return final.event === 'failed' ? final.message : undefined;
   const isLate = status?.phase === 'Pending' && now - Date.parse(metadata.creationTimestamp ?? '') > START_GRACE_MS;
-  if (isLate) return stuckReason(pod) ?? `Pod ${metadata.name} does not start. A Secret or volume may be missing.`;
+  if (isLate) return stuckReason(pod) ?? `Pod ${metadata.name} is stuck in Pending. A Secret or volume may be missing.`;
   return spec.nodeName === undefined ? undefined : stuckReason(pod);
 }
 

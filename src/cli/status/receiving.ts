@@ -42,7 +42,7 @@ export function* receivingFindings(
   } else if (phase === 'receiving' && !attached && !incarnation?.site) {
     yield {
       kind: 'warning',
-      message: 'no mover or restore Job is attached to load data, so the topology stays read-only',
+      message: 'no mover or restore Job is attached, so no data is being loaded and the topology stays read-only',
       fix: 'Check their pods. See docs/runbooks.md#redissentinelreceiving',
     };
   }
@@ -51,7 +51,11 @@ export function* receivingFindings(
     if (role === 'master' && phase === 'receiving') {
       yield { kind: 'error', message: `${pod} is master although the topology is still receiving data`, fix };
     } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
-      yield { kind: 'warning', message: `${pod} has no link to server 0, which prevents the promotion`, fix };
+      yield {
+        kind: 'warning',
+        message: `${pod} has no link to server 0, and the topology cannot be promoted without that link`,
+        fix,
+      };
     }
   }
 }
