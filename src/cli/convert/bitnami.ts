@@ -7,8 +7,9 @@ const NO_MASTER_SERVICE =
   "the chart creates no master Service if Sentinel is enabled; set 'access: { master: true }' to get one";
 
 /**
- * Derives the number of servers and applies the chart's defaults. If the chart runs without Sentinel, its replica count
- * excludes the master. Its clients then use the Service `<name>-master`, so the topology gets a master Service too.
+ * Derives the number of servers and applies the chart's defaults. Without Sentinel, the chart differs in two ways: its
+ * replica count excludes the master, and clients connect to the Service `<name>-master`. In that case, the topology
+ * gets a master Service too.
  */
 function prepare(draft: TopologyDraft): void {
   const hasSentinel = draft.get('$sentinel') === true || draft.get('masterName') !== undefined;

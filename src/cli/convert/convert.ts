@@ -45,7 +45,7 @@ export interface Conversion {
   readonly addresses: readonly ServiceReplacement[];
   /** The `migrateFrom` line that the user can add to the topology file to copy the data from the old installation. */
   readonly migrateFrom: string;
-  /** The label that client pods need. */
+  /** The label that a client pod needs to pass the topology's NetworkPolicy, as `key: "value"`. */
   readonly clientLabel: string;
   /** The text of the topology file. */
   readonly text: string;
@@ -117,8 +117,8 @@ function inFile({ below }: SourceFile, key: string): string {
 }
 
 /**
- * Groups the unconverted keys by reason. If all keys in a section have the same reason, only the section's key is
- * listed.
+ * Groups the unconverted keys by reason. If all keys in a section have the same reason, the section is listed instead
+ * of its keys.
  */
 function grouped(
   reasons: ReadonlyMap<string, string>,

@@ -25,7 +25,7 @@ export class TopologyDraft {
   readonly comments = new Map<string, string>();
   private readonly convertedWithoutValue = new Map<string, KeyPath>();
 
-  /** Maps each converted key of the input file to its topology key, or to `''` if there is no direct match. */
+  /** Maps each converted key of the input file to the topology key that it set, or to `''` if it has no equivalent. */
   get taken(): ReadonlyMap<string, KeyPath> {
     const current = [...this.entries].flatMap(([keyPath, { keys }]) => keys.map((key) => [key, keyPath] as const));
     const all = [...this.convertedWithoutValue, ...current].map(
@@ -49,8 +49,9 @@ export class TopologyDraft {
   }
 
   /**
-   * Returns `[text]` if the topology key was never set, and an empty list otherwise.
-   * @param text a note on how the topology's default for this key differs from the chart's or operator's default
+   * Returns a note for the user only if the topology key was never set, so that its default applies. The result is
+   * `[text]` or an empty list.
+   * @param text the note, which explains how the topology's default differs from that of the chart or operator
    */
   unlessSet(keyPath: KeyPath, text: string): string[] {
     return this.isSet(keyPath) ? [] : [text];
@@ -63,7 +64,7 @@ export class TopologyDraft {
   /**
    * Sets the topology key `keyPath` to `value`, which came from the input file's `key`. If a different value is already
    * set, only one of the two is kept. The input keys that produced the discarded value are reported as not converted.
-   * @param wins decides which value is kept @default - the first value
+   * @param wins returns true to keep the existing value, or false to replace it. By default, the existing value stays.
    */
   put(keyPath: KeyPath, value: unknown, key: string, wins: ConflictResolver = () => true): void {
     const existing = this.entries.get(keyPath);
@@ -85,12 +86,12 @@ export class TopologyDraft {
     return inside.flatMap(([, { keys }]) => keys);
   }
 
-  /** Replaces the value at `keyPath`, and adds `key` to the input file's keys that produced the value. */
+  /** Replaces the value at `keyPath` with one that several input keys contribute to. Records `key` as one of them. */
   extend(keyPath: KeyPath, value: unknown, key: string): void {
     this.entries.set(keyPath, { value, keys: [...this.keysOf(keyPath), key] });
   }
 
-  /** Sets the topology key `keyPath` unless it is already set. For values that do not come from the input file. */
+  /** Sets the topology key `keyPath` unless it is already set. Use it for values that are not from the input file. */
   setDefault(keyPath: KeyPath, value: unknown): void {
     if (!this.entries.has(keyPath)) this.entries.set(keyPath, { value, keys: [] });
   }
@@ -106,8 +107,9 @@ export class TopologyDraft {
   }
 
   /**
-   * Moves all values nested under `from` to the same paths under `to`. If `to` is undefined, the values are removed
-   * instead, and `reason` is passed to `drop()`.
+   * Moves all values nested under `from` to the same paths under `to`. If `to` is undefined, removes the values
+   * instead.
+   * @param reason if set, the input keys of the removed values are reported as not converted, with this reason
    */
   moveBelow(from: KeyPath, to: KeyPath | undefined, reason?: string): void {
     for (const keyPath of [...this.entries.keys()].filter((one) => one.startsWith(`${from}.`))) {

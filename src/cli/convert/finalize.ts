@@ -5,7 +5,7 @@ import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { Topology } from '../../constructs/topology/topology.js';
 import type { KeyPath, TopologyDraft } from './draft.js';
 
-/** The maximum number of validation rounds, which guards against an endless loop. */
+/** How many times `finalize` may validate the draft and drop invalid values. The limit prevents an endless loop. */
 const MAX_ROUNDS = 100;
 
 /**

@@ -100,7 +100,7 @@ export const cpu = ruleFactory({
 });
 export const texts = ruleFactory({ read: textsIn, what: 'a map of strings' });
 export const names = ruleFactory({ read: namesIn, what: 'a list of names' });
-/** A rule that copies a Kubernetes structure unchanged, unless it contains a template. */
+/** Creates a rule that copies a Kubernetes structure unchanged. The rule rejects values with `{{` or `${` in them. */
 export const object = ruleFactory({
   read: (value) => (hasTemplate(value) ? undefined : value),
   what: 'a Kubernetes object',
@@ -152,8 +152,8 @@ export const ifTrue = onlyIf(true);
 export const ifFalse = onlyIf(false);
 
 /**
- * Creates a conversion rule for a setting that is fixed in a topology. The rule accepts only `value`. It reports any
- * other value as not converted, with `reason`.
+ * Creates a conversion rule for a setting that is always `value` in a topology and cannot be configured. Any
+ * other value in the input file is reported as not converted, with `reason`.
  */
 export const is =
   (value: unknown, reason: string): ConversionRule =>

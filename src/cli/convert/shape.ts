@@ -234,7 +234,7 @@ function services(draft: TopologyDraft): void {
   }
 }
 
-/** Makes the topology use the old ServiceAccount, unless the chart created it and would delete it on uninstall. */
+/** Reuses the old installation's ServiceAccount, unless the chart created it and would delete it on uninstall. */
 function account(draft: TopologyDraft): void {
   if (draft.get('$ownAccount')) draft.move('$account', 'pod.serviceAccountName');
   else

@@ -31,9 +31,9 @@ export const OWN_NAME = not(
 );
 
 /**
- * Returns the conversion rules for a container's `resources`. They store the requests and limits under `keyPath`. For
- * the Redis container, pass the temporary path `$redis`. A later step moves that container's memory limit to the
- * topology key `memory`.
+ * Returns the conversion rules for a container's `resources`.
+ * @param keyPath where to store the requests and limits. For the Redis container, pass the temporary path `$redis`,
+ *   because its memory limit later becomes the topology key `memory`.
  */
 export function resources(keyPath: KeyPath): RuleTable {
   const ephemeral = not('not needed: the pods write only to their volumes');
@@ -75,7 +75,7 @@ export function serviceAccount(tokenKey: string): RuleTable {
   return { create: ifFalse('$ownAccount', true), [tokenKey]: is(false, noToken), name: text('$account') };
 }
 
-/** The conversion rules for a chart's settings for the servers' PVCs. */
+/** The conversion rules for the section of a chart's values that configures the servers' PVCs. */
 export const VOLUME: RuleTable = {
   enabled: ifFalse('$noVolume', true),
   size: size('persistence.size'),

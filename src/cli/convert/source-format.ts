@@ -28,14 +28,14 @@ export interface SourceFormat {
   readonly defaults: Readonly<Record<string, unknown>>;
   /** The sections that have no effect unless their `enabled` key is true. */
   readonly offByDefault: readonly string[];
-  /** Whether the chart runs Sentinels only if the values enable them. @default false */
+  /** Whether Sentinel is optional in the chart, and must be enabled in its values. @default false */
   readonly sentinelsAreOptional?: boolean;
-  /** The default key of the password in the Secret of the chart or operator. */
+  /** The Secret key under which the chart or operator stores the password by default, such as `redis-password`. */
   readonly secretKey: string;
   /**
-   * Returns the name of the Secret with the password.
-   * @param objects the base name of the chart's objects
-   * @default - the Secret has the base name
+   * Returns the name of the old installation's password Secret.
+   * @param objects the name prefix that `objects()` returns
+   * @default - the Secret's name is that prefix
    */
   secret?(objects: string): string;
   /**
@@ -48,11 +48,11 @@ export interface SourceFormat {
    * input file sets explicitly are skipped.
    */
   differences(draft: TopologyDraft, ours: TopologySettings): readonly string[];
-  /** The base name of the Kubernetes objects of a release. */
+  /** Returns the name prefix of a release's Kubernetes objects, such as `shop-redis` for the release `shop`. */
   objects(release: string): string;
   /**
    * Returns the Services of the old installation, and the pods that each Service routes to.
-   * @param objects the base name of the installation's objects
+   * @param objects the name prefix that `objects()` returns
    * @param sentinels the name of the Sentinels' custom resource, if it is separate from the servers' resource
    */
   services(objects: string, sentinels?: string): readonly { readonly old: string; readonly routesTo: ServiceTarget }[];
@@ -65,16 +65,18 @@ export interface SourceFormat {
 }
 
 /**
- * Describes the topology's default memory limit. Returns an empty list if the input file set a limit.
- * @param before a clause that describes the default of the chart or operator
+ * Returns a note that compares the topology's default memory limit with that of the chart or operator. Returns an empty
+ * list if the input file set a limit.
+ * @param before the end of the note, such as "the chart set no limit"
  */
 export function memoryDifference(draft: TopologyDraft, { memory }: TopologySettings, before: string): string[] {
   return draft.unlessSet('memory', `the memory limit of a server is ${memory.asString()} (\`memory\`); ${before}`);
 }
 
 /**
- * Describes the topology's default `failover.downAfter`. Returns an empty list if the input file set a value.
- * @param before a clause that describes the default of the chart or operator
+ * Returns a note that compares the topology's default `failover.downAfter` with that of the chart or operator. Returns
+ * an empty list if the input file set a value.
+ * @param before the end of the note, such as "the chart waited 60s"
  */
 export function downAfterDifference(draft: TopologyDraft, { downAfter }: TopologySettings, before: string): string[] {
   const timeout = durationText(downAfter.toMilliseconds());

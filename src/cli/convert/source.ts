@@ -30,7 +30,7 @@ export interface SourceFile {
   /** The name of the Opstree operator's `RedisSentinel` resource, if the file contains one. */
   readonly sentinels?: string;
   readonly namespace?: string;
-  /** The objects and keys in the file that are outside `values`, each with the reason why it is not converted. */
+  /** The other objects and keys in the file, such as a parent chart's keys, each with the reason for skipping it. */
   readonly others: ReadonlyMap<string, string>;
 }
 

@@ -64,8 +64,8 @@ export function walk(values: Readonly<Record<string, unknown>>, format: SourceFo
 }
 
 /**
- * Sorts the entries of a mapping: first the keys in `order`, then the rest, and `global` last. The first value that is
- * set wins, so specific keys take precedence over `global`.
+ * Sorts the entries of a mapping for conversion: first the keys in `order`, then the rest, and `global` last. In a
+ * conflict, the key that is converted first wins, so specific keys override `global`.
  */
 function inOrder(value: Readonly<Record<string, unknown>>, order: readonly string[]): [string, unknown][] {
   const rank = (name: string) =>

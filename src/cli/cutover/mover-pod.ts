@@ -6,7 +6,7 @@ import { containersOf, type Workload } from '../shared/kubernetes.js';
 /** Sends commands with `kubectl exec` to the mover, the pod that copies a topology's data during a migration. */
 export class MoverPod {
   readonly namespace: string;
-  /** `from` if the topology sets `migrateFrom`, and `to` if it sets `migrateTo`. */
+  /** The direction of the migration: `'from'` if the topology sets `migrateFrom`, or `'to'` if it sets `migrateTo`. */
   readonly direction: 'from' | 'to';
   /** The host names of the Redis installation outside the topology, as set in `migrateFrom` or `migrateTo`. */
   readonly externalHosts: readonly string[];
@@ -33,7 +33,7 @@ export class MoverPod {
     this.externalHosts = addresses.split(',').map((address) => address.replace(/:\d+$/, ''));
   }
 
-  /** Describes the migration's source or target for a message, such as "the topology cache". */
+  /** Names the migration's source or target for use in a message: "the topology NAME" or "the Redis at HOST". */
   describe(side: MigrationSide): string {
     const isTopology = (side === 'target') === (this.direction === 'from');
     return isTopology ? `the topology ${this.topology}` : `the Redis at ${this.externalHosts[0]}`;

@@ -12,10 +12,7 @@ export interface CutoverOptions {
   readonly request: CutoverRequest;
   /** Only run the preflight checks. */
   readonly isCheck: boolean;
-  /**
-   * The side of the migration whose data is deleted and copied again from the other side. If this is set, no cutover
-   * happens.
-   */
+  /** The migration side whose data is deleted and copied again from the other side. If set, there is no cutover. */
   readonly discard?: MigrationSide;
   readonly compare: number | 'all';
   readonly ignoreClients: boolean;

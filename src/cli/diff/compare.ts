@@ -22,7 +22,7 @@ export interface Comparison {
   readonly change: 'new' | 'gone' | 'changed' | 'none';
   /** The effects of the change, most severe first. */
   readonly findings: readonly DiffFinding[];
-  /** The added, changed and removed objects, as `Kind name`. Empty in a comparison with the cluster. */
+  /** The added, changed and removed objects, such as `Service cache`. Empty when comparing with a live cluster. */
   readonly objects: {
     readonly new: readonly string[];
     readonly changed: readonly string[];

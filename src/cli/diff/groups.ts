@@ -63,8 +63,8 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
 }
 
 /**
- * Formats the topology IDs in `members` as a short list. Each folder is written in the shortest of three forms:
- * `prod/*`, `prod/* except shop` or `prod/shop, prod/mail`. Returns the word "all" if every topology is a member.
+ * Formats the topology IDs in `members` as a short list, folder by folder: `prod/*`, `prod/* except shop` or
+ * `prod/shop, prod/mail`. Returns the word "all" if `members` includes every topology.
  */
 function membersText(members: readonly string[], all: readonly string[]): string {
   if (members.length === all.length) return 'all';

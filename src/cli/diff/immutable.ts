@@ -23,8 +23,9 @@ const recreate = (kind: string, meanwhile: string) => (name: string) => ({
 
 /**
  * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. Editing a topology
- * file never changes these fields. A TypeScript chart, a patch or another version of this project can change them.
- * `volumeClaimTemplates` is handled in volumes.ts, because the remedy depends on which part changes.
+ * file cannot change them, but a TypeScript chart, a patch or another version of this project can.
+ *
+ * `volumeClaimTemplates` is also immutable, but is handled in volumes.ts, because each part of it has its own remedy.
  */
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   { kind: 'StatefulSet', field: 'spec.serviceName', remedy: deleteKeepingPods },

@@ -107,7 +107,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   },
 ];
 
-/** Returns the main containers of the Jobs that have this environment variable. */
+/** Returns the Job containers that set the environment variable `variable`. Init containers are left out. */
 function jobsWith({ objects }: TopologyManifest, variable: string): Container[] {
   return (objects.filter(({ kind }) => kind === 'Job') as Workload[])
     .flatMap(({ spec }) => spec.template?.spec?.containers ?? [])

@@ -103,7 +103,7 @@ function normalizeResources({ requests, limits }: ResourceRequirements) {
   return { requests: { ...amounts(limits), ...amounts(requests) }, limits: amounts(limits) };
 }
 
-/** The volume types whose `defaultMode` the API server sets to 0644 (420). */
+/** The volume types that have a `defaultMode`. If it is omitted, the API server sets it to 420 (0644 in octal). */
 const WITH_MODE = ['secret', 'configMap', 'projected', 'downwardAPI'] as const;
 
 function normalizeVolume(volume: Volume) {

@@ -9,8 +9,8 @@ import type { KubeObject } from '../shared/kubernetes.js';
 export type DiffSide = ReadonlyMap<string, readonly KubeObject[]>;
 
 /**
- * Groups objects by topology, using their labels and namespace. An object that matches no topology is assigned to the
- * first topology.
+ * Groups objects by the topology that they belong to, using their labels and namespace. An object whose labels match no
+ * topology is added to the first group.
  */
 export function topologiesIn(objects: readonly KubeObject[]): DiffSide {
   const sets = objects.filter(isServerSet).map(({ metadata }) => metadata);
@@ -45,8 +45,9 @@ export function objectsIn(text: string): KubeObject[] {
 }
 
 /**
- * Parses the Kubernetes objects in the texts of one folder's files. If the folder has a Kustomization that sets a
- * namespace, all objects get that namespace.
+ * Parses the Kubernetes objects in all files of one folder. If one file is a Kustomization that sets a namespace, all
+ * objects get that namespace.
+ * @param texts the contents of the files
  */
 export function objectsTogether(texts: readonly string[]): KubeObject[] {
   const kustomization = texts.find((text) => /^kind: Kustomization$/m.test(text)) ?? '';
@@ -56,7 +57,7 @@ export function objectsTogether(texts: readonly string[]): KubeObject[] {
   return objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace } }));
 }
 
-/** Removes an object's namespace, which a live object always has but a manifest may omit. */
+/** Returns an object without its namespace. A live object always has a namespace, but a manifest may omit it. */
 export function withoutNamespace(object: KubeObject): KubeObject {
   return { ...object, metadata: { ...object.metadata, namespace: undefined } };
 }

@@ -22,7 +22,7 @@ export function roundedSize(bytes: number): string {
   return bytes % unit === 0 ? sizeText(bytes) : sizeText(Math.round(bytes / unit) * unit);
 }
 
-/** Formats a duration in seconds with two decimals, such as `0.16 s`. */
+/** Converts milliseconds to seconds with two decimals, such as `0.16 s`. */
 export function inSeconds(milliseconds: number): string {
   return `${(milliseconds / 1000).toFixed(2)} s`;
 }

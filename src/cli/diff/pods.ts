@@ -57,9 +57,9 @@ function replaced(component: Component, sides: DiffSides): string {
 /**
  * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
  *
- * Pod 0 is replaced last. If pod 0 is the master, there is therefore only one switchover. If another pod is the master,
- * the most up-to-date replica takes over (the lowest ordinal in a tie). That replica's pod has usually not been
- * replaced yet, so a second switchover follows. All measured rolling restarts behaved this way.
+ * Pod 0 is replaced last, so there is only one switchover if pod 0 is the master. Otherwise there are usually two,
+ * because the role tends to move to a pod that has yet to be replaced. (The most up-to-date replica takes over, and the
+ * lowest ordinal wins a tie.) All measured rolling restarts behaved this way.
  */
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);

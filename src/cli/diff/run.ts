@@ -47,8 +47,8 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
 }
 
 /**
- * Returns a copy of `side` whose keys match the keys that `other` uses for the same topologies. For example, `shop`
- * becomes `prod/shop`. Keys differ in this way if only one side has a folder or namespace prefix.
+ * Returns a copy of `side` in which each topology has the same key as in `other`. This is needed if only one side
+ * prefixes its keys with a folder or namespace. For example, `shop` becomes `prod/shop`.
  */
 function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   const candidates = [...other].filter(([key]) => !side.has(key));
@@ -100,8 +100,8 @@ function commandOperand(operand: string, topology: string): string {
 }
 
 /**
- * Returns the exit code of `diff`: `refused` for a rejected or dangerous change, `failed` for any other change, and
- * `ok` if nothing changed.
+ * Returns the exit code of `diff`: 0 if nothing changed, 3 if a change is dangerous or Kubernetes would reject it, and
+ * 1 for any other change.
  */
 export function exitStatusOf(all: readonly Comparison[]): number {
   if (all.some(({ findings }) => findings.some(({ kind }) => kind !== 'change'))) return EXIT.refused;

@@ -14,8 +14,8 @@ import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 /**
  * Loads the old or new version of the topologies to compare.
  * @param operand a topology's name or file, a file or folder of manifests, or `-` for standard input
- * @param as the topology's name if its file does not set `name`. This allows comparing two files with different file
- *   names.
+ * @param as the name to give the topology if its file does not set `name`. Without this, the topology is named after
+ *   its file, and two files with different names would count as different topologies.
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
 export function sideOf(operand: string, as?: string): DiffSide {
@@ -42,7 +42,7 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
 
 /**
  * Reads the manifests that `synth` wrote to dist/, keyed by topology ID, such as `prod/shop`.
- * @param ids the topologies to read @default - all, except those of TypeScript charts
+ * @param ids the topologies to read. The default is all topologies that do not come from a TypeScript chart.
  */
 export function readWritten(ids: readonly string[] = writtenIds(DIST), root = DIST): DiffSide {
   const inFolder = (id: string) => [...topologiesIn(objectsBelow(join(root, id)))];

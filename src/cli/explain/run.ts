@@ -114,16 +114,16 @@ function unknownKeyError(
 
 interface Step {
   readonly name: string;
-  /** The other keys of the same section that the example must include to be valid. */
+  /** The required keys of the same section, as YAML text. The example would be invalid without them. */
   readonly siblings?: string;
   /** Whether the key belongs to an item of a list. */
   readonly inList: boolean;
 }
 
 /**
- * Formats the other keys that an example of `key` must include to be valid. These are the required keys of the same
- * section. Some sections also require one of several alternative keys. Unless `key` is one of them, the first
- * alternative is included.
+ * Formats the keys that must appear next to `key` for its example to be valid. These are the required keys of its
+ * section, `above`. If the section requires one of several alternative keys and `key` is not among them, the first
+ * alternative is added too.
  */
 function requiredSiblings(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;

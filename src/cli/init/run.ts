@@ -10,7 +10,7 @@ import { wrapped } from '../shared/print.js';
 export interface InitOptions {
   /**
    * The path of the file to write, or the name of a topology. With `-`, the text is returned and no file is written.
-   * @default - a topology called `topology`
+   * @default - the topology is named "topology"
    */
   readonly file?: string;
   /** Whether to overwrite an existing file. */
@@ -81,7 +81,7 @@ export function fileOf(nameOrPath: string): string {
 }
 
 /**
- * Turns a topology name or a path into the path of a new topology file.
+ * Returns the path of a new topology file, given a topology name (see `fileOf`) or a path.
  * @throws Error if the path has no YAML extension
  */
 export function newFileOf(nameOrPath: string): string {
@@ -111,7 +111,7 @@ export function topologyText(file: string, home: string): string {
 
 /**
  * Returns the path of the JSON schema, relative to the topology file. If this package is installed outside the current
- * directory, the path points into ./node_modules instead.
+ * directory (globally, for example), the path assumes a copy of the package in ./node_modules.
  */
 export function schemaPath(file: string, home: string): string {
   const here = resolve('.');

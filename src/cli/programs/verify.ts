@@ -15,8 +15,8 @@ export interface ProgramCheck {
 }
 
 /**
- * Matches the names of program and script files. No release contains `.js` or `.mjs` files, but they match too, because
- * Node.js would run them if someone added them.
+ * Matches the names of the files to check: programs and shell scripts. This includes `.js` and `.mjs` files, which no
+ * release contains, because Node.js could run such a file if someone added it.
  */
 const CODE = /\.([cm]?js|sh)(\.part\d+)?$/;
 
@@ -75,8 +75,8 @@ function releaseChecksums(): Set<string> {
 }
 
 /**
- * Checks the program digest in the commands of an object's init containers against this release. With
- * `images.programs`, an init container uses that digest to verify the files in the image.
+ * Checks that an object's init containers expect the programs of this release. With `images.programs`, an init
+ * container verifies the files in that image against a digest in its command. That digest must be this release's.
  */
 function checkInstallers(object: KubeObject): ProgramCheck[] {
   return podSpecsIn(object)
@@ -113,8 +113,8 @@ function phaseOf(object: KubeObject): string | undefined {
 }
 
 /**
- * Returns the names of the ConfigMaps that a pod mounts. The result can include Kubernetes' own `kube-root-ca.crt`,
- * which is harmless because the caller checks only program and script files.
+ * Returns the names of the ConfigMaps that a pod mounts. These can include Kubernetes' own `kube-root-ca.crt`. There is
+ * no need to filter it out, because it holds no program or script files.
  */
 function configMapsOf({ volumes = [] }: PodSpec): string[] {
   return volumes

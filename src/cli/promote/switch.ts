@@ -66,7 +66,7 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
 
 /**
  * Promotes the site `to` and demotes the site `from`. The promote command is sent first, and waits in the pod until the
- * demotion has happened. In the opposite order, writes would stay paused while kubectl starts for the promote command.
+ * demotion is done. Demoting first would pause writes for longer, because kubectl takes time to start.
  */
 async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);

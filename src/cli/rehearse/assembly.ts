@@ -198,7 +198,10 @@ function passwordOf(pods: Iterable<LocalPod | undefined>, part: 'server' | 'sent
   return file && readFileSync(file, 'utf8').replace(/\n+$/, '');
 }
 
-/** Whether to connect to a pod with TLS. False with `tls.transition: accept`, because clients still use plain text. */
+/**
+ * Whether to connect to a pod with TLS. False during the stage `tls.transition: accept`, in which the servers accept
+ * TLS but clients still connect without it.
+ */
 function usesTls(pod: LocalPod | undefined): boolean {
   return (pod?.containers ?? []).some(
     ({ plan: { env } }) => env.TLS_DIR !== undefined && env.TLS_TRANSITION !== 'accept',
