@@ -38,7 +38,7 @@ function incarnationLines({ backups, windows, flushes, invalid }: CatalogEntry, 
       ? ['No valid backup.']
       : alignColumns([['BACKUP', 'AGE', 'SIZE', 'KEYS', 'ENGINE', 'TEST'], ...rows])),
     ...windows.map(({ from, to }) => `Recovery window: ${from} to ${to}`),
-    ...(hidden > 0 ? [`${hidden} earlier flushes are only listed with --json.`] : []),
+    ...(hidden > 0 ? [`${hidden} earlier flushes are not shown. Use --json to list them.`] : []),
     ...flushes.slice(-MAX_FLUSHES).map(({ command, time }) => `${command} at ${time}`),
     ...protectedCollapses(backups).map(
       ({ before, after }) => `Size collapse: ${before.name} is kept, because ${after.name} is less than half its size.`,

@@ -122,14 +122,16 @@ const SENTINEL: RuleTable = {
   'service.nodePorts.sentinel': not(USE_EXTERNAL_ACCESS),
   'service.sentinelNodePort': not(USE_EXTERNAL_ACCESS),
   'service.nodePorts.redis': not(
-    "this Service routes only to the Sentinels; set 'access: { master: true }' for a master Service",
+    "the topology's Sentinel Service has no Redis port; set 'access: { master: true }' for a master Service",
   ),
   'service.createMaster': ifTrue('$wantsMaster'),
   'masterService.enabled': ifTrue('$wantsMaster'),
   ...below('masterService', service('access.master')),
   'masterService.nodePorts.redis': count('access.master.nodePort'),
   persistence: not('not needed: a Sentinel keeps its state on the volume of the server in its pod'),
-  terminationGracePeriodSeconds: not('not needed: a Sentinel shares this setting with the server in its pod'),
+  terminationGracePeriodSeconds: not(
+    'not needed: a Sentinel runs in the pod of a server, so they share the grace period',
+  ),
   image: not('not needed: the Sentinels use the image of the servers'),
 };
 

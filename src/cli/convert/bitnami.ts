@@ -18,7 +18,7 @@ function prepare(draft: TopologyDraft): void {
   else if (!hasSentinel && replicas === 3)
     draft.drop(
       '$replicas',
-      "3 replicas is only the chart's default, so the topology uses its own default of 3 servers",
+      "the value is the chart's default (a master and 3 replicas), so the topology's default applies (a master and 2 replicas)",
     );
   else if (replicas !== undefined) draft.move('$replicas', 'servers', hasSentinel ? replicas : replicas + 1);
   if (!hasSentinel) draft.setDefault('$wantsMaster', true);

@@ -74,7 +74,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   appendonly: sets('$appendOnly', isYes),
   appendfsync(draft, value, key) {
     if (value === 'no')
-      return "'no' is not supported; the append-only file is synced every second, or on every write with the value 'always'";
+      return "the value 'no' is not supported; use 'everysec' to sync the append-only file every second, or 'always' to sync every write";
     draft.put('$fsync', value, key);
     return undefined;
   },
@@ -107,7 +107,7 @@ function passThrough(name: string): ConversionRule {
     if (managedReason !== undefined) return managedReason;
     // The name becomes part of a dotted key path, so it must not contain a dot.
     if (!/^[a-z][a-z0-9_-]*$/.test(name))
-      return 'This name cannot be converted. If it is a directive, add it to `redisConfig` by hand.';
+      return 'The name has unexpected characters. If it is a Redis directive, add it to `redisConfig` by hand.';
     const text = String(value).replace(/^"([^"\s]+)"$/, '$1');
     if (text === '') return 'the directive has no value';
     draft.put(`redisConfig.${name}`, /^\d{1,15}$/.test(text) ? Number(text) : text, key);

@@ -76,7 +76,10 @@ export class TopologyDraft {
     const [winner, losers] = keepsExisting ? [existing, [key]] : [{ value, keys: [key] }, existing.keys];
     this.entries.set(keyPath, winner);
     for (const loser of losers) {
-      this.refuse(loser, `a topology has one setting for these keys; the value of ${winner.keys.join(', ')} was used`);
+      this.refuse(
+        loser,
+        `several keys map to the same topology setting; the value of ${winner.keys.join(', ')} was used`,
+      );
     }
   }
 

@@ -74,7 +74,7 @@ const SPOTAHOME: RuleTable = {
   ...below('spec.sentinel.resources', resources('resources.sentinel')),
   'spec.sentinel.customConfig': sentinelConf,
   'spec.auth.secretPath': text('auth.secret.name'),
-  'spec.labelWhitelist': not("not needed: set 'labels' to label all objects"),
+  'spec.labelWhitelist': not("not needed: the topology's 'labels' are added to all objects"),
   'spec.bootstrapNode': not('to bring existing data into the topology, see docs/migration.md'),
 };
 

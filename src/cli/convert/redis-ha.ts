@@ -42,7 +42,7 @@ const SENTINEL: RuleTable = {
   existingSecret: text('auth.sentinels.secret.name'),
   authKey: text('auth.sentinels.secret.key'),
   password: not(
-    "passwords in plain text are not copied; the Sentinels use the password of the servers, or their own with 'auth: { …, sentinels: { secret: { name: … } } }'",
+    "passwords in plain text are not copied; the Sentinels use the password of the servers; to give them their own, set 'auth: { …, sentinels: { secret: { name: … } } }'",
   ),
   ...below('resources', resources('resources.sentinel')),
 };
@@ -55,11 +55,11 @@ const HAPROXY: RuleTable = {
   'service.nodePort': count('access.master.nodePort'),
   ...below('resources', resources('resources.proxy')),
   image: not("the official HAProxy image is used; to change it, set 'images: { haproxy: … }'"),
-  metrics: not("the monitor also scrapes the proxies; set 'metrics: { monitor: { … } }'"),
+  metrics: not("to scrape the servers and the proxies, set 'metrics: { monitor: { … } }'"),
   hardAntiAffinity: is(true, "'spread' sets the anti-affinity of all pods"),
   ...Object.fromEntries(
     ['tolerations', 'nodeSelector', 'additionalAffinities', 'affinity', 'priorityClassName', 'podAnnotations'].map(
-      (key) => [key, not("'pod' sets this for all pods")],
+      (key) => [key, not("set this under 'pod', which also applies to the proxies")],
     ),
   ),
   timeout: not('not needed: the proxies track the master, and close connections when it changes'),
@@ -69,7 +69,10 @@ const HAPROXY: RuleTable = {
 };
 
 const TABLE: RuleTable = {
-  enabled: is(true, 'Argo CD runs a single Redis instead; the values were converted as if redis-ha were enabled'),
+  enabled: is(
+    true,
+    'redis-ha is disabled, so Argo CD runs a single Redis; the values were converted as if it were enabled',
+  ),
   fullnameOverride: OWN_NAME,
   nameOverride: OWN_NAME,
   ...below('image', IMAGE),
@@ -110,7 +113,7 @@ const TABLE: RuleTable = {
   ),
   'networkPolicy.egressRules': not('not needed: the pods connect only to each other and to DNS'),
   configmapTest: not('not needed: this configures a test of the chart'),
-  init: not('not needed: the pods have no such init container'),
+  init: not('not needed: this configures the init container of the chart'),
   restore: not('to bring existing data into the topology, see docs/migration.md'),
   hostPath: not("not supported: each server has its own PVC; see 'persistence'"),
 };

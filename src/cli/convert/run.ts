@@ -79,7 +79,7 @@ export function report({
     ...alignColumns(addresses.map(({ old, now, hint }) => ['', old, `${now ?? hint}`])),
     `  their pods need the label ${clientLabel}`,
     '',
-    'To migrate the data without downtime (docs/migration.md), add:',
+    'To migrate the data without downtime (docs/migration.md), add this line to the topology:',
     `  ${migrateFrom}`,
     ...(output === undefined ? [] : ['', `Next: ${asInvoked(`cdk8s-redis-sentinel synth ${output}`)}`]),
   ]

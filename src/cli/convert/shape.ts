@@ -39,12 +39,12 @@ function members(draft: TopologyDraft): void {
     draft.move('$separateSentinels', 'sentinels.separate.count', sentinels);
     draft.addComment(
       'sentinels',
-      'An even number of servers needs separate Sentinel pods. With `servers: 3` they share the server pods.',
+      'An even number of servers needs separate Sentinel pods. With `servers: 3`, Sentinels run in the server pods.',
     );
   }
   if (servers === 2) draft.setDefault('writeSafety.minReplicasToWrite', 0);
   if (draft.get('writeSafety.minReplicasToWrite') === 0)
-    draft.drop('writeSafety.maxLag', 'has no effect, because writes do not require a replica');
+    draft.drop('writeSafety.maxLag', 'has no effect, because the master accepts writes without any replica');
   const quorum = draft.get<number>('quorum');
   if (quorum !== undefined && (quorum < majority(sentinels) || quorum > sentinels)) {
     draft.drop(
@@ -101,7 +101,10 @@ function convertMaxmemory(draft: TopologyDraft): void {
   const container = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
   if (maxmemory > maxmemoryBounds(container).max) {
     const enough = Math.ceil((maxmemory * 1.5) / (GIB / 4)) * (GIB / 4);
-    draft.addComment('memory', `Raised to fit a maxmemory of ${sizeText(maxmemory)}, a full sync and a fork.`);
+    draft.addComment(
+      'memory',
+      `Raised to fit a maxmemory of ${sizeText(maxmemory)}, plus headroom for a full sync and a fork.`,
+    );
     draft.change('memory', sizeText(enough));
   }
   draft.move('$maxmemory', 'maxmemory', sizeText(Math.ceil(maxmemory / 1024) * 1024));
@@ -132,7 +135,7 @@ function persistence(draft: TopologyDraft): void {
   if (size < 2 * memory) {
     draft.addComment(
       'persistence',
-      `Raised from ${draft.get('persistence.size')}, because an AOF rewrite needs twice \`memory\`.`,
+      `The size was raised from ${draft.get('persistence.size')}, because an AOF rewrite needs a volume twice as large as \`memory\`.`,
     );
     draft.change('persistence.size', sizeText(2 * memory));
   }
@@ -192,7 +195,7 @@ function engine(draft: TopologyDraft): void {
     draft.drop('$image.registry', "the official image is used; set 'registry' to pull it from a mirror");
     draft.drop('$image.repository', "the official image is used; set 'registry' to pull it from a mirror");
   }
-  draft.drop('$image.digest', "the digest belongs to another image; to pin the new image, set 'engine: { digest: … }'");
+  draft.drop('$image.digest', "the digest belongs to the old image; to pin the new image, set 'engine: { digest: … }'");
   draft.moveBelow('$image', undefined);
 }
 

@@ -27,7 +27,7 @@ export const WITHOUT_POLICY =
 const READ_WRITE_ONCE = is('ReadWriteOnce', 'not needed: each server has its own ReadWriteOnce volume');
 
 export const OWN_NAME = not(
-  'the topology is named after its file; in the same namespace, choose a new name so that the Services do not collide',
+  'the topology is named after its file; if it shares a namespace with the old Redis, choose a different name so that the Services do not collide',
 );
 
 /**
@@ -121,7 +121,7 @@ export function securityContext(defaultIds: readonly number[]): RuleTable {
     capabilities: restrictedRule,
     seccompProfile: restrictedRule,
     seLinuxOptions: restrictedRule,
-    fsGroupChangePolicy: not('not needed: the policy is OnRootMismatch'),
+    fsGroupChangePolicy: not('not needed: the topology sets it to OnRootMismatch'),
   };
 }
 
@@ -165,7 +165,7 @@ export const CLAIM: RuleTable = {
   'spec.storageClassName': text('persistence.storageClass'),
   'spec.resources.requests.storage': size('persistence.size'),
   'spec.accessModes': READ_WRITE_ONCE,
-  'spec.volumeMode': is('Filesystem', 'the servers need a file system'),
+  'spec.volumeMode': is('Filesystem', 'raw block volumes are not supported; the servers need a file system'),
   'metadata.labels': texts('persistence.claim.labels'),
   'metadata.annotations': texts('persistence.claim.annotations'),
   'metadata.name': not('not needed: PVCs are named after the pods'),

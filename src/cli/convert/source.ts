@@ -75,7 +75,7 @@ function fromOperator(objects: readonly Values[]): SourceFile | undefined {
   for (const object of objects) {
     const kind = String(object.kind);
     if (!format.signatureKeys.includes(kind))
-      others.set(nameOf(object), 'this is a separate object, which can stay as it is');
+      others.set(nameOf(object), 'this object does not need to be converted, and can stay as it is');
     else if (found[kind]) throw multipleObjectsError(kind, objects);
     else found[kind] = withConfigMap(object, objects);
   }
@@ -118,7 +118,8 @@ function fromRelease(objects: readonly Values[], from?: string): SourceFile | un
   const others = new Map(source.others);
   others.set(nameOf(release), 'this object installs the old chart; delete it after the migration');
   for (const other of objects)
-    if (other !== release) others.set(nameOf(other), 'this is a separate object, which can stay as it is');
+    if (other !== release)
+      others.set(nameOf(other), 'this object does not need to be converted, and can stay as it is');
   const { name, namespace } = metadata(release);
   const releaseName = typeof spec.releaseName === 'string' ? spec.releaseName : name;
   return {

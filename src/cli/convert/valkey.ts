@@ -58,7 +58,7 @@ function defaultUser(draft: TopologyDraft, user: Readonly<Record<string, unknown
   if (permissions && permissions !== '&* +@all ~*') {
     draft.refuse(
       `${key}.permissions`,
-      "the default user has all permissions here; restrict applications with 'auth.users'",
+      "a topology's default user has all permissions; restrict applications with 'auth.users'",
     );
   }
 }
@@ -153,7 +153,11 @@ function prepare(draft: TopologyDraft): void {
     draft.setDefault('tls.secret.keys.key', 'server.key');
   }
   if (draft.get('$sentinel'))
-    draft.moveBelow('access.master', undefined, "clients ask the Sentinels; 'access.master' adds a Service");
+    draft.moveBelow(
+      'access.master',
+      undefined,
+      "clients find the master through the Sentinels; set 'access.master' for a master Service",
+    );
   else draft.setDefault('$wantsMaster', true);
 }
 

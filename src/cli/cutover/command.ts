@@ -10,7 +10,7 @@ export const cutover: Command = {
   summary: "Moves the writes from a migration's source to its target, or back",
   usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE]',
   notes: [
-    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, names the context and the namespace, and asks for confirmation. It then pauses writes until the target has all of them, makes the source read-only, and lets the target accept writes. A cutover that fails is undone or completed, and the command can be repeated.",
+    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. After a failure, the cutover is either undone or completed, and you can repeat the command.",
     "After the cutover, the mover (the migration's pod) copies new writes to the source, so that --back can roll back.",
     'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
@@ -24,7 +24,7 @@ export const cutover: Command = {
       value: 'SERVICE',
       repeatable: true,
       example: 'redis-master',
-      meaning: 'point this Service of the source at the topology; with --back, restore its selector',
+      meaning: 'repoint this Service from the source to the topology; with --back, restore its selector',
     },
     {
       name: '--compare',
@@ -34,7 +34,7 @@ export const cutover: Command = {
     },
     {
       name: '--writers-stopped',
-      meaning: 'verify that you have stopped all writers, instead of pausing them; for managed services',
+      meaning: 'do not pause writes; verify that you have stopped all writers (for managed services)',
     },
     {
       name: '--ignore-clients',
@@ -49,7 +49,7 @@ export const cutover: Command = {
       name: '--discard',
       value: 'SIDE',
       choices: MIGRATION_SIDES,
-      meaning: 'instead of a cutover, delete the data of the named side, and copy the other side again',
+      meaning: 'instead of a cutover, delete all data on SIDE, and copy it again from the other side',
     },
     YES,
   ],

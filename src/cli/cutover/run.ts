@@ -51,7 +51,9 @@ class Cutover {
     const { kubectl, mover } = this;
     const { request, isCheck, discard, services, report } = this.options;
     if (discard) {
-      await this.announce(`This deletes all data of ${mover.describe(discard)}, and copies the other side again.`);
+      await this.announce(
+        `This deletes all data of ${mover.describe(discard)}, and replaces it with a new copy from the other side.`,
+      );
       return mover.send({ command: 'discard', side: discard }, (event) => this.show(event));
     }
     const isBack = request.to === 'source';
@@ -117,7 +119,7 @@ class Cutover {
     const switching = switches.map(async (planned) => {
       const { name } = planned.service.metadata;
       if (await applySwitch(kubectl, planned, moved)) report(`The Service ${name} routes to the ${request.to}.`);
-      else if (await moved) report(`The Service ${name} is not switched, so it stays as it is.`);
+      else if (await moved) report(`The Service ${name} does not need to be switched back, so it stays as it is.`);
     });
     const cutover = hasMoved ? Promise.resolve() : this.cutOver(() => onOutcome(true), signal);
     const decided = cutover.then(() => onOutcome(true)).finally(() => onOutcome(false));

@@ -77,7 +77,7 @@ export function ownerWarning({ metadata }: Service): string | undefined {
     ? [`${operator.kind} ${operator.name}`]
     : (OWNERS.find(([, key]) => keys.some((one) => key.test(one))) ?? []);
   if (tool === undefined) return undefined;
-  return `The Service ${metadata.name} is managed by ${tool}. If its manifest is applied again, it no longer routes to the topology. Suspend syncs and upgrades of the source first.`;
+  return `The Service ${metadata.name} is managed by ${tool}. If its manifest is applied again, the switch to the topology is undone. Suspend syncs and upgrades of the source first.`;
 }
 
 /**

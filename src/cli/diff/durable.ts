@@ -12,7 +12,7 @@ export const DURABLE: readonly DiffRule[] = [
     read: holdsReplies,
     describe: ifBoth((to) =>
       to === 'yes'
-        ? 'Once the last pod is replaced, no acknowledged write is lost by any single failure, even without `WAIT`. Every reply waits for a replica'
+        ? 'Once the last pod is replaced, acknowledged writes survive any single failure, even without `WAIT`. Every reply waits for a replica'
         : 'Acknowledged writes can be lost again, unless the application confirms them with `WAIT`',
     ),
   },

@@ -22,7 +22,7 @@ export const GUARANTEES: readonly DiffRule[] = [
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
     to === 'yes'
-      ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
+      ? 'A write that `WAIT` confirmed survives any single failure, and two masters never accept writes at the same time'
       : 'A write that `WAIT` confirmed may be lost if one server fails. In a partition, two masters may accept writes for a second or two',
   ),
   rule(

@@ -37,7 +37,7 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
       advice: 'Keep the old selector. A StatefulSet does not adopt pods that do not match its selector',
     }),
   },
-  { kind: 'Deployment', field: 'spec.selector', remedy: recreate('deployment', 'its pods are gone until then') },
+  { kind: 'Deployment', field: 'spec.selector', remedy: recreate('deployment', 'its pods are down in between') },
   { kind: 'Job', field: 'spec.template', remedy: recreate('job', 'it runs again') },
   { kind: 'Job', field: 'spec.selector', remedy: recreate('job', 'it runs again') },
   {
@@ -57,10 +57,18 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
     kind: 'ConfigMap',
     field: 'data',
     when: (before) => before.immutable === true,
-    remedy: recreate('configmap', 'pods that start meanwhile wait for it'),
+    remedy: recreate('configmap', 'pods that start in between wait until it exists again'),
   },
-  { kind: 'Secret', field: 'type', remedy: recreate('secret', 'pods that start meanwhile wait for it') },
-  { kind: 'RoleBinding', field: 'roleRef', remedy: recreate('rolebinding', 'its permissions are missing until then') },
+  {
+    kind: 'Secret',
+    field: 'type',
+    remedy: recreate('secret', 'pods that start in between wait until it exists again'),
+  },
+  {
+    kind: 'RoleBinding',
+    field: 'roleRef',
+    remedy: recreate('rolebinding', 'the permissions that it grants are missing in between'),
+  },
 ];
 
 /** Returns a finding for each immutable field that differs between two versions of an object. */

@@ -20,7 +20,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
         kind: 'danger',
         message:
           '`restore` and `migrateFrom` only load data into a new topology. The existing topology keeps its data, and nothing is loaded',
-        advice: `Set the key in a topology with another name. ${RESTORE_IN_PLACE}`,
+        advice: `To load the data, create a topology with another name. ${RESTORE_IN_PLACE}`,
       },
   },
   {
@@ -32,7 +32,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     },
     describe: ifBoth(() => ({
       kind: 'danger',
-      message: '`restore` selects another backup. It is not loaded if the first restore has already finished',
+      message:
+        '`restore` selects another backup. If the earlier restore has already finished, this backup is not loaded',
       advice: RESTORE_IN_PLACE,
     })),
   },
@@ -71,7 +72,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      message: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, the data is not loaded`,
+      message: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, they restart without the data`,
       advice: 'Take a backup, and apply this change as a rolling update, never with downtime',
     })),
   },
@@ -100,7 +101,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (removed.length === 0) return;
       return {
         kind: 'danger',
-        message: `Servers no longer load ${listed(removed)}. They cannot load data that contains the types of a missing module`,
+        message: `Servers no longer load ${listed(removed)}. If the data still contains a type of a removed module, they cannot load it`,
         advice: "First delete the module's keys and indexes, and run `BGREWRITEAOF` on every server",
       };
     },

@@ -63,9 +63,9 @@ function replaced(component: Component, sides: DiffSides): string {
  */
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
-  const times = `${inSeconds(gap)} (median; longest ${inSeconds(maxGap)}, of ${runs} runs${after.setting('TLS_DIR') ? ' without TLS' : ''})`;
+  const times = `${inSeconds(gap)} (the median of ${runs} test runs${after.setting('TLS_DIR') ? ' without TLS' : ''}; the longest was ${inSeconds(maxGap)})`;
   const fullSyncNote = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
-  return `There is one switchover if the master is ${first}, otherwise usually two. Writes pause for ${times}, and none is lost${fullSyncNote}`;
+  return `There is one switchover if the master is ${first}, otherwise usually two. Writes pause for ${times}. No write is lost${fullSyncNote}`;
 }
 
 function resized(before: TopologyManifest, after: TopologyManifest): string {

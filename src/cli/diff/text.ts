@@ -75,7 +75,7 @@ function summary(change: Comparison['change'], findings: readonly DiffFinding[])
 function othersText(objects: Comparison['objects'], findings: readonly DiffFinding[]): string | undefined {
   const named = [...objects.new, ...objects.changed, ...objects.gone];
   if (findings.length > 0 || named.length === 0) return undefined;
-  return `No pod is replaced, and clients are not affected. Objects: ${named.join(', ')}`;
+  return `No pod is replaced, and clients are not affected. Objects that differ: ${named.join(', ')}`;
 }
 
 function plain(text: string): string {

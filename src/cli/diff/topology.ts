@@ -14,7 +14,7 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
     describe: (to, from) => ({
       kind: 'danger',
-      message: `The topology is in the namespace ${to} instead of ${from}. If these are different namespaces, a new, empty topology is created, and pruning deletes the old topology`,
+      message: `The namespace changes from ${from} to ${to}. Unless both mean the same namespace, a new, empty topology is created, and pruning deletes the old topology`,
       advice: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
     }),
   },
@@ -56,7 +56,7 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.setting('MASTER_NAME'),
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      message: `The master is called \`${to}\` instead of \`${from}\`. During a rolling update, the Sentinels use two names, so they can lose their majority`,
+      message: `The Sentinel master name changes from \`${from}\` to \`${to}\`. During a rolling update, old and new Sentinels use different names, so they can lose their majority`,
       advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
     })),
   },

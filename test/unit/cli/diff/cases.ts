@@ -11,7 +11,7 @@ const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
 /** Topology changes and the findings that `diff` must report for them. */
 export const CASES: readonly Case[] = [
   // Changes that recreate the topology or stall its rollout.
-  ['the namespace', 'namespace: a', 'namespace: b', 'topology', 'danger', /in the namespace b instead of a/],
+  ['the namespace', 'namespace: a', 'namespace: b', 'topology', 'danger', /namespace changes from a to b/],
   [
     'a newer engine',
     'engine: { redis: 8.0.5 }',
@@ -35,9 +35,9 @@ export const CASES: readonly Case[] = [
   ['users in one step', '', `${USERS} }`, 'topology', 'danger', /no ACL users to ACL users only in one step/],
   ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /Old and new pods are compatible/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
-  ['the master name', '', 'masterName: shop', 'topology', 'danger', /`shop` instead of `mymaster`/],
+  ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', '', SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
-  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /no acknowledged write is lost/],
+  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /acknowledged writes survive any/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
   ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
   ['durable back to default', DURABLE, '', 'clients', 'danger', /lose the ports that the old pods use/],

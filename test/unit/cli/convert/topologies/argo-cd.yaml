@@ -11,5 +11,5 @@ access: { master: true }
 pod: { tolerations: [{ key: infra, operator: Exists }] }
 
 # Not converted:
-# - redis-ha.haproxy.tolerations: 'pod' sets this for all pods
+# - redis-ha.haproxy.tolerations: set this under 'pod', which also applies to the proxies
 # - configs, server: this key belongs to the parent chart, not to Redis

@@ -50,10 +50,10 @@ pod:
 #   default applies
 # - replica.disableCommands (CONFIG): CONFIG cannot be renamed or disabled, because the agent or the
 #   verification Job uses it
-# - fullnameOverride: the topology is named after its file; in the same namespace, choose a new name so that
-#   the Services do not collide
+# - fullnameOverride: the topology is named after its file; if it shares a namespace with the old Redis,
+#   choose a different name so that the Services do not collide
 # - commonConfiguration (databases): A topology has the standard 16 databases. Servers with default settings
 #   cannot load data that uses more.
-# - global.storageClass: a topology has one setting for these keys; the value of
+# - global.storageClass: several keys map to the same topology setting; the value of
 #   replica.persistence.storageClass was used
 # - image.registry, image.repository: the official image is used; set 'registry' to pull it from a mirror

@@ -6,13 +6,13 @@
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 masterName: primary
 servers: 2
-# An even number of servers needs separate Sentinel pods. With `servers: 3` they share the server pods.
+# An even number of servers needs separate Sentinel pods. With `servers: 3`, Sentinels run in the server pods.
 sentinels: { separate: { count: 3 } }
 engine: { valkey: 8.1.3 }
 writeSafety: { minReplicasToWrite: 0 }
 auth: none
 
 # Not converted:
-# - replica.resources.limits.memory: a topology has one setting for these keys; the value of
+# - replica.resources.limits.memory: several keys map to the same topology setting; the value of
 #   primary.resources.limits.memory was used
 # - image.repository: the official image is used; set 'registry' to pull it from a mirror

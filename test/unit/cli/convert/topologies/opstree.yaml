@@ -7,17 +7,17 @@ resources:
   redis: { requests: { cpu: 101m }, limits: { cpu: 101m } }
 maxmemoryPolicy: allkeys-lru
 redisConfig: { slowlog-max-len: 158 }
-# Raised from 1Gi, because an AOF rewrite needs twice `memory`.
+# The size was raised from 1Gi, because an AOF rewrite needs a volume twice as large as `memory`.
 persistence: { size: 2Gi }
 failover: { downAfter: 10s }
 auth: { secret: { name: redis-secret }, sentinels: none }
 
 # Not converted:
-# - RedisReplication.metadata.name, RedisSentinel.metadata.name: the topology is named after its file; in the
-#   same namespace, choose a new name so that the Services do not collide
+# - RedisReplication.metadata.name, RedisSentinel.metadata.name: the topology is named after its file; if it
+#   shares a namespace with the old Redis, choose a different name so that the Services do not collide
 # - RedisSentinel.spec.redisSentinelConfig.redisReplicationName: not needed: the Sentinels are part of the
 #   topology
 # - RedisSentinel.spec.kubernetesConfig.image: not needed: the Sentinels use the image of the servers
 # - RedisReplication.spec.kubernetesConfig.image: 7.0.12 is older than the oldest supported version; the
 #   default version is used; set 'engine' to choose another
-# - ConfigMap redis-further: this is a separate object, which can stay as it is
+# - ConfigMap redis-further: this object does not need to be converted, and can stay as it is

@@ -4,7 +4,7 @@
 namespace: caches
 labels: { team: shop }
 servers: 2
-# An even number of servers needs separate Sentinel pods. With `servers: 3` they share the server pods.
+# An even number of servers needs separate Sentinel pods. With `servers: 3`, Sentinels run in the server pods.
 sentinels: { separate: { count: 3 } }
 engine: { redis: 7.4.1-alpine }
 memory: 500Mi
@@ -20,8 +20,8 @@ auth: { secret: { name: redis-auth }, sentinels: none }
 metrics: { exporter: true }
 
 # Not converted:
-# - RedisFailover.metadata.name: the topology is named after its file; in the same namespace, choose a new
-#   name so that the Services do not collide
+# - RedisFailover.metadata.name: the topology is named after its file; if it shares a namespace with the old
+#   Redis, choose a different name so that the Services do not collide
 # - RedisFailover.spec.redis.customConfig (replica-priority): The agent adjusts it so that a replica without
 #   data is never promoted.
 # - RedisFailover.spec.redis.storage.persistentVolumeClaim.metadata.name: not needed: PVCs are named after the
