@@ -39,7 +39,7 @@ export class TopologyDocument {
         // gigabytes.
         const message = /merge/i.test((error as Error).message)
           ? "'<<' must refer to a mapping or a list of mappings"
-          : `aliases may repeat at most ${MAX_ALIASES} values`;
+          : `YAML aliases must not expand to more than ${MAX_ALIASES} values`;
         this.errors = [{ position: this.firstAlias(), message }];
       }
     }

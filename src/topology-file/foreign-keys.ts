@@ -19,7 +19,7 @@ const unsupported = (alternative: string) => `This is not supported. ${alternati
 const ADVICE: readonly Advice[] = [
   {
     key: 'environment',
-    advice: advise("'allowInsecureAuth: true' for development, and remove the key for production"),
+    advice: "Remove it. For development only, use 'allowInsecureAuth: true' instead.",
   },
   { key: 'origin', advice: advise("'migrateFrom'") },
   { key: 'successor', advice: advise("'migrateTo'") },
@@ -143,7 +143,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['sysctl', 'sysctlImage', 'kernelSettings'],
-    unsupported('Configure the nodes instead, because no pod is privileged.'),
+    unsupported('Change kernel settings on the nodes, because no pod runs privileged.'),
   ),
   // Failover.
   ...same(['downAfterMilliseconds', 'down-after-milliseconds'], advise("'failover: { downAfter: 3s }'")),
@@ -214,7 +214,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['podManagementPolicy', 'updateStrategy', 'statefulset'],
-    'Remove it. Switchovers and recovery from a full outage require the policies Parallel and RollingUpdate.',
+    'Remove it. Switchovers and recovery from a full outage require the StatefulSet policies Parallel and RollingUpdate.',
   ),
   ...same(
     ['pdb', 'podDisruptionBudget'],
@@ -239,7 +239,10 @@ const ADVICE: readonly Advice[] = [
     unsupported('Put additional objects in a separate manifest.'),
   ),
   ...same(['hostNetwork', 'hostPort'], unsupported('Clients reach the servers and Sentinels through Services.')),
-  ...same(['autoscaling', 'hpa'], unsupported("Set a fixed number of 'servers', because failover depends on it.")),
+  ...same(
+    ['autoscaling', 'hpa'],
+    unsupported("Set a fixed number of 'servers', because failover depends on a known number of servers."),
+  ),
   ...same(
     ['dnsPolicy', 'dnsConfig', 'hostAliases'],
     unsupported("You can add it with 'podTemplate' in the TypeScript API."),
@@ -275,7 +278,7 @@ const ADVICE: readonly Advice[] = [
   { key: 'tls.authClients', advice: advise("'tls: { …, clients: required }'") },
   ...same(
     ['useHostnames', 'resolveHostnames', 'announceHostnames'],
-    "Remove it. The topology announces stable Service IP addresses, or Service names with 'tls', and a failover never depends on DNS.",
+    "Remove it. The topology announces stable Service IP addresses (Service names if 'tls' is set). A failover never depends on DNS.",
   ),
   ...same(
     ['containerPorts', 'containerPort', 'servicePort', 'port', 'ports', 'redisPort', 'sentinelPort'],
@@ -313,7 +316,9 @@ const ADVICE: readonly Advice[] = [
       'clusterIP',
       'externalIPs',
     ],
-    unsupported("Use an annotation if one exists, or patch a Service such as 'masterService' in the TypeScript API."),
+    unsupported(
+      "Use a Service annotation if your provider has one, or patch the Service (such as 'masterService') in the TypeScript API.",
+    ),
   ),
   ...same(
     [
@@ -345,7 +350,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['relabelings', 'relabellings', 'metricRelabelings', 'honorLabels', 'sampleLimit', 'targetLimit', 'scrapeTimeout'],
-    unsupported('Create your own PodMonitor or ServiceMonitor to set it.'),
+    unsupported('To set this option, create your own PodMonitor or ServiceMonitor.'),
   ),
   ...same(['serviceBindings'], unsupported("Run 'cdkrs client' to get the connection settings for an application.")),
   ...same(['useExternalDNS'], advise("'access: { master: { annotations: { … } } }', which External DNS reads")),

@@ -28,7 +28,7 @@ export function topologyJsonSchema(): JsonSchema {
 /** The JSON Schema of `extends`. Its description is written here, because no construct prop corresponds to it. */
 const EXTENDS: JsonSchema = {
   description:
-    'The base file that this file overrides, relative to this file, or a list of them. Mappings are merged, and lists are replaced.',
+    'One or more base files whose values this file overrides. Paths are relative to this file. Mappings are merged, and lists are replaced.',
   anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
 };
 

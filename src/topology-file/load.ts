@@ -12,7 +12,7 @@ import { type FilePosition, formatLocation, type Problem, sortProblems, Topology
 import { readTopologyText, STDIN } from './read.js';
 
 const TYPESCRIPT_REFUSAL =
-  'this command reads YAML topologies only. Synthesize a TypeScript chart with its cdk8s app. Commands such as client and validate accept its output folder.';
+  'this command reads YAML topologies only. For a TypeScript chart, run its cdk8s app instead. Commands such as client and validate accept its output folder.';
 
 /** A topology file that has been read and validated. */
 export interface LoadedTopology {

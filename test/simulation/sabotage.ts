@@ -264,7 +264,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { steps: { renewal: together } },
     choice: { severity: 'few' },
     kinds: ['renew-certificate'],
-    breaks: ['two Sentinels were restarted at a time'],
+    breaks: ['two Sentinels were restarted at once'],
   },
   {
     name: 'the restart of a Sentinel with stale votes',

@@ -31,7 +31,7 @@ export async function setThenGet({ client, keys }: CheckContext): Promise<string
 
 export async function delThenGet({ client, keys }: CheckContext): Promise<string> {
   const key = keys.toWrite(PURPOSE);
-  expect('DEL of the key set before', await client.call('DEL', key), 1);
+  expect('DEL of the test key', await client.call('DEL', key), 1);
   expect('GET of the key just deleted', await client.call('GET', key), null);
   return 'a deleted key returns null';
 }

@@ -59,13 +59,13 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
       const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
       if (confirmed >= settings.minReplicas) continue;
       throw new Unhealthy(
-        `a client received a reply that only ${confirmed} replicas had confirmed`,
+        `a client received a reply when only ${confirmed} replicas had confirmed its data`,
         `at least ${settings.minReplicas}`,
         "check that the master's pod runs the gateway container, and that its Service has not been edited",
       );
     }
   });
-  return `each of ${READS} replies was held until ${settings.minReplicas} of the replicas had confirmed`;
+  return `each of ${READS} replies was held until ${settings.minReplicas} of the replicas had confirmed its data`;
 }
 
 /**
@@ -82,7 +82,7 @@ export async function noBypass({ survey, settings }: CheckContext): Promise<stri
       }),
     {
       expected: 'every application to connect through the relay',
-      fix: 'restart these pods if they have the sidecar proxy, and otherwise point them to the Sentinels or the master Service',
+      fix: 'if these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service',
     },
   );
   return 'no application is connected directly to a server';

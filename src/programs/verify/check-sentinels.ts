@@ -54,11 +54,11 @@ export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
   if (problems.length > 0) {
     throw new Unhealthy(
       problems.join('; '),
-      `${answered.length} different Sentinels, each listing exactly the ${answered.length - 1} others as up`,
+      `${answered.length} different Sentinels, each of which sees the other ${answered.length - 1} as up and lists no more`,
       'restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs',
     );
   }
-  return `each lists exactly the ${answered.length - 1} others as up`;
+  return `each Sentinel sees the ${answered.length - 1} others as up, and has no stale entries`;
 }
 
 /** Checks that each Sentinel has the configured quorum and can reach it. */
@@ -69,7 +69,7 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
     throw new Unhealthy(
       different.map(({ address, view }) => `quorum ${view.quorum} on ${address}`).join(', '),
       `quorum ${settings.quorum} on each Sentinel`,
-      `run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed it`,
+      `run SENTINEL SET ${settings.masterName} quorum ${settings.quorum} on these Sentinels, and find the client that changed the quorum`,
     );
   }
   const unreachable = answered.filter(({ view }) => !view.ckquorumReply.startsWith('OK'));
@@ -82,7 +82,7 @@ export async function quorum({ survey, settings }: CheckContext): Promise<string
       'bring the unreachable Sentinels back, because no failover is possible without them',
     );
   }
-  return `${settings.quorum} of ${answered.length} on each, and CKQUORUM is OK`;
+  return `each Sentinel has a quorum of ${settings.quorum} out of ${answered.length}, and CKQUORUM is OK`;
 }
 
 /** Returns the Sentinels that replied. Missing replies are reported by the check `sentinelsAgree`. */

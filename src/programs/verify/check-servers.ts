@@ -50,7 +50,7 @@ function replicaProblems(survey: Survey, master: string): string[] {
     if (view === undefined) return [`${address} does not reply (${failure})`];
     if (view.role !== 'replica') return [`${address} is a second ${view.role}`];
     if (view.follows !== master) return [`${address} replicates from ${view.follows}`];
-    return view.link === 'connected' ? [] : [`the link of ${address} is '${view.link}'`];
+    return view.link === 'connected' ? [] : [`the replication link of ${address} is '${view.link}'`];
   });
 }
 

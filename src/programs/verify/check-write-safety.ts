@@ -22,7 +22,7 @@ export async function writeSafety({ survey, settings }: CheckContext): Promise<s
       }),
     {
       expected: `${text} on each server`,
-      fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed it`,
+      fix: `run ${expected.map(([name, value]) => `CONFIG SET ${name} ${value}`).join(', ')} on these servers, and find the client that changed the configuration`,
     },
   );
   return `${text} on each server`;

@@ -81,7 +81,7 @@ export function evaluateDrill(
   const silentMs = timeline.ended - acks.reduce((last, { at }) => Math.max(last, at), timeline.began);
   if (silentMs > OPEN_OUTAGE_MS) {
     const fix =
-      "find the master and check its reply to a SET. If the failover was only slow, raise the drill's 'limit'";
+      "send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'";
     problems.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
   } else if (timeline.to !== undefined && timeline.healthyAt === undefined) {
     const fix = "run the verification for details. If the recovery was only slow, raise the drill's 'limit'";

@@ -90,7 +90,7 @@ async function underLoad(
       timeline = { ...timeline, ...(await switchOver(settings, survey, deadline, stop)) };
     } else {
       report(
-        `${drill.writers} writers are running; now make the master fail: ${from}. The drill times out in ${drill.limitSeconds} s`,
+        `${drill.writers} writers are running; now make the master fail (it is ${from}). The drill times out in ${drill.limitSeconds} s`,
       );
     }
     const hasMoved = moved(from);
@@ -119,14 +119,14 @@ async function conclude(
   const errors = failure === undefined || failure instanceof Unhealthy ? [] : [messageOf(failure)];
   // If the writes cannot be read back, none of them counts as lost.
   let found: ReadonlyMap<string, string | null> = new Map(load.acks.map(({ key, value }) => [key, value]));
-  let line = `${load.acks.length} writes acknowledged, none read back`;
+  let line = `${load.acks.length} writes acknowledged, but not read back to check for losses`;
   try {
     found = await readBack(settings, [...found.keys()]);
     const figures = measure(timeline, load, found, drill.writers);
     measured(figures);
     line = describe(figures);
   } catch (error) {
-    errors.push(`no master to read the writes back from: ${messageOf(error)}`);
+    errors.push(`the writes could not be read back from a master: ${messageOf(error)}`);
   }
   const problems = evaluateDrill(timeline, load, found, drill);
   if (failure instanceof Unhealthy) problems.unshift(failure);

@@ -118,7 +118,9 @@ function readSentinels(read: EnvironmentReader): Address[] {
   const expected = read.number('EXPECTED_SENTINELS', 1);
   const distinct = new Set(sentinels.map(formatAddress)).size;
   if (distinct > 0 && expected > 0 && (distinct !== expected || sentinels.length !== expected)) {
-    read.problems.push(`SENTINEL_ADDRESSES must name each of the ${expected} Sentinels once, because each is checked`);
+    read.problems.push(
+      `SENTINEL_ADDRESSES must name each of the ${expected} Sentinels once, because the Job checks every Sentinel`,
+    );
   }
   return sentinels;
 }
@@ -153,7 +155,7 @@ function readTls(read: EnvironmentReader): ProgramSettings['tls'] {
 function readPassword(read: EnvironmentReader, name: string): string | undefined {
   const file = read.passwordFile(name);
   const password = readMounted(read, name, file);
-  if (password === '') read.problems.push(`password file '${file}' is empty. Put the password into the Secret's key`);
+  if (password === '') read.problems.push(`password file '${file}' is empty. Set the password in the mounted Secret`);
   return password;
 }
 

@@ -50,7 +50,7 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
       ? [`${linked.length} of ${settings.servers - 1} replicas report that they are connected to the master`]
       : []),
     ...(good !== undefined && good < settings.minReplicas
-      ? [`${good} replicas are within the lag limit, and writes need ${settings.minReplicas}`]
+      ? [`${good} replicas are within the lag limit, but writes need at least ${settings.minReplicas}`]
       : []),
   ];
 }

@@ -34,17 +34,17 @@ export async function waitWhileReceiving(
     if (status ? status.phase === 'active' : await isActive()) return undefined;
     const { load, attached } = status ?? {};
     if (load?.state === 'failed') {
-      const found = `a failed load of ${load.source}: ${load.problem ?? 'no reason was recorded'}`;
+      const found = `a failed data load from ${load.source}: ${load.problem ?? 'no reason was recorded'}`;
       throw new Unhealthy(found, 'a complete copy', 'read the log of the mover or of the restore Job');
     }
     if (!settings.drill && attached && isSyncedStandby(status)) {
-      return 'a standby with a complete copy of the other site. The other checks need an active site';
+      return 'this site is a standby with a complete copy of the data. The remaining checks run only on an active site';
     }
     // A drill needs a master, so it cannot succeed before the cutover.
     if (awaitsCutover && !settings.drill && attached && load?.state === 'complete') {
-      return `receiving data: the copy of ${load.source} is complete. The other checks need the cutover first`;
+      return `receiving data: the copy of ${load.source} is complete. The remaining checks run only after the cutover`;
     }
-    const progress = load ? `the load of ${load.source} is ${load.state}` : 'the load has not started';
+    const progress = load ? `the load from ${load.source} is ${load.state}` : 'the load has not started';
     const text = status ? `receiving data: ${progress}` : 'the agent of server 0 does not reply';
     if (Date.now() >= deadline) throw new Unknown(`not ready (READY_TIMEOUT): ${text}`);
     if (text !== reported) report(text);

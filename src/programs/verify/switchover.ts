@@ -56,7 +56,7 @@ export async function switchOver(
   }
   throw new Unhealthy(
     `no switchover in ${failures.length} attempts (${failures.join('; ')}); the old master still accepts writes`,
-    'a Sentinel that promotes a replica with all writes',
+    'a Sentinel to promote a replica that has all writes',
     'check the logs of this Sentinel and of the replicas for a broken link, priority 0 or a recent failover',
   );
 }

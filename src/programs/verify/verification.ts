@@ -143,7 +143,7 @@ async function cleanUp({ client, keys, settings }: CheckContext): Promise<CheckR
         await withConnection(new ApplicationConnection(settings), (second) => second.call('DEL', ...left));
         return 'deleted over a second connection';
       } catch (error) {
-        throw new Unknown(`test keys may be left. Delete them with DEL ${left.join(' ')}: ${messageOf(error)}`);
+        throw new Unknown(`test keys may remain (${messageOf(error)}). Delete them with DEL ${left.join(' ')}`);
       }
     });
     return report.verdict === 'healthy' ? undefined : report;

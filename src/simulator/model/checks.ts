@@ -14,7 +14,7 @@ export type Invariant =
   | 'no master after the faults'
   | 'not healthy after the faults'
   | 'a planned stop lost a write'
-  | 'two Sentinels were restarted at a time'
+  | 'two Sentinels were restarted at once'
   | 'an old password or certificate is in use'
   | 'stale votes still count'
   | 'a server was writable before the promotion'
@@ -258,7 +258,7 @@ export class Checks {
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
-    this.violated('a healthy server was killed', `${server.name}, which replied ${Math.round(silent)} ms ago`);
+    this.violated('a healthy server was killed', `${server.name} had replied only ${Math.round(silent)} ms earlier`);
   }
 
   /**
@@ -282,7 +282,7 @@ export class Checks {
     if (other === undefined || other === sentinel || other.alive) return;
     // A partitioned agent cannot see the other restart. The other pods cannot reach its Sentinel anyway.
     if (this.isUndisturbed(other) && this.world.reaches(sentinel, other))
-      this.violated('two Sentinels were restarted at a time', `${other.name} and ${sentinel.name}`);
+      this.violated('two Sentinels were restarted at once', `${other.name} and ${sentinel.name}`);
   }
 
   /** Whether the Sentinel's pod is running and has had no recent fault. */
@@ -292,12 +292,18 @@ export class Checks {
 
   lost(writes: readonly number[]): void {
     if (writes.length > 0)
-      this.violated('a confirmed write is lost', `${writes.length} of them, the first is number ${writes[0]}`);
+      this.violated(
+        'a confirmed write is lost',
+        `${writes.length} lost in total, starting with write number ${writes[0]}`,
+      );
   }
 
   lostInPlannedStop(writes: readonly number[]): void {
     if (writes.length > 0)
-      this.violated('a planned stop lost a write', `${writes.length} of them, the first is number ${writes[0]}`);
+      this.violated(
+        'a planned stop lost a write',
+        `${writes.length} lost in total, starting with write number ${writes[0]}`,
+      );
   }
 
   /**

@@ -54,6 +54,9 @@ export class ReceivingChecks {
   checkLoad(master: SimulatedServer): void {
     const { branch, count } = this.feeder.server;
     if (holds(master.dataset, branch, count - 1)) return;
-    this.world.checks.violated('loaded data is lost', `${master.name} lacks the last of ${count} loaded entries`);
+    this.world.checks.violated(
+      'loaded data is lost',
+      `${master.name} is missing the last entry of the ${count} that were loaded`,
+    );
   }
 }

@@ -61,7 +61,7 @@ export function summary(totals: Totals, tookMs: number): string {
     `${Math.round(virtualSeconds / (tookMs / 1000))} virtual seconds per second`,
     `faults: ${faults.join(', ') || 'none'}`,
     `${totals.failovers} failovers, ${totals.acknowledged} writes acknowledged, ${totals.confirmed} confirmed, ${totals.lost} lost`,
-    `at most ${(totals.masterAfterMs / 1000).toFixed(1)} s to a new master and ${(totals.healthyAfterMs / 1000).toFixed(1)} s to full health`,
+    `slowest recovery: ${(totals.masterAfterMs / 1000).toFixed(1)} s to an acknowledged write and ${(totals.healthyAfterMs / 1000).toFixed(1)} s to full health`,
     `${totals.failures.length} violations`,
   ].join('; ');
 }

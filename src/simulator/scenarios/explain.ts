@@ -113,7 +113,8 @@ function explainLoss(
     return [
       `${count}: the isolated master accepted writes until its replicas' last acknowledgement was ${maxLag / 1000} s old (maxLag).`,
     ];
-  if (cut) return [`${count}: the isolated master kept accepting writes, because it requires no replica.`];
+  if (cut)
+    return [`${count}: the isolated master kept accepting writes, because it is not configured to require a replica.`];
   if (fsync === 'none') return [`${count}: persistence is off.`];
   return [`${count}: no replica had received them yet.`];
 }

@@ -61,7 +61,9 @@ export function describeShape(shape: Shape): string {
     separateSentinels > 0 ? `${separateSentinels} separate Sentinels` : 'each with a Sentinel',
     `${places.nodes} nodes in ${places.zones} ${places.zones === 1 ? 'zone' : 'zones'}`,
     `downAfter ${downAfter / 1000} s`,
-    minReplicas > 0 ? `writes need ${minReplicas} of the replicas within ${maxLag / 1000} s` : 'writes need no replica',
+    minReplicas > 0
+      ? `writes need ${minReplicas} of the replicas to lag by at most ${maxLag / 1000} s`
+      : 'writes need no replica',
     fsync === 'none' ? 'no append-only file' : `fsync ${fsync}`,
   ].join(', ');
 }

@@ -45,7 +45,7 @@ export const STORIES: readonly Story[] = [
       },
       {
         at: 12_500,
-        text: 'The old master now refuses writes. The other side has waited for downAfter and promotes a replica, which never received those writes.',
+        text: 'The old master now refuses writes. On the other side, downAfter has passed and a replica is promoted. It lacks the writes made since the partition began.',
       },
       {
         at: 39_000,
@@ -69,7 +69,7 @@ export const STORIES: readonly Story[] = [
       },
       {
         at: 12_800,
-        text: 'A replica is promoted. Two servers never accepted writes at the same time, and no write that WAIT confirmed is lost.',
+        text: 'A replica is promoted. At no point did two servers accept writes at once, and no write that WAIT confirmed is lost.',
       },
       { at: 39_000, text: 'The partition heals, and the old master becomes a replica.' },
     ],

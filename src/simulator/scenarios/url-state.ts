@@ -84,7 +84,7 @@ export function parseUrlState(hash: string): { urlState: UrlState; problems: str
   const oneOf = (name: string, allowed: readonly string[]): string | undefined => {
     const value = parameters.get(name);
     if (value === undefined || allowed.includes(value)) return value;
-    problems.push(`'${name}' must be ${allowed.join(', ')}, got '${value}'`);
+    problems.push(`'${name}' must be one of ${allowed.join(', ')}, got '${value}'`);
     return undefined;
   };
   const test = oneOf('test', SEVERITIES) as UrlState['test'];
@@ -130,7 +130,7 @@ function decoded(name: string, text: string | undefined, problems: string[]): st
   try {
     return decodeURIComponent(text);
   } catch {
-    problems.push(`'${name}' is not percent-encoded, got '${text}'`);
+    problems.push(`'${name}' has invalid percent-encoding, got '${text}'`);
     return undefined;
   }
 }

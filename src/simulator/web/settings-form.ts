@@ -42,7 +42,7 @@ export class SettingsForm {
       h(
         'p',
         { class: 'quiet' },
-        'The URL contains the whole run, so anyone who opens it sees the same events. Keys: 1 to 9 select a pod, space runs or pauses, and comma and period step back and forward.',
+        'The URL contains the whole run, so anyone who opens it sees the same events. Keys: 1 to 9 select a pod, space runs or pauses, comma steps back, and period steps forward.',
       ),
     );
   }

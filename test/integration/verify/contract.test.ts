@@ -38,7 +38,7 @@ describe("a cache client's check", () => {
       { ...HEALTHY, TTL: [3600] },
       'TTL of a key set without expiry returned 3600',
     ],
-    ['the key is missing before DEL', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the key set before returned 0'],
+    ['the key is missing before DEL', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the test key returned 0'],
     ['a deleted key has a value', delThenGet, { DEL: [1], GET: [VALUE] }, 'GET of the key just deleted returned'],
   ];
   test.each(UNHEALTHY)('is unhealthy when %s', async (_, check, answers, found) => {

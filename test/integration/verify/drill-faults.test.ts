@@ -100,7 +100,7 @@ describe('a switchover', () => {
     const [master, ...others] = masters();
     expect(others).toEqual([]);
     expect(master?.ask('DBSIZE')).toBe('0');
-    await until(() => master?.ask('SET', 'key', 'value') === 'OK', 'writes go on');
+    await until(() => master?.ask('SET', 'key', 'value') === 'OK', 'writes resume');
   });
 });
 
@@ -132,7 +132,7 @@ describe('an observed failover', () => {
     live.master.thaw();
     expect(verdict).toBe('unhealthy');
     expect(of('drill')?.found).toMatch(
-      /^no write acknowledged in the last [789]\.\d s; .*no master to read the writes back from/,
+      /^no write acknowledged in the last [789]\.\d s; .*the writes could not be read back from a master/,
     );
     expect(said.at(-1)).toMatch(/^the drill's keys could not be deleted, and expire within 30 minutes/);
     const expiry = Number(live.master.ask('TTL', live.master.ask('RANDOMKEY')));

@@ -148,7 +148,7 @@ describe('a survey', () => {
       'a replica is not connected',
       serverRoles,
       survey({}, {}, { link: 'connect' }),
-      "the link of s1:6379 is 'connect'",
+      "the replication link of s1:6379 is 'connect'",
     ],
     [
       'a Sentinel lists too few replicas',
@@ -245,7 +245,7 @@ describe('the wait for readiness', () => {
     [
       'until enough replicas acknowledge writes',
       survey({}, { goodReplicas: 0 }),
-      '0 replicas are within the lag limit, and writes need 1',
+      '0 replicas are within the lag limit, but writes need at least 1',
     ],
   ];
   test.each(UNSETTLED)('continues %s', (_, seen, text) => {

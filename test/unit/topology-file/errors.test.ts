@@ -162,7 +162,7 @@ test('rejects nested aliases quickly', () => {
   const levels = Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`).join(', ')}]`);
   const start = Date.now();
   expect(faults(`a0: &a0 [x]\n${levels.join('\n')}\n`)).toEqual([
-    expect.stringMatching(/^cache\.yaml:2:10: aliases may repeat at most 100 values$/),
+    expect.stringMatching(/^cache\.yaml:2:10: YAML aliases must not expand to more than 100 values$/),
   ]);
   expect(Date.now() - start).toBeLessThan(5000);
 });

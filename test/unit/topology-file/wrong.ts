@@ -242,7 +242,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'useHostnames: false',
     by: 'keys',
     message:
-      "1:1: 'useHostnames' is unknown here. Remove it. The topology announces stable Service IP addresses, or Service names with 'tls', and a failover never depends on DNS.",
+      "1:1: 'useHostnames' is unknown here. Remove it. The topology announces stable Service IP addresses (Service names if 'tls' is set). A failover never depends on DNS.",
   },
   {
     topology: 'apiVersion: v1',
@@ -258,7 +258,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'autoscaling: {}',
     by: 'keys',
     message:
-      "1:1: 'autoscaling' is unknown here. This is not supported. Set a fixed number of 'servers', because failover depends on it.",
+      "1:1: 'autoscaling' is unknown here. This is not supported. Set a fixed number of 'servers', because failover depends on a known number of servers.",
   },
   {
     topology: 'redisExporter: {}',
@@ -863,7 +863,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { type: NodePort, externalTrafficPolicy: Local } }',
     by: 'keys',
     message:
-      "1:37: 'access.master.externalTrafficPolicy' is unknown here. This is not supported. Use an annotation if one exists, or patch a Service such as 'masterService' in the TypeScript API.",
+      "1:37: 'access.master.externalTrafficPolicy' is unknown here. This is not supported. Use a Service annotation if your provider has one, or patch the Service (such as 'masterService') in the TypeScript API.",
   },
   {
     topology: 'access: { master: { nodePort: 30001 } }',

@@ -114,7 +114,11 @@ describe('the explanation of a result', () => {
       'node of the master isolated',
       /accepted writes until its replicas' last acknowledgement was 3 s old \(maxLag\)\.$/,
     ],
-    [cache, 'node of the master isolated', /kept accepting writes, because it requires no replica\.$/],
+    [
+      cache,
+      'node of the master isolated',
+      /kept accepting writes, because it is not configured to require a replica\.$/,
+    ],
     [byDefault, 'replica killed', /^There was no failover, and the fault did not interrupt writes\.$/],
     [
       byDefault,

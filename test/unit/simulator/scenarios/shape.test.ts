@@ -33,7 +33,7 @@ describe('the simulated settings of a topology', () => {
 
   it('can be described in one line', () => {
     expect(describeShape(shape('profile: strict'))).toBe(
-      'strict, 3 servers, each with a Sentinel, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas within 2 s, fsync always',
+      'strict, 3 servers, each with a Sentinel, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas to lag by at most 2 s, fsync always',
     );
   });
 });

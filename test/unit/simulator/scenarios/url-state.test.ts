@@ -36,12 +36,12 @@ describe('the URL fragment of the simulator', () => {
 
   it.each([
     ['seed=x', "'seed' must be a whole number from 0 to 999999999, got 'x'"],
-    ['profile=fast', "'profile' must be strict, durable, default, cache, got 'fast'"],
+    ['profile=fast', "'profile' must be one of strict, durable, default, cache, got 'fast'"],
     ['load=0', "'load' must be a whole number from 1 to 2000, got '0'"],
     ['faults=explode@9000', /^there is no fault 'explode'\. Use one of: master-killed/],
     ['faults=master-killed', "'faults' must be a comma-separated list of FAULT@MS, got 'master-killed'"],
-    ['yaml=%', "'yaml' is not percent-encoded, got '%'"],
-    ['faults=%@9000', "'faults' is not percent-encoded, got '%@9000'"],
+    ['yaml=%', "'yaml' has invalid percent-encoding, got '%'"],
+    ['faults=%@9000', "'faults' has invalid percent-encoding, got '%@9000'"],
   ])('with %s reports the error and keeps the other fields', (hash, problem) => {
     const { urlState, problems } = parseUrlState(`#zones=2&${hash}`);
     expect(urlState.zones).toBe(2);
