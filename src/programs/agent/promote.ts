@@ -62,7 +62,7 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
   if (!isReceiving && !isWaiting && !new StateFile(runDir).read().durable?.candidate) {
     throw new Error(
-      "The server of this pod is neither waiting to start nor a candidate for promotion, so nothing was done. See the agent's log.",
+      "Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.",
     );
   }
   writePrivate(join(runDir, 'promote'), '');
@@ -76,14 +76,14 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
 async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
   if (!settings.hasServer || settings.ordinal !== HEAD_ORDINAL) {
     throw new Error(
-      'The topology is receiving data, and only server 0 can be promoted. Run promote in the pod of server 0.',
+      'While the topology imports data, only server 0 can be promoted. Run promote in the pod of server 0.',
     );
   }
   const { incarnation } = JSON.parse(await status(settings)) as { incarnation?: IncarnationStatus };
   if (incarnation?.phase !== 'receiving') throw new Error('The agent is starting, or is already promoting. Try again.');
   if (incarnation.attached) {
     throw new Error(
-      'A mover or a restore Job is still attached. Use cutover, or remove migrateFrom or restore and wait 30 s.',
+      "A mover or a restore Job is still attached. Run 'cdkrs cutover'. Alternatively, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.",
     );
   }
   const { load } = incarnation;

@@ -91,6 +91,6 @@ async function upload(store: Store, file: string, content: AsyncIterable<Buffer>
   await store.write(file, measured());
   const stored = (await store.list()).find(({ name }) => name === file)?.bytes;
   if (stored !== bytes && stored !== -1)
-    throw new Error(`Uploaded ${bytes} bytes as ${file}, but found ${stored ?? 0}.`);
+    throw new Error(`Uploaded ${bytes} bytes, but the stored file ${file} has ${stored ?? 0} bytes.`);
   return { bytes, sha256: hash.digest('hex') };
 }

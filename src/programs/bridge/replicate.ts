@@ -40,7 +40,7 @@ export async function replicate(
   }
   const feed = task.own(await FeedServer.listen(options.feed));
   await topology.attach({ host, port: feed.port, source: peer.id });
-  const problem = `Server 0 does not connect to the bridge at ${host}:${feed.port}. Check the NetworkPolicies.`;
+  const problem = `Server 0 did not connect to the bridge at ${host}:${feed.port}. Check the NetworkPolicies.`;
   const link = task.own(await withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem));
   task.spawn(link.closed.then((reason) => Promise.reject(reason)));
   // If a replicated command has failed, the data stays wrong, so a full sync is requested instead of a partial resync.

@@ -88,7 +88,7 @@ export class CutoverSteps {
       await session.follower.prepare(session.sync);
       const problem = `The servers of the ${roles.followerName} are not in sync.`;
       await withTimeout(session.follower.verify(), PREPARE_TIMEOUT_MS, problem);
-      await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy does not catch up.');
+      await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy did not catch up in time.');
     }
     await hold.prepare();
     const follower = connections.own(ServerConnection.at(session?.follower.endpoint ?? writer.endpoint));

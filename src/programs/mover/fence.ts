@@ -92,7 +92,7 @@ export class Fence {
     const other = isList(names) ? names.map(String).find(isForeign) : undefined;
     if (other === undefined) return;
     throw new Error(
-      `Another migration has moved the writes away from ${server.address}, and has created the ACL user ${other} there. Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
+      `Another migration has already cut over from ${server.address} (its ACL user ${other} exists there). Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
     );
   }
 }
@@ -121,7 +121,7 @@ const PROBES = [
 /** Returns the reason why the mover cannot pause a master's writes and make it read-only, or undefined if it can. */
 export async function whyNotFenceable(master: ServerConnection): Promise<string | undefined> {
   const version = (await master.info('server')).get('redis_version') ?? '';
-  if (Number.parseFloat(version) < 6.2) return `it runs Redis ${version}, and pausing writes needs 6.2`;
+  if (Number.parseFloat(version) < 6.2) return `it runs Redis ${version}, and pausing writes needs 6.2 or later`;
   for (const command of PROBES) {
     if (await master.ask(...command).then(() => false, isCommandUnavailable))
       return `it refuses ${command[0]} ${command[1]}`;

@@ -15,7 +15,7 @@ export async function assertSameKeyCounts(writer: ServerConnection, follower: Se
     const [expected, found] = [atWriter.counts.get(database) ?? 0, atFollower.counts.get(database) ?? 0];
     if (Math.abs(expected - found) <= tolerance) continue;
     throw new Error(
-      `The copy has ${found} keys without a TTL in ${database} instead of ${expected}. Run 'cdkrs cutover --check --compare all' to find the keys that differ.`,
+      `In ${database}, the copy has ${found} keys without a TTL, but should have ${expected}. Run 'cdkrs cutover --check --compare all' to find the keys that differ.`,
     );
   }
   return [...atWriter.counts.values()].reduce((sum, count) => sum + count, 0);

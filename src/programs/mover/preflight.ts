@@ -79,12 +79,15 @@ export async function inspect(
     log({ event: 'progress', message });
   });
   const addresses = await clientAddresses(roles.writer);
-  log({ event: 'clients', addresses, message: `The ${writerName} has clients at ${addresses.length} addresses.` });
+  log({
+    event: 'clients',
+    addresses,
+    message: `Clients are connected to the ${writerName} from ${addresses.length} IP addresses.`,
+  });
 }
 
 async function whyNotPausable(master: ServerConnection): Promise<string | undefined> {
-  if (await master.isRelayed())
-    return 'it has the durable profile, whose relay sends no replies while writes are paused';
+  if (await master.isRelayed()) return 'it uses the durable profile, in which a write pause blocks all replies';
   return whyNotFenceable(master);
 }
 

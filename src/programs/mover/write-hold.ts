@@ -82,7 +82,7 @@ export function watchingHold(master: ServerConnection): WriteHold {
     async assertHeld() {
       if ((await changeCounter(master)) === before) return;
       throw new Error(
-        `${master.address} is still being written to, or has just saved a snapshot. Stop all writers, and try again.`,
+        `${master.address} is still being written to (or a snapshot has just reset its write counter). Stop all writers, and try again.`,
       );
     },
     disconnect: nothing,
@@ -97,6 +97,7 @@ export function watchingHold(master: ServerConnection): WriteHold {
 async function changeCounter(master: ServerConnection): Promise<string> {
   const info = await master.info('persistence');
   const changes = info.get('rdb_changes_since_last_save');
-  if (changes === undefined) throw new Error(`${master.address} does not report its writes in INFO.`);
+  if (changes === undefined)
+    throw new Error(`INFO on ${master.address} lacks rdb_changes_since_last_save, so the mover cannot detect writes.`);
   return `${changes} since ${info.get('rdb_last_save_time')}`;
 }

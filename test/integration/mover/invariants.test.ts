@@ -107,7 +107,7 @@ test(
     // A script can write without replicating, so only the key count shows the difference.
     await source.lua("redis.set_repl(redis.REPL_NONE) r('SET', 'unreplicated', 1)");
     await expect(migration.check()).rejects.toThrow('"unreplicated" of database 0 is missing');
-    await expect(migration.cutOver()).rejects.toThrow('0 keys without a TTL in db0 instead of 1');
+    await expect(migration.cutOver()).rejects.toThrow('In db0, the copy has 0 keys without a TTL, but should have 1');
     expect([await acceptsWrites(source), (await incarnationOf(rehearsal)).phase]).toEqual([true, 'receiving']);
     expect(await source.ask('ACL', 'USERS')).toEqual(['default']);
 

@@ -64,7 +64,7 @@ test(
     const target = podOf(rehearsal);
     await source.ask('MSET', 'changed', '1', 'deleted', '1');
     const link = await Link.to(source);
-    const migration = await new RunningMover(rehearsal, link).until('waiting', 'writes and deletes a test key');
+    const migration = await new RunningMover(rehearsal, link).until('waiting', 'tests the notifications');
     expect(await source.ask('INFO', 'persistence')).toContain('rdb_changes_since_last_save:2\r');
     await expect(migration.check()).rejects.toThrow('not in sync');
     await migration.until('following');

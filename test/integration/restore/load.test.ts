@@ -134,7 +134,7 @@ describe('an archive segment', () => {
     const forged = withSegment(await backupOf(server), segmentOf('SET key 1', line));
     const name = line.split(' ')[0] as string;
     await expect(loadIntoScratchServer(forged, server.endpoint)).rejects.toThrow(
-      `contains ${name}, which no server replicates`,
+      `contains ${name}, a command that Redis never replicates`,
     );
     expect(await server.ask('INFO', 'commandstats')).not.toMatch(/cmdstat_(acl|eval|migrate)/);
   });

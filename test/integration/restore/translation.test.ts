@@ -132,6 +132,6 @@ describe("a module's data outside keys", () => {
   });
 
   it('is refused by name by a target without the module', async () => {
-    await expect(restored(foreignBackup(dump))).rejects.toThrow('the module type ft_index0 keeps outside keys');
+    await expect(restored(foreignBackup(dump))).rejects.toThrow('(such as search indexes) of type ft_index0');
   });
 });

@@ -45,12 +45,12 @@ export async function serveIncarnation(
 
 async function handleOrder(request: IncomingMessage, { driver, passwords }: IncarnationEndpoint): Promise<HttpReply> {
   if (Number(request.headers['content-length']) > MAX_ORDER_BYTES) {
-    return { status: 413, body: `An order must not exceed ${MAX_ORDER_BYTES} bytes.` };
+    return { status: 413, body: `The request body must not exceed ${MAX_ORDER_BYTES} bytes.` };
   }
   try {
     const { text, value } = await readJson(request);
     if (!isSigned(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
-      return { status: 401, body: "The signature is invalid. Sign the order with the topology's password." };
+      return { status: 401, body: "The signature is invalid. Sign the request body with the topology's password." };
     }
     const order = parseOrder(value);
     const reply = await new Promise<OrderReply>((resolve) => driver.submit(order, resolve));

@@ -70,7 +70,7 @@ export function metrics(input: MetricsInput): string {
     ),
     counter(
       'setting_changes_total',
-      'Number of checks that found a change to a guarded setting of the server or the Sentinel.',
+      'Number of checks that found a change to a server or Sentinel setting that the agent guards.',
       (counters.decisions.get('setting-restored') ?? 0) + (counters.decisions.get('setting-not-restored') ?? 0),
     ),
     counter('stalls_total', 'Number of times that the agent process was stalled.', clock.stalls),
@@ -114,12 +114,12 @@ function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily
   return [
     gauge(
       'phase',
-      "1 if this pod's volume records the topology's phase as the one in the phase label (such as active), otherwise 0.",
+      "The topology's phase (such as active) on this pod's volume: 1 for the current phase, 0 for the others.",
       PHASES.map((phase): MetricSample => [{ phase }, flag(record?.phase === phase)]),
     ),
     gauge(
       'load_failed',
-      'Whether the topology is receiving data and the load has failed.',
+      'Whether the data import that the topology is waiting for has failed.',
       flag(record?.phase === 'receiving' && record.load?.state === 'failed'),
     ),
   ];
@@ -155,12 +155,12 @@ function serverMetrics({
     ...replicaMetrics(observed, info),
     counter(
       'server_unresponsive_total',
-      'Number of times that the server did not reply for half a second.',
+      'Number of times that the server was unresponsive for at least half a second.',
       counters.silences,
     ),
     gauge(
       'server_longest_unresponsive_seconds',
-      'The longest time that the server did not reply.',
+      'The longest period for which the server was unresponsive.',
       counters.longestSilenceMs / 1000,
     ),
     counter(
@@ -171,7 +171,7 @@ function serverMetrics({
     gauge('fenced', 'Whether writes are paused because the master is isolated.', flag(memory.durable.fenced)),
     gauge(
       'server_clock_ahead_seconds',
-      'How far the clock of this server is ahead of the majority of the servers.',
+      "Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",
       seconds(clockAheadMs),
     ),
     gauge('server_memory_limit_bytes', 'Memory limit of the server container.', memoryLimit),
@@ -209,7 +209,11 @@ function waitingMetrics(samples: readonly MetricSample[]): MetricFamily[] {
       '1 for each component of this pod that is waiting, with the reason as a label.',
       samples.map(([labels]) => [labels, 1]),
     ),
-    gauge('waiting_seconds', 'How long the component has been waiting. A change of reason does not reset it.', samples),
+    gauge(
+      'waiting_seconds',
+      'How long a component of this pod has been waiting, even if the reason has changed meanwhile.',
+      samples,
+    ),
   ];
 }
 

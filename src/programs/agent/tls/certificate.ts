@@ -33,7 +33,7 @@ export interface CertificateRequirements {
   readonly now: number;
 }
 
-const MISSING_SECRET_FIX = 'Create the Secret, or add the keys that are set in tls';
+const MISSING_SECRET_FIX = 'Create the Secret, or add the missing key to it';
 /** The OIDs of the extended key usages `serverAuth` and `clientAuth`. */
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';

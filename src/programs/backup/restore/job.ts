@@ -82,7 +82,7 @@ class RestoreJob {
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
     if (isOtherLoad && this.hasAttached)
-      throw new RestoreRefused(`Another restore or a migration has taken over loading the data: ${load.source}.`);
+      throw new RestoreRefused(`Another restore or a migration (${load.source}) has replaced this restore.`);
     if (isOtherLoad && load.state === 'complete' && !load.source.startsWith(SOURCE_PREFIX)) {
       throw new RestoreRefused('The topology holds a complete copy from a migration. Restore into a new topology.');
     }

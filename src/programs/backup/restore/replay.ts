@@ -124,7 +124,7 @@ export class Replay {
     if (subcommand === 'DELETE' || subcommand === 'FLUSH') return true;
     if (subcommand !== 'LOAD' && subcommand !== 'RESTORE') {
       throw new BadBackup(
-        `The segment ${nameOf(segment)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
+        `The segment ${nameOf(segment)} contains ${name}, a command that Redis never replicates. The bucket may have been tampered with. Restore to an earlier time.`,
       );
     }
     // With `standbyOf`, the bridge stores its heartbeats as a function library. That is not application code, so it is

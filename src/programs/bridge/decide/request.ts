@@ -89,7 +89,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   if (site.hasMaster) return wait('Waiting for the master to stop accepting writes.');
   // A server that is down or loading may be the only one that has the last writes.
   if (!site.isSettled && !skipDump)
-    return wait('The dump needs all pods of this site. Start them, or add --skip-dump.');
+    return wait('All pods of this site must be running before its data can be dumped. Start them, or add --skip-dump.');
   const text = 'Replacing the data with that of the other site.';
   return { do: 'save', text, record: following(site, peer), needsDump: !skipDump };
 }

@@ -73,7 +73,7 @@ function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineS
   if (!peer.position || !peer.record.pair) return { state: 'syncing', text: 'The other site has no master.' };
   const risk = riskOfFollowing(site, peer);
   const isUnknown = site.keys === 0 || (site.heartbeats.length === 0 && !site.isSettled);
-  if (risk && isUnknown) return { state: 'syncing', text: 'Waiting for all servers of this site.' };
+  if (risk && isUnknown) return { state: 'syncing', text: 'Waiting for all servers of this site to be ready.' };
   if (risk) return { state: 'blocked', text: `${risk} ${HOW_TO_DECIDE}` };
   const step = { state: 'syncing', text: `This site is the standby in term ${peer.record.term}.` } as const;
   const isRecorded = role === 'standby' && follows === peer.id && term >= peer.record.term;
@@ -110,7 +110,7 @@ function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefine
   const ofPeer = new Map(peer.heartbeats);
   const shared = Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
   if (shared === 0)
-    return 'The other site may have lost data, because the sites share no heartbeat (a timestamp that is replicated with the data).';
+    return 'The other site may have lost data: the sites have no heartbeat (replicated timestamp) in common.';
   const lost = lastSecond(site.heartbeats) - shared;
   return lost > MAX_LOST_SECONDS ? `The other site lacks the last ${lost} s of this site's data.` : undefined;
 }

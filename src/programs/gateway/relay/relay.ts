@@ -194,7 +194,11 @@ export class Relay implements SessionOwner {
     if (client.destroyed) return;
     if (port === 'master' && role !== 'master') {
       client.destroy();
-      this.options.report.closed('not-master', 1, 'a client connected to the master port of a replica');
+      this.options.report.closed(
+        'not-master',
+        1,
+        'a client connected to the master-only port, but this server is a replica',
+      );
       return;
     }
     const localAddress = sourceAddress(this.admitted++);

@@ -57,7 +57,8 @@ export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], 
   if (id === undefined) {
     return {
       kind: 'unknown',
-      reason: "A majority of the topology's servers is not available. If they are still starting, wait for them.",
+      reason:
+        "Too few of the topology's servers are available; a majority is needed. If they are still starting, wait.",
     };
   }
   const members = withId(id);

@@ -56,7 +56,7 @@ export class ChangedKeys {
     if ((await this.track().catch(nullIfUnavailable)) !== null) return;
     if (!mayProbe) {
       throw new NeedsOperator(
-        `The source refuses PSYNC and CLIENT TRACKING. ${ADVICE}, and run 'cdkrs cutover --check'. The check writes and deletes a test key, and starts the copy.`,
+        `The source refuses PSYNC and CLIENT TRACKING. ${ADVICE}, and run 'cdkrs cutover --check'. The mover then tests the notifications with a temporary key, and starts the copy.`,
       );
     }
     await this.client.ask('PSUBSCRIBE', '__keyevent@*__:*');

@@ -169,7 +169,7 @@ export class CommandSync implements Sync {
   }
 
   private async applyUpTo(offset: number): Promise<void> {
-    if (this.offset > offset) throw new Error('The master that accepts writes is behind its own replica.');
+    if (this.offset > offset) throw new Error("The mover's replication offset is ahead of the master's.");
     while (this.offset < offset) {
       await this.options.task.until(() => !this.queue.isEmpty);
       const before = this.offset;

@@ -36,7 +36,7 @@ export class HeadConnector {
     const { host } = this.options;
     const { load } = await this.topology.status();
     await this.ledger.orderHead({ order: 'attach', host, port: feed.port, source: load?.source ?? 'unknown' });
-    const problem = `Server 0 does not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
+    const problem = `Server 0 did not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
     return withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem);
   }
 

@@ -121,7 +121,7 @@ export class Inbound {
     ];
     if (known.some((position) => includesHistory(source, position))) return true;
     throw new NeedsOperator(
-      `The source has restarted or was replaced. It has ${totalKeys(source)} keys, and the mover keeps the ${keys} keys of the target. To use the target as it is, run 'cdkrs cutover --force'. To delete its data and copy the source again, run 'cdkrs cutover --discard target'.`,
+      `The source has restarted or was replaced. It now has ${totalKeys(source)} keys. The target has ${keys} keys, and was left unchanged. To use the target as it is, run 'cdkrs cutover --force'. To delete its data and copy the source again, run 'cdkrs cutover --discard target'.`,
     );
   }
 

@@ -71,7 +71,7 @@ export class MasterSink implements Sink {
     const failed = commands.findIndex(([name], index) => name === 'SELECT' && errorIn(replies[index] ?? null));
     if (failed < 0) return replies;
     await client.ask('DEL', MARKER_KEY);
-    throw new Error(`The database ${commands[failed]?.[1]} does not exist on the side that is being copied to.`);
+    throw new Error(`The destination of the copy has no database ${commands[failed]?.[1]}.`);
   }
 }
 

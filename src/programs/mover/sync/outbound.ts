@@ -54,7 +54,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
     const lost = needsOperator(
       roles,
-      `The ${roles.writerName} has restarted, or no longer has the writes that the ${roles.followerName} lacks.`,
+      `The ${roles.writerName} has restarted, or can no longer send the writes that the ${roles.followerName} has missed.`,
     );
     if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw lost;
     link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));

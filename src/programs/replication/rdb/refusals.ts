@@ -30,7 +30,7 @@ export function checkModuleType(target: RunningEngine, type: string, key?: Buffe
   if (candidates.length > 0) return;
   if (key) throw refuseKey(target, key, `has the module type ${type}`);
   throw new Untranslatable(
-    `${target.name} cannot load the data that the module type ${type} keeps outside keys, such as search indexes. Use an image that has the module, or drop that data on the source.`,
+    `${target.name} cannot load global module data (such as search indexes) of type ${type}. Use an image that has the module, or drop that data on the source.`,
   );
 }
 

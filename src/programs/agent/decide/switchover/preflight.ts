@@ -35,7 +35,7 @@ export function stepPreflight(
   if (!master || !info) return wait('the master does not reply');
   if (info.role !== 'master') return refuse('this server is no longer the master');
   const reported = reportedMaster(observed, since);
-  if (reported.answered < majority(plan.sentinels.length)) return wait('no majority of the Sentinels replies');
+  if (reported.answered < majority(plan.sentinels.length)) return wait('too few Sentinels reply to form a majority');
   if (reported.master !== plan.me || reported.epoch !== request.epoch || reported.failoverInProgress) {
     return refuse('a failover or another switchover has started since the request was made');
   }

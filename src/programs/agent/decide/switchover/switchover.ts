@@ -52,7 +52,7 @@ export function decideSwitchover(
 }
 
 function whyUnavailable(observed: ObservedState, { durable }: SwitchoverState): string | undefined {
-  if (observed.stopRequestedAt !== undefined) return 'the pod is stopping, and switches over by itself';
+  if (observed.stopRequestedAt !== undefined) return 'the pod is stopping, which already triggers a switchover';
   return durable.fenced || durable.switchoverEpoch !== undefined ? 'writes are paused on this server' : undefined;
 }
 
