@@ -149,7 +149,7 @@ export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Fin
     if (agent?.isCandidate) {
       yield {
         kind: 'error',
-        message: `${name} has no master and is a candidate for promotion.`,
+        message: `${name} cannot find a master, and is a candidate for promotion.`,
         fix: `Bring the last master back. ${MANUAL_PROMOTION}`,
       };
     }

@@ -101,7 +101,7 @@ export function* connectionFindings(
   yield {
     kind: 'error',
     message: `The Sentinel of ${stale.service} sends clients to ${stale.master}, where new connections fail: ${stale.problem}.`,
-    fix: `If Service ${master} was recreated, wait a minute while the agents move to its new ClusterIP: kubectl logs ${stale.service} -c agent --follow`,
+    fix: `If Service ${master} was recreated, wait a minute until the agents switch to its new ClusterIP. To watch, run kubectl logs ${stale.service} -c agent --follow`,
     about: [master],
   };
 }
@@ -109,7 +109,7 @@ export function* connectionFindings(
 function relayFinding(pod: string, problem: string): Finding {
   return {
     kind: 'error',
-    message: `The gateway of ${pod} serves no clients: ${problem}. The gateway is hung or unreachable, or its relay cannot confirm replies with the replicas.`,
+    message: `The gateway of ${pod} serves no clients: ${problem}. The gateway is hung or unreachable, or its relay gets no confirmation from the replicas.`,
     fix: `Run kubectl logs ${pod} -c gateway, and see docs/runbooks.md#redissentinelgatewaydown`,
     about: [pod],
     explains: [pod],

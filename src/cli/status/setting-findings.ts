@@ -10,7 +10,7 @@ export function* settingFindings(pods: readonly ObservedPod[]): Generator<Findin
         ? {
             kind: 'warning',
             message: `a client changed ${setting} to ${found} in ${name}, and the agent restored ${expected}`,
-            fix: 'change settings in the topology instead, and give applications ACL users (auth.users)',
+            fix: 'change settings in the topology instead, and restrict applications with ACL users (auth.users)',
           }
         : {
             kind: 'error',

@@ -7,7 +7,7 @@ export const switchover: Command = {
   summary: 'Makes a replica the master, without losing a write or restarting a pod',
   usage: 'FILE|NAME [--to POD] [-n NAMESPACE] [--context CONTEXT]',
   notes: [
-    'The master pauses writes until the replica has all of them, and then closes its client connections so that clients reconnect. If the replica is down or lagging, the command fails before writes are paused. If POD is already the master, the command succeeds without a change.',
+    'The master pauses writes until the replica has caught up, and then closes its client connections so that clients reconnect. If the replica is down or lagging, the command fails before writes are paused. If POD is already the master, the command succeeds without a change.',
     'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. If you press Ctrl-C, a switchover that has started still completes.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

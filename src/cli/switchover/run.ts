@@ -43,6 +43,6 @@ export async function runSwitchover(
   const effect =
     result.outcome === 'refused'
       ? 'Nothing was changed.'
-      : 'Writes resume automatically. Run status to see on which pod.';
+      : 'Writes resume automatically. Run status to see which pod is the master.';
   throw new Error(`The switchover was ${result.outcome}: ${reason}. ${effect}`);
 }

@@ -12,7 +12,7 @@ declare const VERSION: string;
 
 /** The warning that is printed when the manifests of a topology with volumes are removed. */
 function removalWarning(name: string, path: string): string {
-  return `${colored('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} was removed. A GitOps tool that prunes (Argo CD, Flux) will delete the servers of '${name}', which have volumes.
+  return `${colored('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} was removed. A GitOps tool that prunes (Argo CD, Flux) will delete the servers of '${name}', which have persistent data.
   To keep them, restore the file and run synth again.`;
 }
 
@@ -23,10 +23,10 @@ export const synth: Command = {
   summary: 'Writes the Kubernetes manifests of topologies',
   usage: '[FILE…|-] [-o FOLDER | --stdout] [--format plain|kustomize|helm] [--split]',
   notes: [
-    'Writes the folder FOLDER/NAME for each topology FILE, or nothing at all if there is an error. FILE may also be a folder, the name of a topology in charts/, or - for standard input, which must then set name.',
-    'Subfolders of charts/ are kept: charts/prod/shop.yaml is written to FOLDER/prod/shop. Files and folders that start with _ are bases for extends, and are skipped.',
+    'Writes the folder FOLDER/NAME for each topology FILE, or nothing at all if there is an error. FILE may also be a folder, the name of a topology in charts/, or - for standard input. A topology on standard input must set name.',
+    'Subfolders of charts/ are kept: charts/prod/shop.yaml is written to FOLDER/prod/shop. Files and folders that start with _ are skipped; use them for settings shared through extends.',
     'Each folder has two files. NAME.k8s.yaml is the file to review, and NAME.programs.k8s.yaml contains the programs that run in the pods. Apply both: kubectl apply -f FOLDER/NAME. Outdated files from earlier runs are removed.',
-    'Without FILE, all topologies in charts/ are written, and the folders of deleted topologies are removed. The command fails if a topology with volumes disappears while a new one appears. That looks like a renamed file, which would create an empty topology and delete the old one.',
+    'Without FILE, all topologies in charts/ are written, and the folders of deleted topologies are removed. The command fails if a topology with volumes disappears while a new one appears. This guards against renaming a file, which would replace its topology with an empty one.',
     'Warnings go to standard error. They cover images that have known vulnerabilities or are no longer maintained, and changes that are dangerous or that Kubernetes will reject.',
   ],
   operands: { kind: 'file', min: 0, max: Number.POSITIVE_INFINITY },

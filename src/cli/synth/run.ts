@@ -29,8 +29,8 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
     const fix = first.props.namespace === topology.props.namespace ? '' : ', or move it into a subfolder of charts/';
     const message =
       first === topology
-        ? `'name' is '${topology.name}', which is also the folder of ${nested}. Rename the topology or the folder.`
-        : `'name' is '${topology.name}', as in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
+        ? `'name' is '${topology.name}', which is also the name of the folder that contains the topology ${nested}. Rename the topology or the folder.`
+        : `'name' is '${topology.name}' both here and in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
     return [{ file: topology.file, position: topology.namePosition, message }];
   });
 }

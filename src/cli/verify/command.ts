@@ -20,7 +20,7 @@ export const verify: Command = {
       name: '--timeout',
       value: 'TIME',
       example: '30s',
-      meaning: 'how long to wait for the objects, and then for readiness; default: verification.readyTimeout',
+      meaning: 'how long to wait for the objects to exist, and again for readiness; default: verification.readyTimeout',
     },
   ],
   examples: [

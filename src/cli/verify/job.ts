@@ -22,7 +22,7 @@ export function verificationOf(props: NamedProps): Verification {
   const verification = props.verification || true;
   if (props.auth?.users && !props.verification) {
     throw new Error(
-      `The topology '${props.name}' has auth.users but no verification, so the Job has no user. Set 'verification: true', and apply the manifests.`,
+      `The topology '${props.name}' sets 'auth.users' but not 'verification', so there is no ACL user for the verification Job. Set 'verification: true', and apply the manifests.`,
     );
   }
   const { objects } = topologyManifest({ name: props.name, file: '', props: { ...props, verification } });

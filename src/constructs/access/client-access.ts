@@ -144,13 +144,13 @@ export class ClientAccess {
     const missing = secret ?? ca;
     if (!missing) return;
     throw new Error(
-      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${missing.name}' is in '${ours}'. Copy the Secret, pass the name of the copy, and allow the namespace with Network.clients({ namespaces: ['${theirs}'] }). This is needed because a pod can only mount Secrets of its own namespace.`,
+      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${missing.name}' is in '${ours}'. Copy the Secret, pass the name of the copy, and allow the namespace with Network.clients({ namespaces: ['${theirs}'] }). A pod can only mount Secrets of its own namespace.`,
     );
   }
 }
 
 const NO_WORKLOAD =
-  "'bind' must be given a workload for a 'sidecar', got a container. Pass the Deployment, Job or other workload, and select the container with 'container'. The sidecar has to be added to a pod.";
+  "'bind' must be given a workload if 'sidecar' is set, got a container. Pass the Deployment, Job or other workload, and select the container with 'container'. The sidecar has to be added to a pod.";
 
 function objectOf(workload: BindableWorkload): ApiObject {
   return ApiObject.of(workload);

@@ -194,7 +194,7 @@ export function portsOf({ port = REDIS_PORT, readPort }: SidecarOptions) {
   }
   if (ports.port !== ports.readPort) return ports;
   throw new Error(
-    `'sidecar.readPort' must differ from 'sidecar.port', got ${port} for both. Remove it to use the next port.`,
+    `'sidecar.readPort' must differ from 'sidecar.port', got ${port} for both. Remove 'sidecar.readPort' to use 'sidecar.port' + 1.`,
   );
 }
 

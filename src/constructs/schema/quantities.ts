@@ -56,7 +56,7 @@ const UNITS = [
 
 /** Returns the schema of a size, written as a Kubernetes quantity, such as `512Mi` or `1.5Gi`. */
 export function size(example: string): ValueKind<Size> {
-  const allowed = `a size such as ${example} (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000)`;
+  const allowed = `a size such as ${example} (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T)`;
   return {
     example,
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(\\.\\d{1,3})?([kMGT]|[KMGT]i)$' }),

@@ -39,7 +39,8 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'replica-ignore-disk-write-errors':
     'If disk errors were ignored, a replica that cannot write to its disk could be promoted.',
   'cluster-enabled': 'A topology uses Sentinel, not Redis Cluster.',
-  'cluster-announce-hostname': 'The agent uses it to store the replication offset of a failover candidate.',
+  'cluster-announce-hostname':
+    'The agents use this setting to report how recent the data of each server is after a full outage.',
   databases: 'A topology has the standard 16 databases. Servers with default settings cannot load data that uses more.',
   maxmemory: "Set the top-level 'maxmemory' instead, which is checked against 'memory'.",
   'maxmemory-policy': "Set 'maxmemoryPolicy' instead.",
@@ -49,12 +50,11 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-backlog-size': "Set 'replicationBacklog' instead, which is checked against 'memory'.",
   'replica-full-sync-buffer-limit': "Increase 'memory' instead. The value is derived from the memory budget.",
   'repl-diskless-sync': "A full sync streams directly to the replica, without an RDB file on the master's disk.",
-  'repl-diskless-sync-delay':
-    'A full sync starts without delay, because a master cannot fail over until it has a replica.',
+  'repl-diskless-sync-delay': 'The delay is always 0, because no failover is possible until a replica has synced.',
   'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
   'repl-rdb-channel': 'Without it, a full sync under load may never finish.',
   'dual-channel-replication-enabled':
-    'It is enabled on the versions where it is safe, because a full sync under load may otherwise never finish.',
+    'It is enabled automatically on Valkey versions where it is safe. Without it, a full sync under load may never finish.',
   'repl-timeout': 'The agent relies on a replication timeout of 20 seconds.',
   'repl-ping-replica-period': 'The master must ping its replicas often enough for them to count as connected.',
   'min-replicas-to-write': "Set 'writeSafety.minReplicasToWrite' instead.",
@@ -64,10 +64,11 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'aof-load-truncated': 'A server must be able to start after a crash has truncated its append-only file.',
   'aof-use-rdb-preamble': 'An append-only file with an RDB preamble loads several times faster.',
   save: "Set 'persistence.snapshots.save' instead.",
-  rdbcompression: 'The agent reads the header and the trailer of the RDB file.',
-  rdbchecksum: 'The agent reads the header and the trailer of the RDB file.',
-  'shutdown-timeout': "Set 'pod.terminationGracePeriod' instead. The timeout is part of the pod's grace period.",
-  'shutdown-on-sigterm': 'Every write must be on the volume after all servers have shut down.',
+  rdbcompression: 'The agent reads the RDB file, and expects the default format.',
+  rdbchecksum: 'The agent reads the RDB file, and expects the default format.',
+  'shutdown-timeout':
+    "Set 'pod.terminationGracePeriod' instead. The shutdown timeout is fixed, and must fit into the pod's grace period.",
+  'shutdown-on-sigterm': 'Changing it could lose writes when all servers shut down.',
   loadmodule: "Set 'modules' instead.",
   'enable-debug-command': 'If it were enabled, any client with the password could crash the server.',
   'enable-module-command': 'If it were enabled, any client with the password could run arbitrary code.',

@@ -237,7 +237,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     'a candidate for promotion',
     { agents: { 1: { isCandidate: true } } },
     'unhealthy',
-    ['cache-1 has no master and is a candidate for promotion.'],
+    ['cache-1 cannot find a master, and is a candidate for promotion.'],
   ],
   [
     'a server that is waiting to start',

@@ -58,7 +58,11 @@ test('synth removes only the topology whose file is gone, and refuses a move to 
 
 test.each([
   ['charts/prod/a/cache.yaml', 'charts/prod/b/cache.yaml', 'both create the'],
-  ['charts/prod.yaml', 'charts/prod/cache.yaml', "'name' is 'prod', which is also the folder of prod/cache"],
+  [
+    'charts/prod.yaml',
+    'charts/prod/cache.yaml',
+    "'name' is 'prod', which is also the name of the folder that contains the topology prod/cache",
+  ],
 ])('%s and %s in one namespace are refused', (one, other, message) => {
   const cwd = folderWith({ [one]: 'namespace: a\n', [other]: 'namespace: a\n' });
   expect(run(['validate'], { cwd })).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });

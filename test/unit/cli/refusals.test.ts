@@ -44,12 +44,12 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
   [
     'a duplicate name',
     { 'charts/two.yaml': 'memory: 1Gi\nname: one\n' },
-    /^charts\/two\.yaml:2:7: 'name' is 'one', as in charts\/one\.yaml:1:1, so both would be written to the folder one\. Rename one of them\.\n$/,
+    /^charts\/two\.yaml:2:7: 'name' is 'one' both here and in charts\/one\.yaml:1:1, so both would be written to the folder one\. Rename one of them\.\n$/,
   ],
   [
     'the same name with two extensions',
     { 'charts/one.yml': 'memory: 1Gi\n' },
-    /^charts\/one\.yml:1:1: 'name' is 'one', as in charts\/one\.yaml:1:1/,
+    /^charts\/one\.yml:1:1: 'name' is 'one' both here and in charts\/one\.yaml:1:1/,
   ],
   [
     'a set of files with several errors',

@@ -74,7 +74,9 @@ test.each([[], ['--format', 'kustomize'], ['--format', 'helm'], ['--split']])(
     const { status, stderr } = synth();
     const path = 'dist/two';
     expect(status).toBe(1);
-    expect(stderr).toMatch(new RegExp(`^error: ${path} would be removed while charts/shop.yaml is new\\.`));
+    expect(stderr).toMatch(
+      new RegExp(`^error: ${path} would be removed while charts/shop.yaml is new, which looks like a rename\\.`),
+    );
     expect(contents(join(cwd, 'dist'))).toEqual(before);
     // The first suggested fix keeps the topology.
     expect(stderr).toContain("set 'name: two' in charts/shop.yaml");
@@ -96,7 +98,7 @@ test('warns when a topology with volumes is removed', () => {
   const { status, stdout, stderr } = run(['synth'], { cwd });
   expect({ status, stdout }).toEqual({ status: 0, stdout: 'dist/one unchanged\ndist/two removed\n' });
   expect(stderr).toMatch(
-    /^warning: 'two' is no longer in charts\/, .* will delete the servers of 'two', which have volumes\.\n/,
+    /^warning: 'two' is no longer in charts\/, .* will delete the servers of 'two', which have persistent data\.\n/,
   );
 });
 

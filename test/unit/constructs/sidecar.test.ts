@@ -143,7 +143,7 @@ describe('bind with a sidecar', () => {
 
   test('rejects a container without a workload', () => {
     expect(() => setup().cache.bind(new Container({ image: IMAGE }), { sidecar: true })).toThrow(
-      "'bind' must be given a workload for a 'sidecar'",
+      "'bind' must be given a workload if 'sidecar' is set",
     );
   });
 });

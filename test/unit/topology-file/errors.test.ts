@@ -31,11 +31,11 @@ test.each([
   ['memory: 1024', "1:9: 'memory' must have a unit, such as 1Gi, got the bare number 1024"],
   [
     'memory: 1GB',
-    "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got '1GB'",
+    "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got '1GB'",
   ],
   [
     'memory: [1Gi]',
-    "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got a list",
+    "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got a list",
   ],
   [
     'profile: strickt',

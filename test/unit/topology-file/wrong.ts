@@ -337,13 +337,13 @@ export const WRONG: readonly Wrong[] = [
     topology: 'memory: 1.5G i',
     by: 'keys',
     message:
-      "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got '1.5G i'",
+      "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got '1.5G i'",
   },
   {
     topology: 'memory: { requests: 1Gi }',
     by: 'keys',
     message:
-      "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got keys (requests)",
+      "1:9: 'memory' must be a size such as 1Gi (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T), got keys (requests)",
   },
   {
     topology: `memory: 4Gi\npersistence: { size: 5Gi }`,
@@ -881,7 +881,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { type: NodePort, nodePort: 26379 } }',
     by: 'rules',
     message:
-      "1:47: 'access.master.nodePort' must be from 30000 to 32767, got '26379'. Choose a port in this range, or remove it to let Kubernetes choose.",
+      "1:47: 'access.master.nodePort' must be from 30000 to 32767, got '26379'. Choose a port in this range, or remove 'nodePort' to let Kubernetes choose.",
   },
   {
     topology: 'access: { read: { type: NodePort, loadBalancerClass: tailscale } }',
@@ -911,13 +911,13 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { type: LoadBalancer, loadBalancerClass: "AWS NLB" } }',
     by: 'rules',
     message:
-      "1:60: 'access.master.loadBalancerClass' must be a label-style name with an optional prefix, got 'AWS NLB'. Use a name such as service.k8s.aws/nlb.",
+      "1:60: 'access.master.loadBalancerClass' must have the format of a label key, got 'AWS NLB'. Use a name such as service.k8s.aws/nlb.",
   },
   {
     topology: 'access: { master: { replicas: 0 } }',
     by: 'rules',
     message:
-      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use 2, so that one proxy serves while the other is replaced. Each proxy polls every agent.",
+      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use 2, so that one proxy serves while the other is replaced. The maximum exists because each proxy polls every agent.",
   },
   {
     topology: 'access: { master: { replicas: 2 }, read: { replicas: 3 } }',
@@ -929,7 +929,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { type: NodePort, nodePort: 30001 }, read: { type: NodePort, nodePort: 30001 } }',
     by: 'rules',
     message:
-      "1:90: 'access.read.nodePort' must differ from 'access.master.nodePort', got '30001'. Choose another port, or remove it.",
+      "1:90: 'access.read.nodePort' must differ from 'access.master.nodePort', got '30001'. Choose another port, or remove 'nodePort'.",
   },
   {
     topology: 'access: { sentinel: { annotations: { "a b": c } } }',

@@ -62,8 +62,8 @@ const REJECTED_FIELD = `  - kind: StatefulSet
 
 const FIXED_TEXT = `# ${GENERATED_MARK}.
 # The configuration in the pods contains the names of Services and pods, and the number of servers. namePrefix, nameSuffix
-# and replicas would change only the objects, and the servers would not find each other. To prevent that, this file also
-# applies them to a field where the API server rejects them:
+# and replicas would change only the objects, and the servers would not find each other. So if an overlay uses one of
+# them, this file deliberately makes the StatefulSets invalid, and applying them fails with:
 #   spec.template.spec.initContainers[0].restartPolicy: Unsupported value
 # Set 'name' and 'servers' in the topology instead, and run synth again.
 namePrefix:

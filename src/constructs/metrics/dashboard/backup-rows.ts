@@ -11,7 +11,8 @@ export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
   const age = (title: string, cronJob: string, overdueAfter: number) =>
     stat({
       title,
-      description: 'From kube-state-metrics. Until the first success, this is the age of the CronJob.',
+      description:
+        'The time since the CronJob last succeeded, or since it was created if it never has. Needs kube-state-metrics.',
       width: 6,
       unit: 's',
       steps: monitored.isShared

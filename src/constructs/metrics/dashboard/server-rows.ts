@@ -49,7 +49,7 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
       }),
       graph({
         title: 'Latency, p99.9',
-        description: 'The 99.9th percentile of the slowest command since the server started.',
+        description: 'Each command has its own p99.9 latency, measured since the server started. This is the highest.',
         width: 8,
         unit: 's',
         queries: by('pod', `max by (pod) (${latency}) / 1e6`),

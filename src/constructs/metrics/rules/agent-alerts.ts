@@ -107,7 +107,7 @@ function serverStateAlerts(
     isPerPod: true,
     summary: 'has {{ $value | humanizePercentage }} of its volume left',
     description:
-      'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data, but a peak of a few minutes does not trigger this alert.',
+      'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. A peak of a few minutes does not trigger this alert.',
   };
   return [
     {
@@ -159,7 +159,7 @@ function serverStateAlerts(
       expr: `sum ${BY_POD} (increase(${series.agent('setting_changes_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
       forSeconds: 0,
       isPerPod: true,
-      summary: 'had a guarded setting changed at run time',
+      summary: 'had a safety-related setting changed by a client',
       description:
         'A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.',
     },
@@ -218,7 +218,7 @@ function sentinelAlerts(
       forSeconds: durations.forMaster,
       summary: `has {{ $value }} reachable Sentinels, and needs ${thresholds.text('sentinel_majority')} of ${sentinels}`,
       description:
-        'Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts has to wait.',
+        'Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts waits until a majority is back.',
     },
     {
       name: 'SentinelsMissing',

@@ -27,7 +27,7 @@ export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
       isPerPod: true,
       summary: 'has a gateway that does not respond',
       description:
-        "A pod's gateway is down while its agent is up. Clients cannot connect through it, and this causes no failover.",
+        "A pod's gateway is down while its agent is up. Clients cannot connect through the gateway. A gateway failure does not trigger a failover.",
     },
     {
       name: 'RelayCannotConfirm',
@@ -37,7 +37,7 @@ export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
       isPerPod: true,
       summary: 'is a master whose relay cannot confirm replies',
       description:
-        "The master's relay closes every connection, because it cannot confirm replies with the replicas. All reads and writes on the master fail.",
+        "The master's relay closes every connection, because it gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master fail.",
     },
   ];
 }

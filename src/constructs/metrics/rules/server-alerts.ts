@@ -80,7 +80,7 @@ export function proxyAlerts(monitored: MonitoredTopology): AlertProps[] {
       isPerPod: true,
       summary: 'is a proxy without a master',
       description:
-        'No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. The proxy keeps routing to the last master while the agent in that pod is unreachable, and otherwise closes client connections.',
+        'No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise, it closes client connections.',
     },
   ];
 }

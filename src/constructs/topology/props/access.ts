@@ -160,7 +160,7 @@ export function* accessRules(
       ['access', name, 'replicas'],
       `'access.${name}.replicas' must be a whole number from 1 to ${MAX_PROXIES}`,
       replicas,
-      `Remove it to use ${DEFAULT_PROXIES}, so that one proxy serves while the other is replaced. Each proxy polls every agent.`,
+      `Remove it to use ${DEFAULT_PROXIES}, so that one proxy serves while the other is replaced. The maximum exists because each proxy polls every agent.`,
     );
   }
   const [masterReplicas, readReplicas] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];
@@ -186,7 +186,7 @@ function* nodePortRules(services: Readonly<Record<string, ServiceOptions | undef
       ['access', name, 'nodePort'],
       `'access.${name}.nodePort' must differ from 'access.${other}.nodePort'`,
       service.nodePort,
-      'Choose another port, or remove it.',
+      "Choose another port, or remove 'nodePort'.",
     );
   }
 }
@@ -212,7 +212,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
       [...path, 'nodePort'],
       `'${prop}.nodePort' must be from ${MIN_NODE_PORT} to ${MAX_NODE_PORT}`,
       nodePort,
-      'Choose a port in this range, or remove it to let Kubernetes choose.',
+      "Choose a port in this range, or remove 'nodePort' to let Kubernetes choose.",
     );
   }
   for (const [key, value] of Object.entries({ loadBalancerClass, loadBalancerSourceRanges })) {
@@ -227,7 +227,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
   if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
     yield violation(
       [...path, 'loadBalancerClass'],
-      `'${prop}.loadBalancerClass' must be a label-style name with an optional prefix`,
+      `'${prop}.loadBalancerClass' must have the format of a label key`,
       loadBalancerClass,
       'Use a name such as service.k8s.aws/nlb.',
     );

@@ -199,7 +199,7 @@ function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Vio
       ['auth', 'generated', 'length'],
       "'length' must be a whole number from 22 to 512",
       length,
-      'Remove it to use 43 characters. Fewer than 22 characters provide less than 128 bits of entropy.',
+      'Remove it to use the default of 43. Fewer than 22 characters provide less than 128 bits of entropy.',
     );
   }
   yield* imageRules(['auth', 'generated', 'image'], image, 'node:24');

@@ -36,7 +36,7 @@ export function* backupRules({
     yield {
       path: ['restore', 'serviceAccount'],
       message:
-        "'restore.serviceAccount' must have the same annotations as 'backup.serviceAccount'. Remove it, or name an existing ServiceAccount. Backups and restores share the generated ServiceAccount.",
+        "'restore.serviceAccount' must have the same annotations as 'backup.serviceAccount'. Make them the same, or name an existing ServiceAccount. Backups and restores share the generated ServiceAccount.",
     };
   }
 }
@@ -84,11 +84,11 @@ function* retentionRules({ retention }: ResolvedBackup): Generator<Violation> {
 function* selectorRules({ selector }: ResolvedRestore): Generator<Violation> {
   const { backup, time, beforeFlush, incarnation } = selector;
   if (backup !== undefined && !/^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ(-[0-9a-f]{4})?|[^/]+\.rdb)$/.test(backup)) {
-    const rule = "'restore.backup' must be the name of a backup, or of a file that ends in .rdb";
+    const rule = "'restore.backup' must be the name of a backup, or a file name that ends in .rdb";
     yield violation(['restore', 'backup'], rule, backup, 'Use a name such as 2026-12-22T03-00-00Z.');
   }
   if (incarnation !== undefined && !/^[\w-]{4,}$/.test(incarnation)) {
-    const rule = "'restore.incarnation' must be at least the first four characters of a data set's ID";
+    const rule = "'restore.incarnation' must be a data set's ID, or at least its first four characters";
     yield violation(['restore', 'incarnation'], rule, incarnation, "Copy it from the output of 'cdkrs backups'.");
   }
   for (const [key, value] of Object.entries({ time, beforeFlush })) {

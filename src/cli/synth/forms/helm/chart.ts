@@ -55,12 +55,12 @@ kubeVersion: ">=1.29.0-0"
 
 function helpersText(chart: string): string {
   return `{{- /* ${GENERATED_MARK}. */ -}}
-{{- /* The registry for all images, followed by a slash. The argument is the root context and the image's own prefix. */ -}}
+{{- /* Returns an image's registry and a slash. Takes a list of the root context and the default prefix. */ -}}
 {{- define "${chart}.registry" -}}
 {{- $values := (first .).Values -}}
 {{- with $values.imageRegistry | default ($values.global).imageRegistry }}{{ trimSuffix "/" . }}/{{ else }}{{ last . }}{{ end -}}
 {{- end -}}
-{{- /* A Job's template is immutable, so another registry needs another Job. The hash keeps its length. */ -}}
+{{- /* Returns the hash in a Job's name. It changes with the registry, because a Job's image cannot be changed. */ -}}
 {{- define "${chart}.hash" -}}
 {{- $registry := include "${chart}.registry" (list (first .) "") -}}
 {{- if $registry }}{{ print (last .) $registry | sha256sum | trunc 8 }}{{ else }}{{ last . }}{{ end -}}

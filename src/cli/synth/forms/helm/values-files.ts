@@ -14,7 +14,7 @@ export function valuesText({ name, cpu, storage }: Values): string {
     '# The prefix of every object name. Changing it creates a new topology with empty volumes.',
     `name: ${name}`,
     '',
-    '# Replaces the registry of every image, such as registry.example.com. If it is empty, global.imageRegistry is used.',
+    '# The registry to pull all images from, such as registry.example.com. If it is empty, global.imageRegistry is used.',
     'imageRegistry: ""',
     ...(Object.keys(cpu).length === 0
       ? []
