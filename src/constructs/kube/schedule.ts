@@ -34,7 +34,7 @@ const YEARS = 9;
 
 /** The schedule of a CronJob, in UTC. It is parsed only to find the longest time between two runs. */
 export class Schedule {
-  /** Returns undefined if the expression is invalid or matches no date. */
+  /** Parses a cron expression. Returns undefined if it is invalid or matches no date. */
   static parse(text: string): Schedule | undefined {
     const fields = (MACROS[text] ?? text).split(' ');
     const values = FIELDS.map((field, i) => valuesOf(fields[i] ?? '', field));
@@ -75,8 +75,8 @@ function valuesOf(text: string, { from, to, names = [] }: Field): Set<number> {
 }
 
 /**
- * Returns the longest time between two runs in seconds, or undefined if no date matches.
- * @param both whether both the day of the month and the weekday must match, instead of either
+ * Returns the longest gap between two runs, in seconds, or undefined if no date matches.
+ * @param both if true, a date must match the day-of-month field and the weekday field. Otherwise, one is enough.
  */
 function longestGap(values: readonly ReadonlySet<number>[], both: boolean): number | undefined {
   const [minutes, hours, days, months, weekdays] = values as [

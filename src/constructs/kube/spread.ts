@@ -1,4 +1,4 @@
-/** The strictness with which pods are spread across nodes or zones. */
+/** How strictly pods are spread across nodes or zones. */
 export enum Spread {
   /** A pod stays pending if it would otherwise share a node, or make the distribution across zones uneven. */
   REQUIRED = 'required',

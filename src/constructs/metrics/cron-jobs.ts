@@ -7,12 +7,12 @@ export class CronJobSeries {
     private readonly cronJob: string,
   ) {}
 
-  /** The CronJob's creation time, as a Unix timestamp. */
+  /** PromQL for the CronJob's creation time, as a Unix timestamp. */
   get created(): string {
     return this.of('created');
   }
 
-  /** The seconds since the last successful run, or since the CronJob was created if there has been none. */
+  /** PromQL for the seconds since the last successful run, or since the CronJob's creation if no run has succeeded. */
   get sinceSuccess(): string {
     return `time() - max by (namespace) (${this.of('status_last_successful_time')} or ${this.created})`;
   }

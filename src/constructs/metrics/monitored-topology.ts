@@ -65,12 +65,12 @@ export class SeriesSelectors {
     private readonly extraLabels: Readonly<Record<string, string>> = {},
   ) {}
 
-  /** Selects an agent's metric. The name omits the prefix `redis_sentinel_agent_`. */
+  /** Returns the PromQL selector for an agent's metric. Pass `name` without the prefix `redis_sentinel_agent_`. */
   agent(name: string, labels: Readonly<Record<string, string>> = {}): string {
     return this.other(`redis_sentinel_agent_${name}`, labels);
   }
 
-  /** Selects a metric by its full name. */
+  /** Returns the PromQL selector for a metric, given its full name. */
   other(name: string, labels: Readonly<Record<string, string>> = {}): string {
     return `${name}${selectorOf(this.monitored, { ...this.extraLabels, ...labels })}`;
   }

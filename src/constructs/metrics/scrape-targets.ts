@@ -54,7 +54,7 @@ const EXPORTER_ENDPOINT = { port: EXPORTER, number: EXPORTER_PORT };
 const SERVER_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'redis', path: '/metrics' };
 /** The metrics of a Sentinel that runs in its own pod, with its own exporter. */
 const SENTINEL_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'sentinel', path: '/metrics' };
-/** Returns the endpoint of a Sentinel in a server's pod. The server's exporter scrapes that Sentinel. */
+/** Returns the metrics endpoint for a Sentinel that shares a server's pod. The server's exporter serves it. */
 function colocatedSentinelEndpoint({ sentinelPort, tls }: MembersProps): ScrapeEndpoint {
   return {
     ...EXPORTER_ENDPOINT,

@@ -56,7 +56,7 @@ interface FeederKind {
   readonly variables: Readonly<Record<string, string | number>>;
 }
 
-/** Adds the program and the Deployment of a pod that connects the topology to an external Redis. */
+/** Adds the Deployment of a mover or bridge pod, and any ConfigMaps that hold the pod's program. */
 export function addFeederDeployment(scope: Construct, props: FeederProps, kind: FeederKind): void {
   const { component, name, program } = kind;
   const files = { file: basename(program.path), text: program.text };

@@ -12,7 +12,7 @@ import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 export interface TopologySide {
   /** The `host:port` of each Sentinel. With TLS, the names are fully qualified and may contain `$(NAMESPACE)`. */
   readonly sentinelAddresses: readonly string[];
-  /** The host name of each server and its agent, by ordinal. @default - the pod only needs the Sentinels */
+  /** The host name of each server pod, by ordinal. @default - none; the pod only needs the Sentinels' addresses */
   readonly servers?: readonly string[];
   /**
    * Whether the pod loads data by acting as the master of server 0. With TLS, such a pod also needs the certificate's

@@ -22,8 +22,8 @@ export interface Listener {
 
 /**
  * A destination that a pod may connect to, or a custom egress rule.
- * - `members`, `as-feeder`, `as-client`, `as-proxy`: the ports of the server and Sentinel pods that accept connections
- *   from one `Audience`. In the same order, these are `members`, `feeders`, `clients` and `proxies`.
+ * - `members`: the server and Sentinel pods, on the ports that they open to each other.
+ * - `as-feeder`, `as-client`, `as-proxy`: the same pods, on the ports that they open to feeders, clients or proxies.
  * - `feeders`: the replication port of the mover, bridge and restore pods.
  * - `dns`: the DNS servers.
  * - `api`: the Kubernetes API server.

@@ -6,7 +6,7 @@ import type { NetworkEgressRule, NetworkPeer, NetworkPort } from '../kube/object
  */
 export type DnsServers = 'any' | 'cluster' | readonly NetworkPeer[];
 
-/** The clients that may scrape the metrics. */
+/** The pods and addresses that may scrape the metrics. */
 export interface MetricsNetworkOptions {
   /** The namespaces whose pods may scrape the metrics. @default - none */
   readonly namespaces?: readonly string[];

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 import type { LabelSelector } from '../kube/objects.js';
 
-/** A selection of pods, in the form of cdk8s-plus' `PodSelectorConfig`. */
+/** The labels and namespace that select a set of pods. Compatible with `PodSelectorConfig` of cdk8s-plus. */
 export interface PeerSelectorConfig {
   /** The labels of the pods. The type is `any` because each version of cdk8s-plus has its own `LabelSelector` class. */
   // biome-ignore lint/suspicious/noExplicitAny: The class has private members, so no structural type is assignable to it.
@@ -10,7 +10,7 @@ export interface PeerSelectorConfig {
   readonly namespaces?: { readonly names: string[] };
 }
 
-/** A construct that selects pods, in the form of cdk8s-plus' `IPodSelector`. */
+/** A construct that selects pods. Compatible with `IPodSelector` of cdk8s-plus. */
 export interface PeerSelector extends IConstruct {
   /** Returns the labels and the namespace of the pods. */
   toPodSelectorConfig(): PeerSelectorConfig;

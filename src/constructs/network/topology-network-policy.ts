@@ -56,7 +56,7 @@ const API: readonly NetworkPort[] = [443, 6443].map((port) => ({ protocol: 'TCP'
  *
  * The kubelet's probes need no rule, because a policy never blocks the pod's own node. The rules select pods instead of
  * Services, because a policy applies after a Service's address has been translated to a pod's address. The verification
- * Job connects like any client, so the Job detects a policy that blocks clients.
+ * Job connects like any client, so it fails if a policy blocks clients.
  */
 export class TopologyNetworkPolicy extends Construct {
   constructor(scope: Construct, id: string, props: TopologyNetworkPolicyProps) {
@@ -133,10 +133,7 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
   }
 }
 
-/**
- * Returns an egress rule that allows connections to the server and Sentinel pods. It covers only the ports that are
- * open to the group of peers given in `as`.
- */
+/** Returns an egress rule for the server and Sentinel pods, limited to the ports whose audience includes `as`. */
 function toMembers(props: TopologyNetworkPolicyProps, as: Audience) {
   const listeners = props.members.filter(({ audience }) => audience.includes(as));
   const ports = listeners.map(({ port }): NetworkPort => ({ protocol: 'TCP', port }));

@@ -11,7 +11,7 @@ export function pathsOf(entries: AnyEntries, above: readonly string[] = []): str
 
 /**
  * Returns the correct path for a key that the user put in the wrong place, or undefined if no valid key has that name.
- * If several paths qualify, it chooses the one that shares the longest prefix with `path`, and then the shortest.
+ * If several paths qualify, the one that shares the longest prefix with `path` wins. Ties go to the shorter path.
  */
 export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
   const key = path.at(-1) ?? '';

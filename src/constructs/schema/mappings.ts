@@ -55,7 +55,7 @@ function hintOf(known: AnyEntries, input: unknown): string {
   return input === null && canBeEmpty ? '. Write {} after the colon to use the defaults.' : '';
 }
 
-/** Returns a hint if the text looks like `key:value` without the space. */
+/** Returns a hint if the space after a colon is missing, as in `key:value`. */
 function withSpace(typed: string): string | undefined {
   const [, key, value] = /^([A-Za-z][\w-]*):(\S.*)$/.exec(typed) ?? [];
   return key === undefined ? undefined : `Add a space after the colon: '${key}: ${value}'.`;
@@ -84,8 +84,8 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
 }
 
 /**
- * Finds keys that are indented too little, and returns a map from each of them to its intended parent. A key qualifies
- * if it is unknown at its own level, and follows an empty key under which it would be valid.
+ * Finds keys that the user forgot to indent, and maps each one to its intended parent. Such a key is unknown at its own
+ * level, but would be valid inside the empty key above it.
  */
 function keysOfEmptyMappings(
   entries: AnyEntries,

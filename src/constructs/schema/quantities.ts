@@ -9,7 +9,7 @@ const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
 };
 
 /**
- * The smallest number for which the error about a duration without a unit suggests milliseconds. A number this large is
+ * If a duration has no unit and is at least this large, the error message suggests milliseconds. Such a number is
  * unlikely to mean seconds.
  */
 const MIN_MILLISECONDS = 100;

@@ -16,17 +16,11 @@ export interface HintSources {
    * @default - the original text is unknown
    */
   typed?(path: Path): string | undefined;
-  /**
-   * Returns advice for the error message, if the unknown key at `path` has the same path in another Redis Helm chart or
-   * operator.
-   */
+  /** Returns a hint if the unknown key at `path` is a setting of another Redis Helm chart or operator. */
   foreign?(path: Path): string | undefined;
   /** Returns advice for the error message, if the unknown key at `path` is valid elsewhere in a topology file. */
   elsewhere?(path: Path): string | undefined;
-  /**
-   * Returns advice for the error message, if another Redis Helm chart or operator has a key with the same name as the
-   * unknown key, at any path.
-   */
+  /** Returns a hint like `foreign`, but matches only the key's name instead of its whole path. */
   foreignAnywhere?(path: Path): string | undefined;
 }
 
@@ -52,7 +46,7 @@ export class ReadContext {
     return this.hints.typed?.(this.path);
   }
 
-  /** Advice for the error message, if the key at this position belongs to another Redis Helm chart or operator. */
+  /** A hint for the error message, if this key is a setting of another Redis Helm chart or operator. */
   get foreign(): string | undefined {
     return this.hints.foreign?.(this.path);
   }

@@ -14,8 +14,8 @@ export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' 
   /** The memory limit of the Sentinel's container, in bytes. */
   readonly memoryLimit: number;
   /**
-   * The TLS settings. If TLS is in use, host names are announced, so that clients can verify certificates.
-   * @default - addresses are announced
+   * The TLS settings. If `isInUse` is true, Sentinel announces host names, so that clients can verify certificates.
+   * @default - no TLS; Sentinel announces IP addresses
    */
   readonly tls?: { readonly isInUse: boolean };
 }

@@ -4,8 +4,8 @@ const MIB = 2 ** 20;
 /** The memory of a Sentinel without clients. */
 const BASE_BYTES = 12 * MIB;
 /**
- * The memory that a Sentinel uses for one subscribed client. Measured with Valkey: 900 clients exceeded 32 MiB, and
- * 2,700 clients exceeded 64 MiB.
+ * The memory that a Sentinel uses for one subscribed client. Measured with Valkey: a Sentinel needed more than 32 MiB
+ * for 900 clients, and more than 64 MiB for 2,700.
  */
 const CLIENT_BYTES = 25 * KIB;
 
@@ -15,7 +15,7 @@ export function sentinelClientCapacity(memory: number): number {
 }
 
 /**
- * The smallest allowed memory limit of a Sentinel, in bytes. It is enough for about 2,000 clients, because during an
- * outage all clients may connect to the same Sentinel.
+ * The smallest allowed memory limit of a Sentinel, in bytes. It has room for about 2,000 clients. One Sentinel needs
+ * that much, because all clients may connect to it during an outage.
  */
 export const MIN_SENTINEL_MEMORY = 64 * MIB;

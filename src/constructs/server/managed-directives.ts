@@ -76,8 +76,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The only allowed values of some directives that the topology manages. `redisConfig` may contain these directives if
- * it repeats these values.
+ * Managed directives that always have the same value. `redisConfig` may set them, but only to the value listed here.
  */
 const FIXED_VALUES: Readonly<Record<string, string>> = {
   port: '6379',

@@ -8,7 +8,7 @@ import { bytes } from '../kube/bytes.js';
  * new RedisSentinel(chart, 'Cache', { memory: Size.gibibytes(2), maxmemory: Maxmemory.percent(60) });
  */
 export class Maxmemory {
-  /** A whole percentage of the server container's `memory`. */
+  /** A percentage of the server container's `memory`. It must be an integer. */
   static percent(share: number): Maxmemory {
     return new Maxmemory(share, undefined);
   }

@@ -5,9 +5,9 @@ const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
 /**
- * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The reserve is fixed,
- * because an empty process and the writes during a fork need memory even if the limit is small. Check a change to
- * either constant with `npm run bench:memory`.
+ * The default `maxmemory` is `memory * MAXMEMORY_SHARE - MAXMEMORY_RESERVE`. The reserve is a fixed size, because even
+ * a small server needs memory for the process itself and for copy-on-write during a fork. After changing either
+ * constant, run `npm run bench:memory`.
  */
 const MAXMEMORY_SHARE = 0.76;
 const MAXMEMORY_RESERVE = 28 * MIB;
@@ -47,8 +47,8 @@ const MIN_FORK_SHARE = 0.05;
 /** The minimum budget for client buffers, as a fraction of `maxmemory`. */
 const MIN_CLIENTS_SHARE = 0.1;
 /**
- * The maximum budget for client buffers, as a fraction of `maxmemory`. Only a small server reaches this cap, because
- * the budget aims to hold `MIN_CLIENTS` clients that reconnect at once.
+ * The maximum budget for client buffers, as a fraction of `maxmemory`. It caps the budget on a small server, which
+ * cannot afford the buffers for `MIN_CLIENTS` clients that reconnect at once.
  */
 const MAX_CLIENTS_SHARE = 0.35;
 const MIN_CLIENTS = 2000;
@@ -57,8 +57,8 @@ const DEFAULT_MAX_CLIENTS = 10_000;
 /** Redis' default for `proto-max-bulk-len`. */
 const DEFAULT_MAX_VALUE = 512 * MIB;
 /**
- * The size of the largest allowed Redis value, as a fraction of the limit on one client's unread replies. The fraction
- * is below 1, because the allocator can round a value's size up by a quarter.
+ * The maximum size of a Redis value, as a fraction of the client output buffer limit. The fraction is below 1, because
+ * the allocator can round a value's size up by a quarter.
  */
 const VALUE_SHARE = 0.8;
 /**
@@ -117,16 +117,16 @@ export interface MemoryBudget {
   /** The bytes of `maxmemory` that are left for data if the backlog and the clients use all of their budgets. */
   readonly data: number;
   /**
-   * The size in bytes of the replication backlog (`repl-backlog-size`), for partial resyncs. By default, it is 1/32 of
-   * `memory`, but at most 64 MiB and at least 1% of `memory`.
+   * The size in bytes of the replication backlog (`repl-backlog-size`), for partial resyncs. The default is 1/32 of
+   * `memory`, capped at 64 MiB or 1% of `memory`, whichever is larger.
    */
   readonly backlog: number;
   /**
    * The limit in bytes for the buffers of all clients except replicas (`maxmemory-clients`).
    *
-   * Above this limit, Redis disconnects the clients with the largest buffers. Among equal buffers, it starts with the
-   * oldest connections, which belong to the Sentinels. To protect those connections, the limit has room for many
-   * clients that reconnect at once.
+   * Above this limit, Redis disconnects the clients with the largest buffers. If the buffers are equal in size, the
+   * oldest connections go first, and those are the Sentinels'. To protect them, the limit has room for many clients
+   * that reconnect at once.
    */
   readonly clients: number;
   /** The bytes by which the replicas' output buffers may exceed the backlog. */
@@ -165,8 +165,8 @@ export function memoryBudget(memory: number, options: BudgetOptions = {}): Memor
 }
 
 /**
- * Returns the smallest memory limit in bytes that has room for `data` bytes of data and for the replication backlog. It
- * assumes the default `maxmemory`, and is a multiple of 64 MiB.
+ * Returns the smallest memory limit whose default `maxmemory` has room for `data` bytes and the replication backlog.
+ * The result is in bytes, rounded up to a multiple of 64 MiB.
  */
 export function memoryForData(data: number, replicationBacklog?: number): number {
   const shortfall = (memory: number) => {

@@ -34,7 +34,10 @@ export function dashboard(monitored: MonitoredTopology, hasAlerts: boolean): obj
   };
 }
 
-/** Returns the rows. Dashboard variables replace a namespace or topology that is not known at synth time. */
+/**
+ * Returns the dashboard's rows. If the namespace or topology is not known at synth time, the queries use the Grafana
+ * variable `$namespace` or `$topology`.
+ */
 function dashboardRows(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow[] {
   const chosen = {
     ...monitored,

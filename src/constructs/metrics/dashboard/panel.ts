@@ -6,7 +6,7 @@ export type Unit = 'none' | 'short' | 's' | 'bytes' | 'Bps' | 'ops' | 'percentun
 
 export interface Query {
   readonly expr: string;
-  /** The name of each series, such as `{{pod}}`. @default - Grafana's own: all labels */
+  /** The name of each series, such as `{{pod}}`. @default - Grafana shows all labels of the series */
   readonly legend?: string;
 }
 
@@ -28,7 +28,7 @@ export interface StatProps extends PanelProps {
   readonly showsName?: boolean;
   /** The colour thresholds. @default - one colour */
   readonly steps?: ThresholdSteps;
-  /** The text to show if there is no data. @default - */
+  /** The text to show if there is no data. @default '-' */
   readonly none?: string;
 }
 
@@ -115,7 +115,7 @@ function panel(type: string, height: number, props: PanelProps, settings: object
   };
 }
 
-/** Returns a list with one query, whose series are named in the legend by the value of `label`. */
+/** Returns the query `expr` as a one-item list. The legend names each series after the value of its `label`. */
 export function by(label: string, expr: string): Query[] {
   return [{ expr, legend: `{{${label}}}` }];
 }

@@ -1,9 +1,7 @@
 import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { type DashboardRow, graph, stat } from './panel.js';
 
-/**
- * Returns the row for disaster recovery, or an empty list unless the topology is one site of an active-standby pair.
- */
+/** Returns the row for disaster recovery, or an empty list if the topology is not part of an active-standby pair. */
 export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
   if (!monitored.isSite) return [];
   const site = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_site_${name}`);

@@ -7,8 +7,8 @@ import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 /**
  * Returns the alerts that use the agents' metrics.
  *
- * Each expression aggregates by topology or by pod before it applies a threshold. This keeps the topologies in one
- * Prometheus separate. It also counts a pod only once if the pod was replaced or is scraped twice.
+ * Each expression aggregates by topology or by pod before it applies a threshold. As a result, topologies that share a
+ * Prometheus are evaluated separately, and a pod that was replaced or is scraped twice counts only once.
  */
 export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
   const series = new SeriesSelectors(monitored);
@@ -194,7 +194,7 @@ function serverStateAlerts(
  */
 const MAX_CLOCK_OFFSET_S = 1;
 
-/** The fraction of a volume that must stay free. */
+/** The alert `VolumeFilling` fires if less than this fraction of a volume is free. */
 const MIN_FREE_SHARE = 0.15;
 /**
  * The replication backlog should hold this many seconds of writes, so that it covers the restart of a replica's pod.
@@ -321,8 +321,8 @@ function agentHealthAlerts(
 }
 
 /**
- * How long a server, Sentinel or agent may wait before an alert fires. It exceeds the normal wait after a full outage:
- * 2 minutes for the last master to return, plus the time for the other pods to start.
+ * The alert `Waiting` fires if a server, Sentinel or agent is blocked for longer than this. After a full outage, a
+ * shorter wait is normal: 2 minutes for the last master to return, plus the time for the other pods to start.
  */
 const LONG_WAIT_SECONDS = 300;
 /**

@@ -5,7 +5,7 @@ import { runbookOf } from './runbook.js';
 /**
  * The urgency of an alert.
  * - `critical`: writes fail or may be lost.
- * - `warning`: the next failure will not be survived as planned, or the problem is getting worse.
+ * - `warning`: redundancy is reduced, or a problem is getting worse.
  * - `info`: the event is over, but should be reviewed.
  */
 export type AlertSeverity = 'critical' | 'warning' | 'info';
@@ -16,8 +16,7 @@ export interface AlertProps {
   readonly severity: AlertSeverity;
   readonly expr: string;
   /**
-   * For the cluster-wide (shared) version of this alert, the name of a setting. The alert applies only to topologies
-   * that publish this setting as a metric.
+   * Limits the cluster-wide (shared) version of this alert to topologies that publish this threshold as a metric.
    * @default - all topologies that use the shared rules
    */
   readonly requires?: ThresholdName;

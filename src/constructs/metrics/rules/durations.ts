@@ -7,7 +7,7 @@ const MIN_SCRAPES = 3;
 /** The minimum number of scrapes in the range of `rate()`. */
 const MIN_RATE_SCRAPES = 4;
 
-/** The times for which an alert's condition must hold before it fires, in seconds. */
+/** The `for` durations of the alerts, in seconds: how long a condition must hold before its alert fires. */
 export class AlertDurations {
   constructor(private readonly monitored: MonitoredTopology) {}
 
@@ -38,7 +38,7 @@ export class AlertDurations {
     return this.atLeast(900);
   }
 
-  /** Returns `seconds`, or the time of three scrapes if that is longer. */
+  /** Returns `seconds` or three scrape intervals, whichever is longer. */
   atLeast(seconds: number): number {
     return Math.max(seconds, MIN_SCRAPES * this.monitored.interval);
   }

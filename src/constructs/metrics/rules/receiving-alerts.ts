@@ -25,8 +25,8 @@ export function unlessReceiving(expr: string, monitored: MonitoredTopology): str
 /**
  * Returns the alerts for a migration or restore that is unfinished or has failed.
  *
- * Every topology without `standbyOf` gets these alerts, even if it has neither `migrateFrom` nor `restore`. Removing
- * those props does not end the read-only state of an unfinished topology, because the state is stored on the volumes.
+ * Every topology without `standbyOf` gets these alerts, even if it has neither `migrateFrom` nor `restore`. If a user
+ * removes those props too early, the topology stays read-only, because that state is stored on the volumes.
  */
 export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.
