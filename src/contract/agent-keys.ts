@@ -1,12 +1,12 @@
 // The key and channels that agents use on the servers. The agent's ACL user is granted exactly these.
 
 /**
- * The key in which the master's agent records the replication position, because an append-only file (AOF) has no
- * replication offset.
+ * The key in which the master's agent records the replication position. It is needed to compare the servers'
+ * append-only files (AOFs), which contain no replication offset.
  *
  * In every second that had writes, the agent writes the epoch and offset to this key. Such a write is called a mark.
- * Replication puts each mark at the same place in every server's AOF, followed by the same bytes. The AOF with the
- * newest mark, and the most bytes after that mark, therefore has the most data.
+ * Marks are replicated like all other writes, so the AOF with the newest mark has the most data. If several AOFs have
+ * that mark, the one with the most bytes after it wins.
  */
 export const MARK_KEY = 'redis-sentinel:agent:mark';
 

@@ -11,7 +11,7 @@ export const AGENT_STATUS_VERSION = 1;
  */
 export interface AgentStatus {
   readonly version: typeof AGENT_STATUS_VERSION;
-  /** Lists which of `agent`, `server` and `sentinel` are waiting in this pod, and the reason for each. */
+  /** Why and since when each waiting process in this pod has been waiting, keyed by `agent`, `server` or `sentinel`. */
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
   /** The topology as this agent observes it. Undefined while the agent starts. */
   readonly known?: TopologyStatus;
@@ -75,8 +75,8 @@ export interface ChangedSetting {
 
 export interface SettingChange extends ChangedSetting {
   /**
-   * Whether the agent has set the expected value again. False if an operator has suspended such corrections in this
-   * pod, or if the server or Sentinel refused the command.
+   * Whether the agent has reverted the change. False if a user has disabled reverting with the pod's `keep-settings`
+   * file, or if the server or Sentinel refused the command.
    */
   readonly isRestored: boolean;
 }
@@ -99,7 +99,7 @@ export interface CertificateStatus {
 }
 
 /**
- * The result of the last request to a server or Sentinel. A missing reply never counts as a negative reply.
+ * The result of the last request to a server or Sentinel. A timeout is never treated as a refusal.
  *
  * - `unknown`: no request has completed yet.
  * - `answered`: the request succeeded.

@@ -1,9 +1,10 @@
-/** The result of a new connection that `agent.cjs connect` has opened through a Service. */
+/** The result of one test by `agent.cjs connect`, which tries to open a new connection through a Service. */
 export interface ConnectionTest {
   readonly service: string;
   readonly port: number;
   /**
-   * The master's address. Only set if the test got the address from a Sentinel behind `service` and connected to it.
+   * The master's address, if `service` is a Sentinel that returned one. `problem` then refers to the connection to that
+   * master.
    */
   readonly master?: string;
   /** The reason why the connection failed. Undefined if a server or Sentinel replied. */

@@ -1,4 +1,4 @@
-/** The ports on the external host that belong to one pod ordinal. */
+/** The ports through which clients outside the cluster reach the server and the Sentinel with a given ordinal. */
 export interface ExternalPorts {
   readonly sentinel: number;
   readonly server: number;

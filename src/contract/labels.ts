@@ -41,8 +41,8 @@ export function labels(topology: string, component?: Component): Labels {
 /**
  * Returns the name of the topology that an object belongs to, given the object's labels.
  *
- * PVCs lack the `TOPOLOGY` label, because their template is immutable. For them, the name comes from the `INSTANCE`
- * label, which GitOps tools do not overwrite on PVCs.
+ * Reads the `TOPOLOGY` label. PVCs lack it, because `volumeClaimTemplates` is immutable, so the fallback is the
+ * `INSTANCE` label. GitOps tools may overwrite `INSTANCE` on other objects, but not on PVCs.
  */
 export function topologyOf(objectLabels: Labels = {}): string | undefined {
   return objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE];

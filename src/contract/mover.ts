@@ -26,7 +26,7 @@ export interface MoverStatus {
   readonly writer?: MigrationSide;
   /** The replication lag in bytes. */
   readonly behind: number;
-  /** The number of keys that have to be copied again. */
+  /** The number of keys that have changed and still have to be copied. */
   readonly keysBehind: number;
   /** The number of keys on the side that is being copied to. */
   readonly keys: number;
@@ -51,7 +51,7 @@ export interface CutoverRequest {
 /** A command for the mover. The CLI passes it as JSON to the program in the mover's pod. */
 export type MoverCommand =
   | { readonly command: 'status' | 'writer' | 'disconnect-clients' }
-  /** `compare` is the number of random keys to compare on both sides. */
+  /** Runs the checks for a cutover. `compare` is the number of random keys to compare between the sides, or `all`. */
   | ({ readonly command: 'check'; readonly compare: number | 'all' } & CutoverRequest)
   | ({ readonly command: 'cutover' } & CutoverRequest)
   | { readonly command: 'discard'; readonly side: MigrationSide };

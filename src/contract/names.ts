@@ -130,8 +130,8 @@ export class Names {
   }
 
   /**
-   * The suspended CronJob that `cdkrs restore` uses as the template for its Job. A ConfigMap with the same name exists
-   * during the restore.
+   * The suspended CronJob that `cdkrs restore` uses as the template for its Job. Also the name of the temporary
+   * ConfigMap that makes empty servers wait for the restored data.
    */
   get recovery(): string {
     return `${this.topology}-recovery`;
@@ -152,9 +152,7 @@ export class Names {
     return `${this.topology}-mover`;
   }
 
-  /**
-   * The Deployment, Service and NetworkPolicy that connect a topology to the other topology that its `standbyOf` names.
-   */
+  /** The Deployment, Service and NetworkPolicy that connect the two sites of an active-standby pair (`standbyOf`). */
   get bridge(): string {
     return `${this.topology}-bridge`;
   }

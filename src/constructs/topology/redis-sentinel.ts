@@ -69,8 +69,8 @@ export class RedisSentinel extends Construct {
   /** The labels that a client's pod needs to pass the NetworkPolicy. `bind()` sets them on a workload. */
   readonly clientLabels: Labels;
   /**
-   * The names of the immutable ConfigMaps that the servers mount. Each name contains a hash of the content, which
-   * changes with each release.
+   * The names of the immutable ConfigMaps that the servers mount. Each name contains a hash of the content, so the
+   * names change when you upgrade this library.
    */
   readonly configMapNames: readonly string[];
 
@@ -170,8 +170,10 @@ export class RedisSentinel extends Construct {
    *
    * The container gets the environment variables `REDIS_SENTINELS`, `REDIS_MASTER_NAME` and `REDIS_PASSWORD_FILE`, and
    * mounts the password. A workload's pods also get the client labels. If you pass only a container, add `clientLabels`
-   * to its pod yourself. The method `connections.allowTo()` of cdk8s-plus blocks all other egress of the workload,
-   * including DNS. Call it only if the workload's egress is already restricted.
+   * to its pod yourself.
+   *
+   * If the workload's egress is already restricted, also call its `connections.allowTo()`. Otherwise do not, because
+   * that blocks all other egress, including DNS.
    *
    * @param target A workload or a container from cdk8s-plus.
    * @throws `Error` if the container or the user does not exist, if the container already uses the prefix, or if the
@@ -185,8 +187,8 @@ export class RedisSentinel extends Construct {
   }
 
   /**
-   * Adds a Job that connects like an application and checks that the topology is healthy. The prop `verification` has
-   * the same effect.
+   * Adds a Job that connects like an application and checks that the topology is healthy. If the topology has ACL
+   * users, set the prop `verification` instead.
    *
    * @returns The Job.
    * @throws {@link TopologyValidationError} if the options are invalid, the Job already exists, or the topology has ACL

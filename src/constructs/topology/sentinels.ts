@@ -25,8 +25,8 @@ export interface SeparateSentinelsOptions {
  */
 export class Sentinels {
   /**
-   * Runs a Sentinel in each server's pod. The number of servers must be odd. Whenever a majority of the Sentinels
-   * survives a failure, there is then also a surviving server to promote.
+   * Runs a Sentinel in each server's pod. The number of servers must be odd. The Sentinels and servers share pods, so
+   * if a majority of the Sentinels survives a failure, a server survives too.
    */
   static withServers(): Sentinels {
     return new Sentinels(undefined);

@@ -20,12 +20,10 @@ export const SUMMARY_VERSION = 1;
  */
 export interface TopologySummary {
   readonly version: number;
-  /**
-   * The contents of a topology file, with only the keys that affect failover or the proxy sidecar in application pods.
-   */
+  /** The settings that affect failover or the applications' proxy sidecar, in the format of a topology file. */
   readonly topology: object;
   readonly client: ClientFacts;
-  /** The location of this topology's backups, as values for the `restore` prop. Undefined unless `backup` is set. */
+  /** The values that the `restore` prop needs to read this topology's backups. Undefined unless `backup` is set. */
   readonly backups?: { readonly from: string; readonly config?: string; readonly claim?: string };
   readonly warnings: readonly string[];
 }

@@ -25,8 +25,8 @@ export class TopologyValidationError extends Error {
 }
 
 /**
- * Formats a validation error as a list item. If the message names only the innermost prop, the prop's full path is put
- * in front of it. Unlike a topology file, props have no line numbers that would locate the error.
+ * Formats a validation error as a list item. For a nested prop, it adds the path (such as `writeSafety.maxLag`) unless
+ * the message includes it, because there is no line number to locate the error.
  */
 function lineOf({ path, message }: Violation): string {
   const dotted = path.join('.');

@@ -17,9 +17,7 @@ export class VerificationHook {
     });
   }
 
-  /**
-   * Flux recreates the Job if it cannot apply a change to the existing Job. Flux does not run an unchanged Job again.
-   */
+  /** Makes Flux recreate the Job if a change cannot be applied in place. An unchanged Job does not run again. */
   static fluxForce(): VerificationHook {
     return new VerificationHook({ 'kustomize.toolkit.fluxcd.io/force': 'enabled' });
   }

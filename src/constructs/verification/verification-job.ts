@@ -61,7 +61,7 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly sentinelAddresses: readonly string[];
   /**
-   * The `host:port` at which clients reach each Sentinel in the durable profile, through the gateway sidecar.
+   * The `host:port` of the gateway sidecar in front of each Sentinel. Clients connect to it in the durable profile.
    * @default - clients use `sentinelAddresses`
    */
   readonly frontAddresses?: readonly string[];
@@ -72,14 +72,13 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
   /** The host of `access.external`, which the certificate must include. @default - no external clients */
   readonly externalHost?: string;
   /**
-   * The certificate and the client authentication mode. The private key is mounted only if clients may present a
-   * certificate.
+   * The TLS Secret, and whether clients need a certificate. If `clients` is `none`, the Job mounts only the CA.
    * @default - there is no TLS
    */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /**
-   * Set if the topology may receive data from a migration, a restore or the active site of an active-standby pair.
-   * `head` is the Service of server 0, which receives the data. `awaitsCutover` is true if the topology stays read-only
+   * Describes how the topology imports data, if it uses a migration, a restore or an active-standby pair. `head` is the
+   * Service of server 0, the server that receives the data. `awaitsCutover` is true if the topology stays read-only
    * until `cdkrs cutover`.
    * @default - no data is loaded from outside
    */
@@ -99,8 +98,8 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
  * failover. It exits with 0 for healthy, 1 for unhealthy and 2 for unknown. It logs one line per check, and a JSON
  * report.
  *
- * The Job runs once, and retries only while it waits for readiness. A Job's template is immutable, so the Job's name
- * contains a hash of its spec. A changed topology therefore gets a new Job next to the old one.
+ * The Job waits for the topology to become ready, and is not restarted if it fails. A Job's template is immutable, so
+ * the Job's name contains a hash of its spec. A changed topology therefore gets a new Job next to the old one.
  */
 export class VerificationJob extends Construct {
   /** The name of the Job, `<topology>-verify-<hash>`. */

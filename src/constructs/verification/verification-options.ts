@@ -9,7 +9,7 @@ import { ARGO_HOOK, type VerificationHook } from './verification-hook.js';
 export interface VerificationOptions {
   /**
    * Tests a failover under load after the checks have passed.
-   * @default - no drill; the Job only writes its own keys
+   * @default - no failover is tested, and the Job changes nothing except its own test keys
    */
   readonly drill?: Drill;
   /**

@@ -112,11 +112,11 @@ export interface Collapse {
 }
 
 /**
- * Returns the sharp drops in backup size (collapses) for which retention must keep the last backup before the drop. The
- * newest comes first.
+ * Returns the sharp drops in backup size (collapses) that are still protected, newest first. Retention must keep the
+ * last backup before each of them.
  *
- * A drop stays in the result until a later drop starts from at least as much data. Otherwise, a second flush of the now
- * almost empty topology would allow the last large backup to be deleted.
+ * A drop is protected until a later drop starts from at least as much data. If only the newest drop were protected,
+ * flushing the almost empty topology again would allow the last large backup to be deleted.
  */
 export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   const sorted = backups.toSorted(newestFirst);
@@ -131,10 +131,11 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
 }
 
 /**
- * Whether the last backup before the `earlier` drop in size may be deleted now that the `later` drop has happened.
+ * Whether the `later` drop in size supersedes the `earlier` one, so that the backup kept for `earlier` may be deleted.
  *
- * This requires that the later drop started from at least as much data. Also, a sudden drop can only be superseded by
- * another sudden drop, because a slow decline looks like a drop too once the backups in between are deleted.
+ * `later` must have started from at least as much data. If `earlier` is sudden (no backups are missing between `before`
+ * and `after`), `later` must be sudden too. Otherwise, `later` could be a slow decline whose intermediate backups were
+ * deleted.
  */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;

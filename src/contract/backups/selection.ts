@@ -1,6 +1,6 @@
 import type { Backup, IncarnationBackups } from './catalog.js';
 
-/** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, everything that was saved is restored. */
+/** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, the latest state is restored. */
 export interface RestoreSelector {
   /**
    * The data set to restore from: its ID, a prefix of its ID, or the name of its folder in the bucket. A
@@ -13,7 +13,7 @@ export interface RestoreSelector {
   readonly time?: string;
   /** The time of a `FLUSHALL` or `FLUSHDB`, in UTC. The restore stops just before that command. */
   readonly beforeFlush?: string;
-  /** Restores even if the target topology has newer backups of a different data set. */
+  /** Skips the check that refuses to restore a backup if the target topology has a newer one from another data set. */
   readonly ignoreNewerBackups?: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface RestoreRequester {
   readonly running?: string;
 }
 
-/** Whether the text is a valid second in UTC, such as `2026-12-22T14:03:07Z`. */
+/** Whether the text is a valid UTC timestamp in whole seconds, such as `2026-12-22T14:03:07Z`. */
 export function isUtcSecond(text: string): boolean {
   const time = Date.parse(text);
   return !Number.isNaN(time) && new Date(time).toISOString().replace('.000', '') === text;

@@ -28,8 +28,8 @@ const OFFICIAL_IMAGE: Record<EngineKind, string> = {
 };
 
 /**
- * The oldest supported version of each engine. These and all newer versions accept poll intervals in `SENTINEL DEBUG`,
- * and report the Sentinel epochs that the agent needs.
+ * The oldest supported version of each engine. The agent needs Sentinels that report their epochs, and whose poll
+ * intervals can be set with `SENTINEL DEBUG`.
  */
 export const OLDEST_VERSION: Record<EngineKind, string> = { redis: '7.2', valkey: '8.0' };
 
