@@ -34,7 +34,8 @@ export interface SidecarOptions {
   /** The memory limit of the proxy. Each connection uses up to 40 KiB. @default Size.mebibytes(64) */
   readonly memory?: Size;
   /**
-   * The Secret with the application's client certificate (`tls.crt` and `tls.key`), for `tls.clients: required`.
+   * The Secret with the application's client certificate (`tls.crt` and `tls.key`). Set it if `tls.clients` is
+   * `required`.
    * @default - none
    */
   readonly certificate?: NameOrResource;
@@ -51,8 +52,8 @@ export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
 }
 
 /**
- * The number of servers that the sidecar's configuration lists although they do not exist yet. The topology can grow by
- * this many servers, such as from 3 to 5, without a restart of the application pods.
+ * The number of extra servers in the sidecar's configuration. They do not exist yet, but let the topology grow, such as
+ * from 3 to 5 servers, without a restart of the application pods.
  */
 const SPARE_SERVERS = 2;
 const DEFAULT_MEMORY = Size.mebibytes(64);

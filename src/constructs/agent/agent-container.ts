@@ -13,10 +13,11 @@ interface AgentRole {
 }
 
 /**
- * The agent's ports, and the peers that may connect to each. `AGENT_PORT` serves the HTTP API to the other agents,
- * metrics collectors, the proxies' health checks and the pods that copy data in or out (`feeders`). Proxy sidecars in
- * application pods use a separate port that only reports the server's role, so that applications cannot reach the HTTP
- * API.
+ * The agent's ports, and the peers that may connect to each.
+ *
+ * `AGENT_PORT` serves the HTTP API. Its clients are the other agents, the proxies' health checks, metrics collectors,
+ * and the pods that copy data in or out (`feeders`). `ROLE_PORT` only reports the server's role. The proxy sidecars in
+ * application pods use that port, so that applications need no access to the HTTP API.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
   { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders'] },
@@ -31,8 +32,8 @@ export const AGENT_LISTENERS: readonly Listener[] = [
 const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-size=1'] as const;
 
 /**
- * Returns the agent's container. The agent decides when the server and Sentinel start, and in which role. If Sentinel
- * on its own would lose data or be slower, the agent also promotes servers, demotes them and pauses their writes.
+ * Returns the agent's container. The agent decides when the server and Sentinel start, and in which role. It also
+ * promotes servers, demotes them and pauses their writes, when that is safer or faster than relying on Sentinel.
  *
  * The agent is the first sidecar, so it starts first and stops last. While it is down, no server or Sentinel can start
  * in the pod, but those that are already running are not affected.
@@ -72,9 +73,9 @@ export function agentContainer(
 }
 
 /**
- * The agent's startup probe with TLS. It delays the other containers until the agent has resolved the host names and
- * written them to the file that those containers mount as /etc/hosts. The probe gives up after ten minutes, and the
- * resulting restart of the agent is harmless.
+ * The agent's startup probe, used only if TLS is enabled. It delays the other containers until the agent has written
+ * the /etc/hosts file that they mount. After ten minutes without success, the kubelet restarts the agent, which is
+ * harmless.
  */
 const STARTED: Probe = {
   httpGet: { path: '/startedz', port: 'agent' },

@@ -17,7 +17,7 @@ export interface MemberSetProps
   readonly facts: AgentFacts;
   /** The address for clients outside the cluster. @default - no external clients */
   readonly external?: { readonly host: string; readonly firstPort: number };
-  /** @default - no exporter */
+  /** The settings of the metrics exporter's container. @default - no exporter */
   readonly exporter?: ExporterContainerOptions;
 }
 

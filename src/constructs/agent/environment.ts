@@ -38,8 +38,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly holdsReplies: boolean;
   readonly persistent: 'yes' | 'snapshots' | 'no';
   /**
-   * Whether a new topology starts read-only, and waits for data from a migration, a restore or the active site of an
-   * active-standby pair.
+   * Whether a new topology starts read-only and waits for its data. The data comes from a migration, from a restore, or
+   * from the active site if the topology is a standby.
    */
   readonly mayReceive: boolean;
   /**
@@ -50,8 +50,7 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   /** Whether the topology has left an active-standby pair (`standbyOf: none`). @default false */
   readonly isFormerSite?: boolean;
   /**
-   * Whether `cdkrs restore` can make the deployed topology wait for restored data, as `mayReceive` does. The command
-   * does so by creating a ConfigMap.
+   * Whether `cdkrs restore` can turn on `mayReceive` without a change to the manifests, by creating a ConfigMap.
    * @default false
    */
   readonly mayRecover?: boolean;
@@ -71,7 +70,7 @@ export interface AuthFacts {
   readonly sentinels: 'same' | 'own' | 'none';
   /** The value of `auth.defaultUser`. Undefined if the topology has no ACL users. */
   readonly users?: 'closed' | 'open' | 'used';
-  /** Whether the ACL user `backup` exists. It can exist even if `users` is undefined. @default false */
+  /** Whether the ACL user `backup` exists. It does not require `auth.users`. @default false */
   readonly hasBackupUser?: boolean;
 }
 
@@ -83,11 +82,11 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 /**
  * How long a Sentinel waits to be elected as the leader of a failover.
  *
- * A successful election takes only milliseconds. After a failed election, the agents continue the failover, but not
- * until the Sentinel has given up. Sentinel's default of 10 s would only delay them.
+ * A successful election takes only milliseconds. If an election fails, the agents take over the failover, but only
+ * after this timeout. It is therefore much shorter than Sentinel's default of 10 s.
  *
- * An election can fail if one of three Sentinels is lost together with the master's node. The other two may then split
- * their votes between a Sentinel and an agent.
+ * An election can fail if one of three Sentinels is lost with the master's node. Agents also ask for votes, so the two
+ * remaining Sentinels may vote for different leaders: a Sentinel and an agent.
  */
 const ELECTION_TIMEOUT = Duration.seconds(1);
 

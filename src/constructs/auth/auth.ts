@@ -10,8 +10,8 @@ import type { ApplicationUser, DefaultUser } from './users.js';
  */
 export class SentinelAuth {
   /**
-   * No password, for clients that cannot log in to a Sentinel, such as Harbor's jobservice. Requires either a
-   * NetworkPolicy that restricts clients, or `allowInsecureAuth`.
+   * Runs the Sentinels without a password, for clients that cannot send one, such as Harbor's jobservice. Requires
+   * either a NetworkPolicy that restricts clients, or `allowInsecureAuth`.
    */
   static none(): SentinelAuth {
     return new SentinelAuth(undefined);
@@ -24,7 +24,7 @@ export class SentinelAuth {
 
   private constructor(
     /**
-     * Undefined if the Sentinels have no password.
+     * The Secret key with the Sentinels' password. Undefined if they have no password.
      * @internal
      */
     readonly secret: NamedSecret | undefined,
@@ -51,7 +51,7 @@ export interface SecretKeyOptions {
   readonly key?: string;
 }
 
-/** Options for every source of the password. */
+/** Options that all `Auth` methods with a password accept. */
 export interface AuthOptions {
   /**
    * A separate password for the Sentinels, or `none` for no Sentinel password.
@@ -168,7 +168,7 @@ export class Auth {
   }
 
   /**
-   * Undefined if the Sentinels use the servers' password.
+   * The Sentinels' own password setting. Undefined if they use the servers' password.
    * @internal
    */
   readonly sentinels?: SentinelAuth;

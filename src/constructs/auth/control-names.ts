@@ -22,9 +22,8 @@ export function allowsPublish(commands: readonly string[]): boolean {
 /**
  * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`.
  *
- * ACLs cannot deny a channel, so the rules list patterns that match all other channels. These patterns apply only to
- * PUBLISH, through an ACL selector. For subscriptions, the user keeps `&*`, because `PSUBSCRIBE` would otherwise be
- * refused.
+ * ACLs cannot deny a channel, so the rules list patterns that match all other channels. An ACL selector applies these
+ * patterns only to PUBLISH. The user can still subscribe to all channels (`&*`), which `PSUBSCRIBE` needs.
  */
 export function publishExceptControlChannels(): string[] {
   const patterns = complementOf(CONTROL_CHANNELS, '').map((pattern) => `&${pattern}`);

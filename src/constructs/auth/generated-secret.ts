@@ -19,7 +19,7 @@ export interface GeneratedSecretPartProps extends PartProps {
   readonly secretKey: string;
   /** Additional keys, each of which gets its own random password. @default - none */
   readonly additionalKeys?: readonly string[];
-  /** The number of characters in each password. @default 43 - 258 bits */
+  /** The number of characters in each password. Each character holds 6 random bits. @default 43 */
   readonly length?: number;
   /** An image with Node.js 20 or newer. */
   readonly image: string;

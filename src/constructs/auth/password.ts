@@ -84,8 +84,9 @@ export function secretsOf(topology: string, { source, sentinels }: Auth): Secret
 }
 
 /**
- * Returns the Secret key with the servers' password. If the topology creates the Secret, pods wait for it. If the user
- * provides the Secret, it is mounted as optional, so that the pods can start and log that it is missing.
+ * Returns the Secret key with the servers' password. A Secret that the user provides is marked as optional, so that
+ * pods start without it and log that it is missing. A Secret that the topology creates is required, so pods wait for
+ * it.
  */
 function secretOf(topology: string, source: AuthSource): SecretKey | undefined {
   const defaultName = new Names(topology).secret;

@@ -41,7 +41,7 @@ export interface UserSecret {
   readonly name?: string;
   /**
    * The key in the Secret that holds the user's password.
-   * @default - the user's name in the topology's Secret, or `password` in another Secret
+   * @default - `password` if the Secret's `name` is set, otherwise the user's name
    */
   readonly key?: string;
 }

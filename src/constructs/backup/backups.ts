@@ -16,10 +16,7 @@ import type { ResolvedBackup, ResolvedRestore } from './resolved.js';
 import { restoreTemplate } from './restore-job.js';
 import { restoreTestTemplate, type TestServer } from './restore-test.js';
 
-/**
- * The maximum delay with which a CronJob still starts a missed run, such as one that was due while the cluster was
- * down.
- */
+/** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
 const CATCH_UP_SECONDS = 12 * 3600;
 /**
  * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so the
@@ -39,11 +36,11 @@ export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
 }
 
 /**
- * The CronJobs that take and test backups, the Deployment that archives writes for point-in-time recovery, and the Job
- * that loads a backup into a new topology.
+ * The workloads for backup and restore. CronJobs take and test backups, a Deployment archives writes for point-in-time
+ * recovery, and a Job loads a backup into a new topology.
  *
- * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. A CronJob without a schedule is still
- * created, but suspended, because `cdkrs restore` uses the CronJobs as templates for its Jobs.
+ * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. CronJobs without a schedule are
+ * created as suspended, so that `cdkrs restore` can still use them as templates for its Jobs.
  */
 export class Backups extends Construct {
   constructor(scope: Construct, id: string, props: BackupsProps) {
@@ -90,8 +87,8 @@ export class Backups extends Construct {
   }
 
   /**
-   * Adds a CronJob, which is suspended if `schedule` is undefined. A scheduled `job` needs a deadline: runs never
-   * overlap, so one stuck Job would block all later runs.
+   * Adds a CronJob, which is suspended if `schedule` is undefined. If there is a schedule, set `activeDeadlineSeconds`.
+   * Runs never overlap, so one stuck Job would otherwise block all later runs.
    */
   private addCronJob(
     id: string,

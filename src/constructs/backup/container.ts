@@ -21,8 +21,8 @@ export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
   /** Whether the topology's own components log in as ACL users. A restore then logs in as the user `mover`. */
   readonly hasUsers: boolean;
   /**
-   * Whether the topology is one site of an active-standby pair (`standbyOf`). A standby runs no Sentinels, so the
-   * backup pods of a site are also given the address of server 0.
+   * Whether the topology is part of an active-standby pair (`standbyOf`). If so, the backup pods also get the address
+   * of server 0, because a standby has no running Sentinels to ask.
    */
   readonly isSite: boolean;
   /** The labels that let the pods through the topology's NetworkPolicy. */

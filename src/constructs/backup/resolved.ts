@@ -15,17 +15,17 @@ export interface BackupServiceAccountOptions {
 
 /** The folder that holds a topology's backups, and the settings that pods need to reach it. */
 export interface BackupLocation {
-  /** An rclone path, or a path below `/backups` if `claim` is set. */
+  /** The folder that holds the backups: an rclone path or, if `claim` is set, a path under `/backups`. */
   readonly folder: string;
   /** The Secret with `rclone.conf`. */
   readonly config?: string;
   /** The PVC that holds the backups, if they are not stored in a bucket. */
   readonly claim?: string;
-  /** The ServiceAccount of the pods. Undefined if the generated ServiceAccount is used unchanged. */
+  /** The options for the pods' ServiceAccount. If undefined, `<name>-backup` is created with default settings. */
   readonly serviceAccount?: BackupServiceAccountOptions;
   /**
-   * The NetworkPolicy egress rules that allow access to the bucket. If undefined, all egress is allowed, unless `claim`
-   * is set.
+   * The NetworkPolicy egress rules for reaching the bucket. If undefined, all egress is allowed. Backups on a PVC
+   * (`claim`) need no such rule, so none is added by default.
    */
   readonly egress?: readonly NetworkEgressRule[];
 }
@@ -34,7 +34,7 @@ export interface BackupLocation {
 export interface ResolvedBackup extends BackupLocation {
   /** The backup schedule, as a cron expression in UTC. */
   readonly schedule: string;
-  /** The number of backups to keep. Undefined if backups are never deleted. */
+  /** How many recent, daily, weekly and monthly backups to keep. Undefined if backups are never deleted. */
   readonly retention?: RetentionPolicy;
   /** The deadline of a backup Job, in seconds. */
   readonly timeoutSeconds: number;
@@ -48,9 +48,7 @@ export interface ResolvedBackup extends BackupLocation {
 
 /** The restore settings, with defaults filled in. */
 export interface ResolvedRestore extends BackupLocation {
-  /**
-   * Selects the backup or point in time to restore, and the data set to take it from.
-   */
+  /** The backup or point in time to restore. */
   readonly selector: RestoreSelector;
   /** Whether the restore accepts `FUNCTION LOAD` and `FUNCTION RESTORE` among the archived writes. */
   readonly allowFunctions: boolean;

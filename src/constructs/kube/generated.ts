@@ -89,9 +89,8 @@ export function verbatim<T extends object>(value: T): T {
 /**
  * Renders a manifest with the generated cdk8s-plus class of its kind.
  *
- * The caller wraps the result in a plain `ApiObject`, not in an instance of the generated class. Such an instance would
- * render the manifest again after the user's JSON patches, and would silently drop the quantities and newer fields that
- * the patches add.
+ * Wrap the result in a plain `ApiObject`, not in the generated class. That class would render the manifest again after
+ * the user's JSON patches, and silently drop any quantities and newer fields that they added.
  *
  * @throws Error if the class drops or changes a field that is not in `PATCHED_FIELDS`.
  */
@@ -118,8 +117,8 @@ function toProps(value: unknown, path: string): unknown {
 }
 
 /**
- * Copies the fields that are in `PATCHED_FIELDS` or marked by `verbatim()` from `source` to `rendered`. Throws if
- * `rendered` lacks any other field of `source`.
+ * Adds fields that the generated class dropped back to `rendered`: those in `PATCHED_FIELDS` or marked by `verbatim()`.
+ * Throws if the class dropped or changed any other field of `source`.
  */
 function patch(rendered: Record<string, unknown>, source: object, parent: string, kind: string): void {
   for (const [key, value] of Object.entries(source)) {

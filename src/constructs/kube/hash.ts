@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** Digests are cached for strings of at least this many characters, so that a bundled program is hashed only once. */
+/** The minimum length of a string whose digest is cached. The cache avoids hashing a bundled program repeatedly. */
 const LONG_TEXT = 4096;
 const digests = new Map<string, string>();
 

@@ -24,7 +24,7 @@ export interface PartProps {
   readonly pod?: PodOptions;
   /** A function that changes each pod's spec. @default - the pods are not changed */
   readonly podTemplate?: PodTemplateHook;
-  /** The locations from which pods get the shell, Node.js and this library's programs. */
+  /** The settings that adapt the pods to custom images. */
   readonly runtime?: RuntimeImages;
   /** The CPU limit of containers without a CPU limit of their own. @default - no limit */
   readonly defaultCpuLimit?: string;

@@ -35,7 +35,7 @@ export interface AffinityOptions {
 export interface PodUser {
   /**
    * The user ID that the containers run as. It must not be 0.
-   * @default - 999 for servers and Sentinels and 1000 for Jobs, as in the official images
+   * @default - as in the official images: 999 for servers and Sentinels, 99 for proxies, 1000 for Jobs
    */
   readonly runAsUser?: number;
   /**

@@ -6,11 +6,11 @@ import { releaseDigest } from './release-files.js';
 import { resourcesSpec } from './resources.js';
 import installShell from './scripts/install-shell.sh';
 
-/** The locations from which pods get the shell, Node.js and this library's programs, if custom images are used. */
+/** The settings that adapt pods to custom images: where to find the shell, Node.js and this library's programs. */
 export interface RuntimeImages {
-  /** An image with a static BusyBox. @default - each image has `/bin/sh` */
+  /** The image to copy a static BusyBox shell from. @default - containers use their own `/bin/sh` */
   readonly shell?: string;
-  /** An image with the programs. @default - the programs are in ConfigMaps */
+  /** The image to copy this library's programs from. @default - the programs are in ConfigMaps */
   readonly programs?: string;
   /** The directory of the `node` executable. @default - it is on the image's `PATH` */
   readonly nodeDirectory?: string;

@@ -24,11 +24,11 @@ export interface PodTemplateProps extends PartProps {
   readonly serviceAccount?: string;
   /** Whether the ServiceAccount token is mounted, for a pod that calls the Kubernetes API. @default false */
   readonly token?: boolean;
-  /** `Never` for the pod of a Job. @default - containers are always restarted */
+  /** The restart policy. Set it for the pod of a Job. @default - containers are always restarted */
   readonly restartPolicy?: 'Never';
   /** The termination grace period, in seconds. @default - the Kubernetes default of 30 */
   readonly grace?: number;
-  /** The spreading of the component's pods across nodes and zones. @default - no spreading */
+  /** How to spread the component's pods across nodes and zones. @default - no spreading */
   readonly spread?: SpreadOptions;
   /**
    * Whether only pods of the same Deployment revision count when pods are spread across nodes and zones. If old pods
@@ -36,7 +36,7 @@ export interface PodTemplateProps extends PartProps {
    * @default false
    */
   readonly spreadByRevision?: boolean;
-  /** Additional labels for this pod only. @default - none */
+  /** Additional labels for the pods of this template. @default - none */
   readonly podLabels?: Labels;
   /** The native sidecars, which start before the main containers and stop after them. @default - none */
   readonly sidecars?: readonly ContainerSpec[];
@@ -114,8 +114,8 @@ function placement({ pod, spread, topology, component, spreadByRevision }: PodTe
 const RESTRICTED_POD = { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } } as const;
 
 /**
- * Returns a pod's security context. With `OnRootMismatch`, the kubelet changes the group of a volume's files only if
- * the volume does not belong to `fsGroup` yet. Doing that at every start would delay a server with much data.
+ * Returns a pod's security context. `OnRootMismatch` stops the kubelet from changing the group of every file on a
+ * volume at each start, which would delay a server with a lot of data.
  */
 function securityContext(user: number, choice: PodOptions['securityContext'] = {}): PodSpec['securityContext'] {
   if (choice === 'none') return RESTRICTED_POD;

@@ -8,8 +8,8 @@ export type VolumeMount = PlainManifest<k8s.VolumeMount>;
 export interface Volume extends PlainManifest<k8s.Volume> {}
 
 /**
- * A container probe. Use `httpGet` instead of `exec`, because starting a probe's process costs more CPU than an idle
- * server does. An idle Redis container uses 6m of CPU, and 36m with two `redis-cli ping` probes every 5 s.
+ * A container probe. Prefer `httpGet` to `exec`, which starts a process for each check. Two `redis-cli ping` probes
+ * every 5 s raise the CPU usage of an idle Redis container from 6m to 36m.
  */
 export type Probe = PlainManifest<k8s.Probe>;
 

@@ -12,8 +12,8 @@ import type { Volume } from './pod.js';
 const MAX_PART_BYTES = 192 * 1024;
 
 /**
- * Matches a line, or up to 4,096 characters of a longer line. A program is split only between matches, so that each
- * part remains a YAML block scalar.
+ * Matches the smallest piece into which a program is split: one line, or up to 4,096 characters of a longer line.
+ * Splitting at line ends lets each ConfigMap's part be written as a YAML block scalar.
  */
 const LINE = /[^\n]{1,4096}\n?|\n/gu;
 
@@ -65,10 +65,7 @@ export function configMapsVolume(name: string, configMaps: readonly string[]): V
   return { name, projected: { sources: configMaps.map((configMap) => ({ configMap: { name: configMap } })) } };
 }
 
-/**
- * Returns the scripts that a ConfigMap must hold beside its configuration. The result is empty if the scripts come from
- * an image (`images.programs`).
- */
+/** Returns the scripts to add to a ConfigMap: all of `scripts`, or none if pods get them from `images.programs`. */
 export function scriptsFor(part: PartProps, scripts: Readonly<Record<string, string>>): Record<string, string> {
   return part.runtime?.programs === undefined ? scripts : {};
 }
@@ -107,8 +104,8 @@ function jsonBytes(text: string): number {
 }
 
 /**
- * Returns the source of a script that joins and runs the parts of a program. The script contains the program's hash, so
- * `cdkrs diff` can detect a changed program by comparing only that script.
+ * Returns the source of the loader, a script that joins and runs the parts of a program. The loader contains the
+ * program's hash, so `cdkrs diff` can detect a changed program without comparing the parts.
  */
 function loader(parts: number, hash: string): string {
   return `// Joins and runs the ${parts} parts of program ${hash}, which is too large for one ConfigMap.

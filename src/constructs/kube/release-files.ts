@@ -27,7 +27,7 @@ export const RELEASE_FILES: Readonly<Record<string, string>> = {
 
 let digest: string | undefined;
 
-/** Returns the SHA-256 of the checksums of `RELEASE_FILES`. */
+/** Returns one SHA-256 digest that covers the names and contents of all `RELEASE_FILES`. */
 export function releaseDigest(): string {
   digest ??= sha256(checksums(RELEASE_FILES));
   return digest;

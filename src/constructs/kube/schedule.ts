@@ -1,7 +1,7 @@
 interface Field {
   readonly from: number;
   readonly to: number;
-  /** The names that may be written instead of numbers, such as `jan`. The first name stands for the number `from`. */
+  /** The names that a cron field accepts instead of numbers, in order. For example, `jan` stands for month 1. */
   readonly names?: readonly string[];
 }
 
