@@ -1,9 +1,8 @@
 import { type ScalarTag, stringify } from 'yaml';
 
 /**
- * Matches strings that are not numbers in YAML 1.1, but that kubectl and Helm read as numbers. Their Go parser accepts
- * `0o17`, and ignores underscores anywhere. For example, they would read an unquoted label value `9e_1` as a number,
- * and reject it.
+ * Matches strings such as `0o17` and `9e_1`, so that they get quoted. YAML 1.1 reads them as strings, but the Go parser
+ * of kubectl and Helm reads them as numbers, which are invalid as label values, for example.
  */
 const GO_NUMBER: ScalarTag = {
   tag: 'go-number',

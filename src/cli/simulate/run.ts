@@ -80,7 +80,7 @@ export async function runSimulation(call: Call): Promise<void> {
   else print(tableText(job, rows));
 }
 
-/** The settings of the simulator's web page that reproduce this command line. */
+/** Converts the command-line options to the equivalent settings of the simulator's web page. */
 function pageOf(call: Call, { shapes: [shape], load }: SimulationJob, { text }: Simulated): Partial<UrlState> {
   return {
     profile: shape?.profile,

@@ -49,7 +49,7 @@ export function viewOf(address: string, agents: readonly AgentView[]): CombinedV
   return { down: agents.some(({ known }) => isUnreachable(known.sentinels[address]?.contact)) };
 }
 
-/** Sorts the agents that report on a pod: the pod's own agent first, then the others, newest report first. */
+/** Returns a pod's own agent, followed by the other agents. Those with the newest report on that pod come first. */
 function inOrder(
   own: AgentView | undefined,
   agents: readonly AgentView[],

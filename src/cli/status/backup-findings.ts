@@ -25,7 +25,8 @@ function testText(test: ObservedSchedule | undefined): string {
 
 /**
  * Reports problems with a topology's backups, restore tests and continuous archiving.
- * @param running the ID of the running data set. A last backup with another ID causes a warning.
+ * @param running the ID of the data set that the servers hold now. A warning is reported if the last backup is of a
+ *   different data set.
  */
 export function* backupFindings(
   topology: string,

@@ -132,7 +132,7 @@ function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
   });
 }
 
-/** Returns a deep copy of `value` in which each string or object key is replaced with its entry in `names`, if any. */
+/** Deep-copies `value`, and replaces the strings that `names` maps to a new name. Object keys are replaced too. */
 function renamed<T>(value: T, names: ReadonlyMap<string, string>): T {
   const rename = (text: string) => names.get(text) ?? text;
   if (typeof value === 'string') return rename(value) as T;

@@ -59,18 +59,15 @@ export interface PasswordRow {
 
 export interface Finding {
   /**
-   * The effect on the topology's overall health:
-   * - `error` makes it unhealthy.
-   * - `unknown` makes it unknown.
-   * - `degraded` makes it degraded.
-   * - `warning` has no effect.
+   * The severity. An `error` makes the topology's overall health `unhealthy`. `degraded` and `unknown` result in the
+   * health of the same name. A `warning` does not affect the health.
    */
   readonly kind: 'error' | 'degraded' | 'unknown' | 'warning';
   readonly message: string;
   readonly fix: string;
   /**
-   * The pods, Services or components that this problem affects. `status` hides the problem as a mere symptom if an
-   * earlier problem lists any of these names in `explains`. See `rootCauses`.
+   * The pods, Services or components that this finding is about. If an earlier finding has one of them in its
+   * `explains` list, this finding is only a symptom, and `rootCauses` hides it.
    */
   readonly about?: readonly string[];
   readonly explains?: readonly string[];
@@ -82,9 +79,8 @@ export interface Evaluation {
   readonly topology: string;
   readonly verdict: StatusVerdict;
   /**
-   * The state of the topology's data set: its ID, its phase (accepting writes or still receiving data), and the loading
-   * progress.
-   * @default - no agent reports this state
+   * The ID, phase (such as `receiving` or `active`) and loading progress of the topology's data.
+   * @default - no agent reports them
    */
   readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'site'>;
   /**

@@ -9,8 +9,8 @@ export interface ObservedObjects {
   /** The kinds and names of the objects in the topology's manifests. */
   readonly inventory: readonly InventoryEntry[];
   /**
-   * The objects from `inventory` that exist in the cluster, plus the existing objects that the pod templates refer to.
-   * In Secrets and ConfigMaps, `data` has the keys but not their values. A Secret's empty keys are left out.
+   * The objects that were found in the cluster, out of those in `inventory` and those that the pod templates refer to.
+   * The values in Secrets and ConfigMaps are removed. A Secret key with an empty value counts as missing.
    */
   readonly found: readonly KubeObject[];
   /** The kinds that could not be read, each with kubectl's error. */
@@ -63,9 +63,9 @@ export function findObject(objects: readonly KubeObject[], { kind, name }: Inven
 }
 
 /**
- * Returns the objects that a topology should have, as listed in an annotation on the servers' StatefulSet. If that
- * StatefulSet is missing, the list has only the StatefulSet and its headless Service. If the Service still exists, the
- * topology was deployed and has lost its StatefulSet.
+ * Returns the objects that a topology should have, from an annotation on the servers' StatefulSet. If that StatefulSet
+ * is missing, returns only the StatefulSet and its headless Service. The Service distinguishes a deleted StatefulSet
+ * from a topology that was never deployed.
  */
 function inventoryOf(names: Names, sets: readonly KubeObject[]): InventoryEntry[] {
   const servers = { kind: 'StatefulSet', group: 'apps', name: names.servers };

@@ -89,7 +89,7 @@ const SCHEDULING: readonly (readonly [RegExp, string])[] = [
   [/unschedulable/, 'Uncordon a node: kubectl uncordon NODE'],
 ];
 
-/** The advice for a container that cannot start, by a pattern in the waiting reason that the kubelet reports. */
+/** The advice for a container that cannot start. Each pattern matches a reason such as `ImagePullBackOff`. */
 const WAITING: readonly (readonly [RegExp, (pod: string, container: string) => string])[] = [
   [/^(ErrImage|ImagePull|InvalidImage)/, () => "Correct the topology's image, `registry` or `pod.imagePullSecrets`."],
   [/^CrashLoop/, (pod, container) => `kubectl logs ${pod} -c ${container} --previous`],

@@ -3,9 +3,10 @@ import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
 /**
- * Returns the state of the topology's data set, such as still loading data or `active` (accepting writes). If the
- * agents disagree, the most advanced phase is used, so one `active` pod makes the topology `active`. Among agents in
- * the same phase, the lowest ordinal is used, because server 0 has the newest state while data is loading.
+ * Returns the ID, phase and loading progress of the topology's data, as the agents report them.
+ *
+ * If the reports differ, `active` (accepting writes) wins over `promoting`, and `promoting` over `receiving`. On a tie,
+ * the lowest ordinal wins, because server 0 has the newest state while data is loading.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
@@ -17,8 +18,8 @@ export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarna
 }
 
 /**
- * Whether the topology is loading data, as in a migration, a restore or a standby. Such a topology is read-only by
- * design, and has no master and no running Sentinels.
+ * Whether the topology is receiving its data from a migration, a restore or (as a standby) the active site. Meanwhile,
+ * it is read-only by design, and has no master and no running Sentinels.
  */
 export function isReceiving(incarnation: Evaluation['incarnation']): boolean {
   return incarnation?.phase === 'receiving' || incarnation?.phase === 'promoting';

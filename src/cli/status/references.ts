@@ -50,9 +50,8 @@ interface Source {
 }
 
 /**
- * Returns references to the objects in `sources` that a pod needs. A source with `optional: true` is skipped unless it
- * lists `items`. The sources with `items` are passwords and certificates, which the pod does need. They are marked
- * optional only so that the agent can start and report that they are missing.
+ * Returns the objects in `sources` that the pod needs. Optional sources are skipped, except those with `items`, which
+ * hold passwords or certificates. Those are marked optional only so that the agent can start and report them missing.
  */
 function required(kind: string, sources: readonly (Source | undefined)[]): Reference[] {
   return sources.flatMap(({ name, optional, key, items } = {}) => {

@@ -3,24 +3,24 @@ import { shellQuote } from '../shared/suggested.js';
 import type { Finding } from './evaluation.js';
 
 /**
- * Returns the name that stands for all pods of a component in a finding's `about` and `explains` lists. Single pods and
- * Services appear in these lists under their own names.
+ * Returns the entry for a whole component, such as `component:proxy`, in a finding's `about` and `explains` lists. The
+ * entry for a single pod or Service is just its name.
  */
 export function componentSubject(component: string | undefined): string {
   return `component:${component}`;
 }
 
 /**
- * The name that stands for any deleted StatefulSet or Deployment in a finding's `about` and `explains` lists. All share
- * one name, because the component label of a deleted workload can no longer be read.
+ * The entry for "a StatefulSet or Deployment is missing" in a finding's `about` and `explains` lists. It does not name
+ * the component, because the labels of a deleted object cannot be read.
  */
 export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
 /**
- * The name in a finding's `about` and `explains` lists that means that the servers' StatefulSet is scaled to zero. It
- * hides the findings about server pods that are still stopping.
+ * The entry for "the servers are scaled to zero" in a finding's `about` and `explains` lists. It hides the findings
+ * about server pods that are still stopping.
  */
 export const NO_SERVERS = 'servers:none';
 

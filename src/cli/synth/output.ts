@@ -61,10 +61,10 @@ export class Output {
   }
 
   /**
-   * Schedules the removal of generated files that were not added in this run. `commit` removes these files, and any
+   * Marks the files that an earlier run generated, but this run did not, for removal. `commit` removes them, and any
    * folders that become empty.
-   * @param managed the topologies' folders to clean up, relative to the output folder
-   * @returns the names of the folders that will be removed completely
+   * @param managed the topology folders to clean up, relative to the output folder
+   * @returns the folders in `managed` that will be removed completely
    */
   removeOthers(managed: readonly string[]): string[] {
     const exists = (folder: string) => lstatSync(join(this.folder, folder), { throwIfNoEntry: false })?.isDirectory();
@@ -140,7 +140,7 @@ export class Output {
   }
 }
 
-/** How many levels deep generated files can be in a topology's folder. Helm's templates/ is the second level. */
+/** The depth to which a topology's folder is searched for generated files. 2 includes Helm's templates/ subfolder. */
 const DEPTH = 2;
 
 function isInside(path: string, folder: string): boolean {

@@ -37,8 +37,7 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
 
 /**
  * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the
- * other. For example, the StatefulSet `x-sentinel` could belong to the Sentinels of a topology `x`, and to the servers
- * of a topology `x-sentinel`.
+ * other. For example, topologies named `x` and `x-sentinel` can both generate a StatefulSet `x-sentinel`.
  *
  * Topologies in different top-level subfolders of charts/ are not compared, because they may be for different clusters.
  */

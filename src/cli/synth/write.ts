@@ -6,8 +6,8 @@ import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
 
 /**
- * The `output` folder that is set in cdk8s.yaml. `cdk8s synth` empties that folder before it starts the app. If the
- * folder were dist/, a failed run would delete the existing manifests.
+ * The `output` folder in cdk8s.yaml. It is not dist/, because `cdk8s synth` first empties this folder, so a failed run
+ * would delete the existing manifests.
  */
 const CDK8S_STAGING = 'build/synth';
 
@@ -22,7 +22,10 @@ export interface TopologyFolder {
 export interface WriteOptions {
   /** The output folder. @default - dist/, or the folder that `cdk8s synth` asks for */
   readonly output?: string;
-  /** Also remove the folders of all other topologies, except those of TypeScript charts. @default false */
+  /**
+   * Whether to remove the output of topologies that are not part of this run. The output of TypeScript charts is kept.
+   * @default false
+   */
   readonly prune?: boolean;
 }
 
@@ -85,7 +88,7 @@ function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSource
 }
 
 /**
- * Summarizes the changes to a folder's files. Returns their common kind of change, or `changed` if the kinds differ.
+ * Returns the change to a whole folder: `new` if all its files are new, `unchanged` if none changed, else `changed`.
  */
 function changeOfAll(changes: readonly FileChange[]): FileChange {
   const [first = 'new', ...others] = changes;

@@ -17,8 +17,8 @@ import { manifests } from '../synth/run.js';
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
 /**
- * Matches the hash suffix in the name of an immutable ConfigMap. `validate` recognizes these ConfigMaps by this suffix.
- * Unlike the topology's other objects, they are not listed in the annotation on the StatefulSet.
+ * Matches the hash at the end of an immutable ConfigMap's name. `validate` needs it to recognize these ConfigMaps,
+ * because the StatefulSet annotation that lists the topology's objects omits them.
  */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
 

@@ -44,8 +44,8 @@ export class JobLogFollower {
   }
 
   /**
-   * Prints a pod's log and returns the verification report from that log. If the pod was evicted, its report has the
-   * verdict `unknown`. Returns undefined in that case if the Job continues with another pod.
+   * Prints a pod's log and returns the verification report in it. Returns undefined if there is no report, or if the
+   * verdict is `unknown` (as after an eviction) and the Job continues with another pod.
    */
   private async readReport(pod: string): Promise<VerificationReport | undefined> {
     await this.readLog(pod);

@@ -47,7 +47,7 @@ export interface BindOptions {
   readonly sidecar?: boolean | SidecarOptions;
 }
 
-/** A container from cdk8s-plus-27 or any later version. This library does not depend on the package. */
+/** A container from cdk8s-plus-27 or any later version. This interface avoids a dependency on cdk8s-plus. */
 export interface BindableContainer {
   /** The name of the container. */
   readonly name: string;

@@ -107,8 +107,8 @@ export class ClientAccess {
   }
 
   /**
-   * Mounts a password or the CA certificates, from the topology's Secret or from the copy that `options` names. With
-   * `passwordInEnvironment`, it also puts the password in an environment variable.
+   * Mounts a password or the CA certificates. Uses the Secret that is set in `options`, or else the topology's Secret.
+   * With `passwordInEnvironment`, also puts the password in an environment variable.
    */
   private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): void {
     const copy = secret.holds === 'ca' ? options.caSecret : options.secret;
@@ -124,9 +124,7 @@ export class ClientAccess {
     return this.volumeOf({ name: volume, secret: { secretName: name, items: [{ key, path: file }] } });
   }
 
-  /**
-   * Returns the cached volume for `spec`. If two containers of a pod share a volume, they must mount the same object.
-   */
+  /** Returns the same volume object for equal specs. Containers that share a volume must mount the same object. */
   private volumeOf(spec: SidecarVolume): PlainVolume {
     const id = JSON.stringify(spec);
     const existing = this.volumes.get(id) ?? new PlainVolume(spec);

@@ -92,8 +92,8 @@ export interface ClientFacts {
   /** The TLS settings. Undefined if clients connect in plain text. */
   readonly tls?: ClientTls;
   /**
-   * The number of replicas to pass to `WAIT` to confirm a write. It is `minReplicasToWrite`, or 0 in the durable
-   * profile, which needs no `WAIT`.
+   * The replica count that a client should pass to `WAIT` to confirm a write. It equals `minReplicasToWrite`. In the
+   * `durable` profile it is 0, because clients do not need `WAIT` there.
    */
   readonly waitReplicas: number;
 }
@@ -102,7 +102,7 @@ export interface ClientFacts {
 export interface ClientTls {
   /** The Secret and key with the CA certificates to trust. */
   readonly ca: NamedSecret;
-  /** Whether clients must present a certificate. */
+  /** The client certificate policy (`tls-auth-clients`). */
   readonly clients: TlsClients;
 }
 

@@ -19,8 +19,8 @@ export interface ExternalServicesProps extends PartProps {
   /** The names of the pods that run a Sentinel, by ordinal. */
   readonly sentinels: readonly string[];
   /**
-   * Whether clients must connect through the relay. In the `durable` profile, this proxy delays the server's replies
-   * until replicas have the data.
+   * Whether clients connect through the relay, a proxy that holds back a server's replies until replicas have the data.
+   * True in the `durable` profile.
    */
   readonly holdsReplies: boolean;
 }

@@ -71,7 +71,7 @@ const STARTUP_TIMEOUT_SECONDS = 3600;
 const MIB = 2 ** 20;
 /** The memory that HAProxy uses without clients. */
 const PROGRAM_BYTES = 32 * MIB;
-/** The memory of a client with pending data in both directions: two 16 KiB buffers and HAProxy's connection state. */
+/** The memory that HAProxy needs for a busy client: a 16 KiB buffer for each direction, and the connection state. */
 const CLIENT_BYTES = 40 * 1024;
 /**
  * The number of HAProxy threads if the container has no CPU limit. One thread forwards about 100,000 commands per

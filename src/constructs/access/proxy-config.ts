@@ -4,7 +4,7 @@ import type { ServerPorts } from '../topology/ports.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 
 export interface ProxyConfigProps {
-  /** The names of the servers, by ordinal. Their hosts come from the variables `SERVER_<ordinal>`. */
+  /** The names of the servers, by ordinal. HAProxy reads each host name from the environment, as `SERVER_<ordinal>`. */
   readonly servers: readonly string[];
   /** The Services that route to the proxy: `master`, `read` or both. */
   readonly roles: readonly ProxyRole[];
@@ -42,10 +42,10 @@ const CLOSE_BACKUP_SESSIONS = 'on-marked-up shutdown-backup-sessions';
 const STATUS_CONNECTIONS = 32;
 
 /**
- * The interval between health checks of an agent. HAProxy also uses it as the connect timeout of a check.
+ * The pause between two health checks of an agent. HAProxy also uses it as the connect timeout of a check.
  *
- * The checks are long polls: a healthy agent delays its reply until something changes, or for 250 ms
- * (src/programs/agent/http/long-polls.ts). HAProxy can therefore miss a change only for the length of this interval.
+ * The checks are long polls: a healthy agent replies as soon as something changes, or else after 250 ms
+ * (src/programs/agent/http/long-polls.ts). HAProxy therefore sees a change at most one pause late.
  */
 const CHECK_INTERVAL_MS = 100;
 /** The interval between health checks while a server has failed some checks, but is not yet marked as down. */
@@ -74,13 +74,13 @@ export function hostVariable(ordinal: number): string {
  * The proxies' `haproxy.cfg`. HAProxy forwards bytes unchanged, so authentication and TLS are between client and
  * server.
  *
- * Each agent reports the role of its server. As soon as an agent reports that its server has lost a role, that server
- * gets no new connections for the role. If an agent only stops responding, its server stays in use for about
- * `downAfter`, so that an agent restart does not affect clients.
+ * HAProxy asks each agent for the role of its server, master or replica. If the role changes, routing changes at once.
+ * If an agent only stops responding, its server stays in use for about `downAfter`, so that an agent restart does not
+ * affect clients.
  *
  * An agent in a crash loop can be down for minutes while its server keeps working. The `master` backend therefore has a
- * second entry for each server, `<server>-last`. That entry is up if the agent's most recent reply, however old,
- * reported the role master. HAProxy uses these entries only while no agent currently reports a master.
+ * fallback entry for each server, `<server>-last`, which stays up if the agent last reported its server as master.
+ * HAProxy uses these entries only while no agent currently reports a master.
  */
 export class ProxyConfig {
   constructor(private readonly props: ProxyConfigProps) {}
@@ -140,7 +140,7 @@ export class ProxyConfig {
     ];
   }
 
-  /** Returns the backend whose health checks track the last known master. No client is routed to it. */
+  /** Returns the backend that only runs the health checks for the `<server>-last` entries. It serves no clients. */
   private lastMasters(): string[] {
     return [
       'backend last',
@@ -195,9 +195,9 @@ export class ProxyConfig {
   }
 
   /**
-   * The number of consecutive failed checks that mark a server as down. It is chosen so that a lost node is detected
-   * after about `downAfter`: the first check times out waiting for the reply, and the later checks time out while
-   * connecting. `MIN_FAILURES` ensures that an agent restart does not mark its server as down.
+   * The number of consecutive failed checks that mark a server as down. If a node is lost, that many checks take about
+   * `downAfter`: one reply timeout, followed by connect timeouts. The number is at least `MIN_FAILURES`, so that an
+   * agent restart does not mark its server as down.
    */
   private get failures(): number {
     const extraChecks = Math.round(

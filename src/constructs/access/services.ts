@@ -17,9 +17,8 @@ import type { ProxyRole } from './proxy-config.js';
 /**
  * The ports that the Services can have.
  *
- * The entries `master` and `members` refer to their `targetPort` by name, and Kubernetes resolves a name separately for
- * each pod. These two ports therefore reach both old and new pods while a rolling update changes the profile between
- * `strict` and `durable`.
+ * A change of profile between `strict` and `durable` changes the pods' port numbers. `master` and `members` therefore
+ * use a named `targetPort`, which reaches both old and new pods during the rolling update.
  */
 const PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },

@@ -40,7 +40,7 @@ export const SIDECAR_TLS_DIRS = { ca: 'tls', certificate: 'certificate' } as con
  * Returns the HAProxy configuration of the sidecar. The application connects on loopback in plain text, and the sidecar
  * encrypts the connection to the server if the topology uses TLS.
  *
- * `scripts/follow.lua` selects the servers, so they have no health checks here and all start disabled.
+ * All servers start disabled and have no health checks, because `scripts/follow.lua` enables the right ones.
  */
 export function sidecarConfig(props: SidecarConfigProps): string {
   return sectionsText([

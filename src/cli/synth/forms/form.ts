@@ -13,11 +13,10 @@ export interface OutputFile {
 }
 
 /**
- * Distributes a topology's objects over files. With `split`, each object gets its own file. Without it, there are two
- * files: one for the bundled programs, and one for the other objects, which stays easy to review.
+ * Returns the files for a topology's objects. With `split`, each object gets its own file. Otherwise there are two
+ * files: the bundled programs get their own, so that the file with the other objects is easy to review.
  * @param texts serializes the objects of one file
- * @param written the versions of `objects` to write, such as Helm templates. They must be in the same order as
- *   `objects`.
+ * @param written replacements to write instead of `objects`, in the same order, such as their Helm templates
  */
 export function objectFiles(
   { name, objects }: Pick<ManifestFile, 'name' | 'objects'>,

@@ -11,9 +11,9 @@ const FIXED = 'fixed.yaml';
  * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because the names and the number of servers also
  * appear in configuration text that Kustomize does not update.
  *
- * Kustomize has no way to forbid these three transformers. Instead, the generated fixed.yaml makes them write an
- * invalid `restartPolicy` into init containers, so that the API server rejects the result. fixed.yaml affects all
- * StatefulSets in the overlay. That field was chosen because few other StatefulSets set it.
+ * Kustomize cannot forbid these settings, so the generated fixed.yaml makes them also overwrite the `restartPolicy` of
+ * init containers. The API server then rejects the invalid value. This affects every StatefulSet in the overlay, but
+ * few other StatefulSets set that field.
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
@@ -29,11 +29,10 @@ export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFi
 }
 
 /**
- * Synthesizes the objects without a namespace, and returns the namespace separately for kustomization.yaml. An overlay
- * can then change the namespace, because no text such as a Sentinel's address contains it.
+ * Moves the namespace out of the objects, so that kustomization.yaml can set it and an overlay can change it. The
+ * objects are synthesized again, which also removes the namespace from text such as the Sentinels' addresses.
  *
- * If the topology has a Certificate, the objects are returned unchanged, because the Certificate's DNS names must
- * contain the namespace.
+ * A topology with a Certificate is returned unchanged, because the Certificate's DNS names need the namespace.
  */
 export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'namespace' | 'objects'> {
   const { name, namespace, renamed, objects } = manifest;
@@ -41,7 +40,7 @@ export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'na
   return { namespace, objects: renamed(name) };
 }
 
-/** Whether the topology's namespace cannot be changed, because it is part of the DNS names of a Certificate. */
+/** Whether the namespace is fixed. It is if the topology has a Certificate, whose DNS names contain the namespace. */
 function isFixed({ objects }: ManifestFile): boolean {
   return objects.some(({ kind }) => kind === 'Certificate');
 }

@@ -69,9 +69,8 @@ function helpersText(chart: string): string {
 }
 
 /**
- * Adapts an object for Helm. The verification Job becomes a `helm test` hook. Other Jobs get a name that depends on the
- * image registry. A change of registry then creates a new Job, which is necessary because a Job's pod template is
- * immutable.
+ * Adapts an object for Helm. The verification Job becomes a `helm test` hook. The names of other Jobs are made to
+ * depend on the image registry: a Job's image cannot be changed, so a new registry needs a new Job.
  */
 function adapted(object: KubeObject, all: readonly KubeObject[], chart: string): KubeObject {
   const { kind, metadata } = object;

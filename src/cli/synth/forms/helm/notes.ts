@@ -26,7 +26,7 @@ function verifyLines(): string[] {
   ];
 }
 
-/** Returns the lines of NOTES.txt that explain how clients connect, from the ConfigMap of connection settings. */
+/** Returns the lines of NOTES.txt that explain how to connect. The values come from the ConfigMap `<name>-client`. */
 function clientLines(objects: readonly KubeObject[]): string[] {
   const config = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name.endsWith('-client'));
   const data = config?.data as Readonly<Record<string, string>> | undefined;

@@ -13,7 +13,7 @@ export interface Values {
 
 type Tree<T> = Readonly<Record<string, Readonly<Record<string, T>>>>;
 
-/** The long-running components, whose CPU can be set through values. */
+/** The components whose CPU requests and limits can be set in the chart's values. */
 const LONG_RUNNING = ['server', 'sentinel', 'proxy'];
 
 /**
@@ -72,15 +72,18 @@ function useStorage({ spec }: Pvc, component: string): { size: string; className
   return defaults;
 }
 
-/** Returns the Helm expression that reads the value at a path. Keys with hyphens or the like need Helm's `index`. */
+/**
+ * Returns the Helm expression for a chart value, such as `.Values.a.b`. Uses `index` if a key has a special character,
+ * such as a hyphen.
+ */
 function valueExpression(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
 }
 
 /**
- * Rewrites each YAML field whose value is `{{ with … }}` as a Helm `with` block around the whole field. Helm then omits
- * the field if the chart value is empty.
+ * Makes Helm omit optional YAML fields if their chart value is empty. Such a field has `{{ with … }}` as its value in
+ * `text`. The result has that `with` block around the whole line instead.
  */
 export function withOptionalLines(text: string): string {
   return text.replaceAll(
