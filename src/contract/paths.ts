@@ -32,7 +32,7 @@ export const BACKUP_PROGRAM = `${PROGRAM_DIR}/backup.cjs`;
 /** The program that copies data during a migration. */
 export const MOVER_PROGRAM = `${PROGRAM_DIR}/mover.cjs`;
 
-/** The program that connects a topology to the other topology that its `standbyOf` names. */
+/** The bridge program, which connects two disaster recovery sites (see `standbyOf`). */
 export const BRIDGE_PROGRAM = `${PROGRAM_DIR}/bridge.cjs`;
 
 /** The mount point of a proxy's configuration and scripts. */
@@ -53,7 +53,7 @@ export const RUN_DIR = '/run/redis-sentinel';
  */
 export const HOSTS_FILE = 'hosts';
 
-/** The file in RUN_DIR from which the gateway sidecar reads the directory of the TLS certificate in use. */
+/** The file in RUN_DIR that names the subdirectory with the current TLS certificate. The gateway sidecar reads it. */
 export const CURRENT_CERTIFICATE_FILE = 'certificate';
 
 /**

@@ -13,10 +13,17 @@ interface VariableReader {
 export interface Policy {
   readonly downAfter: number;
   readonly failoverTimeout: number;
-  /** What a master does if it has lost its data, and no other server with data is found within `whenEmptyAfter`. */
+  /**
+   * Whether a master that has lost its data stays down or starts empty. It applies if no other server with data is
+   * found within `whenEmptyAfter`.
+   */
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
-  /** What the other servers do if the last master has not returned within `whenAbandonedAfter`. */
+  /**
+   * How a new master is chosen if all servers were stopped and the last master is not back within `whenAbandonedAfter`.
+   * `promote` promotes the most up-to-date server. `promote-if-certain` does so only if that server is certain to have
+   * every write that `WAIT` confirmed.
+   */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   readonly whenAbandonedAfter: number;
   /** The value of `min-replicas-to-write`. */

@@ -5,8 +5,8 @@ export const REDIS_PORT = 6379;
 export const SENTINEL_PORT = 26379;
 
 /**
- * The loopback ports of the server and Sentinel while TLS is being turned on or off. The agent then listens on 6379 and
- * 26379, and forwards each connection to one of these ports. They are below Linux's ephemeral port range.
+ * The loopback ports on which the server and Sentinel listen while TLS is being turned on or off. During that time, the
+ * agent listens on 6379 and 26379 and forwards connections to them. The numbers are below Linux's ephemeral port range.
  */
 export const INNER_PORTS = {
   redis: { plain: 16379, tls: 16380 },
@@ -49,9 +49,9 @@ export const EXPORTER_PORT = 9121;
 /**
  * The ports of a proxy pod: for connections to the master, for connections to the replicas, and for probes and metrics.
  *
- * They must differ from the usual ports of a Redis server. If a replica connects through a proxy, the master lists that
- * replica with the proxy's IP and the replica's port. If the proxy listened on that port, Sentinel would reach the
- * master there, mistake it for the replica, and make it replicate from itself.
+ * A proxy must not listen on a Redis port such as 6379. If a replica connects through a proxy, the master lists it as
+ * `PROXY_IP:6379`. Sentinel would connect to that address, reach the master instead of the replica, and make the master
+ * replicate from itself.
  */
 export const MASTER_PROXY_PORT = 8402;
 export const READ_PROXY_PORT = 8403;

@@ -79,16 +79,13 @@ export interface IncarnationRecord {
   readonly id?: string;
   readonly load?: LoadRecord;
   /**
-   * The replication offset from the `promote` order that made the topology writable. Undefined if the topology has not
-   * been promoted, or was promoted by hand.
+   * The `offset` of the `promote` order that made the topology writable, kept to recognize a retry of that order.
+   * Undefined if the topology has not been promoted, or was promoted by hand.
    */
   readonly promotedOffset?: number;
   /** The state of a migration into this topology. It is dropped when `id` changes. */
   readonly migration?: MigrationRecord;
-  /**
-   * Whether the server on this volume has ever been in the phase `receiving`, in which data is loaded into the
-   * topology.
-   */
+  /** Whether this volume has ever been in the phase `receiving` (in a migration or restore, or as a read-only site). */
   readonly hasReceived?: boolean;
   /** The topology's role as an active or standby site. Undefined unless the topology has ever had `standbyOf`. */
   readonly site?: SiteRecord;
@@ -125,9 +122,10 @@ export interface OrderReply extends IncarnationStatus {
 }
 
 /**
- * A request to an agent from the program that loads data into the topology. Once the topology is writable (phase
- * `active`), agents refuse `attach` and `record`, and accept `promote` only as a retry of the order that made it
- * writable.
+ * A request to an agent from the program that loads data into the topology.
+ *
+ * Once the topology is writable (phase `active`), agents refuse the orders `attach` and `record`. They accept `promote`
+ * only if it is a retry of the successful promotion.
  */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {
@@ -136,16 +134,17 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
       readonly host: string;
       readonly port: number;
       readonly source: string;
-      /** Allows replacing data that was fully loaded from another source. Only set at a user's explicit request. */
+      /** Lets this load overwrite data from a completed load of another source. Set only if the user asks for it. */
       readonly discard?: boolean;
     }
   /** Stores the state of a migration. Any server's agent accepts this order, in the phases `receiving` and `active`. */
   | { readonly order: 'migration'; readonly record: MigrationRecord }
   | { readonly order: 'record'; readonly load: LoadRecord }
-  /** Stores the next version of the site's record, and changes the phase to match the role in that record. */
+  /** Stores a new version of the `SiteRecord`, and makes the site writable or read-only to match its role. */
   | { readonly order: 'site'; readonly site: SiteRecord }
   /**
-   * Allows the server to start after all pods were down. It is sent unless the other site was promoted more recently.
+   * Lets an active site's server start after all its servers were down. The bridge sends this order once it has checked
+   * that the other site is not active.
    */
   | { readonly order: 'allow-start' }
   /** Saves the server's `dump.rdb` under the name `file`, so that the next full sync does not overwrite it. */

@@ -21,18 +21,18 @@ export interface RelayAccess {
 export const DRAIN_PATH = '/drain';
 
 /**
- * The prefix of the name under which the relay (the durable profile's proxy) appears in `CLIENT LIST`. The rest of the
- * name is a random token, which another pod needs to drain the relay (by a POST to `DRAIN_PATH/TOKEN`). Only a pod that
- * may run `CLIENT LIST` can therefore drain the relay.
+ * The prefix of the name that the relay (the durable profile's proxy) has in `CLIENT LIST`. A random token follows it.
+ *
+ * Another pod needs that token to drain the relay, with a POST to `DRAIN_PATH/TOKEN`. This limits draining to pods that
+ * may run `CLIENT LIST`.
  */
 export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
 
 /**
  * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
  *
- * The server must not listen on these addresses. If a replica connects through the relay, the master lists the replica
- * under such an address. If Sentinel reached the master at that address, Sentinel would mistake the master for the
- * replica, and make the master replicate from itself.
+ * The server must not listen on these addresses, because the master lists them for replicas that connect through the
+ * relay. Sentinel would connect to such a replica, reach the master instead, and make the master replicate from itself.
  */
 export const RELAY_SOURCE_PREFIX = '127.0.2.';
 

@@ -30,14 +30,14 @@ export interface SiteRecord {
   /** A counter that increases with each promotion of a site, and never decreases. */
   readonly term: number;
   /**
-   * An ID that two sites share after one has replicated from the other. Their `term` values are compared only if they
-   * have the same ID.
+   * The ID of a pair of sites, which both hold once one has replicated from the other. The `term` values of two sites
+   * are compared only if their `pair` is the same.
    */
   readonly pair?: string;
   /** The ID of the other site's data set. Only data with that ID may replace this site's data. */
   readonly follows?: string;
   /**
-   * The time up to which this site has received all of the active site's writes, in milliseconds since 1970. Saved
+   * A time in milliseconds since 1970. This site has every write that the active site accepted before that time. Saved
    * every 10 s.
    */
   readonly syncedAt?: number;
@@ -49,10 +49,7 @@ export interface SiteRecord {
 export interface SitePosition {
   readonly replicationId: string;
   readonly offset: number;
-  /**
-   * The replication ID and final offset of the earlier stream that this stream continues, after a failover or
-   * promotion.
-   */
+  /** The replication ID before the last failover or promotion, and the offset at which that ID ended. */
   readonly previous?: Omit<SitePosition, 'previous'>;
 }
 
@@ -90,7 +87,7 @@ export interface SiteStatus {
   /** The number of servers that reply. */
   readonly servers: number;
   readonly hasMaster: boolean;
-  /** Whether all servers and agents reply and have taken the role in `record`. */
+  /** Whether all servers and agents reply, and their state matches `record.role`. */
   readonly isSettled: boolean;
   /** Whether every replica's replication link is up. */
   readonly isLinked: boolean;
@@ -184,7 +181,8 @@ export function includesPosition(position: SitePosition | undefined, other: Site
 }
 
 /**
- * Returns why promoting a read-only site could lose writes or cause split brain, or undefined if the promotion is safe.
+ * Checks whether a read-only site can be promoted without losing writes or causing split brain. Returns the reason if
+ * it cannot, and otherwise undefined.
  */
 export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | undefined {
   const [role, peerRole] = [site.record.role, peer.record.role];

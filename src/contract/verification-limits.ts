@@ -73,7 +73,7 @@ export const DRILL_STEPS_MS = {
    * eligible, and the Sentinels can take another 10 s to notice.
    */
   promotable: 15_000,
-  /** How long the drill waits until every client has had a write acknowledged. */
+  /** The timeout for every client's first acknowledged write. */
   flowing: 10_000,
   /** How long the clients write before the switchover, and how long they continue once the topology is healthy. */
   steady: 1000,

@@ -11,7 +11,7 @@ export interface CheckReport {
   readonly name: string;
   readonly verdict: Verdict;
   readonly milliseconds: number;
-  /** The observation, or why the check could not complete. */
+  /** A message that describes what the check found, or why it could not complete. */
   readonly found: string;
   /** The result that the check expected. Set only if the verdict is `unhealthy`. */
   readonly expected?: string;
@@ -40,7 +40,7 @@ export interface DrillMeasurements {
   readonly acknowledged: number;
   /** The number of acknowledged writes that were missing afterwards. */
   readonly lost: number;
-  /** The number of acknowledged writes for which `WAIT` reported the required number of replicas (at least one). */
+  /** The number of acknowledged writes that, according to `WAIT`, reached the required replicas (at least one). */
   readonly confirmed: number;
   readonly lostConfirmed: number;
   /** The number of writes that were certainly not applied, because they were rejected or there was no connection. */

@@ -5,13 +5,11 @@ export type Product = 'redis' | 'valkey' | 'node' | 'haproxy';
 export interface Vulnerability {
   /** The CVE IDs, or other references if there are none. */
   readonly ids: readonly string[];
-  /** The impact, as a phrase that follows the IDs in a sentence. */
+  /** The impact, as a verb phrase such as 'lets any client run code on the server'. Messages put it after the IDs. */
   readonly effect: string;
   /** The first affected version. If undefined, all versions before the fix are affected. */
   readonly since?: string;
-  /**
-   * The first fixed version of each release line, in ascending order. An older release line that is missing has no fix.
-   */
+  /** The first fixed version of each release line, in ascending order. Older lines that are not listed have no fix. */
   readonly fixedIn: readonly string[];
 }
 

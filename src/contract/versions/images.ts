@@ -6,7 +6,7 @@
  */
 export const IMAGES = {
   /**
-   * Redis 8.2 has extended support. Other minor versions lose support six months after their successor's release.
+   * The Redis image. Redis 8.2 has extended support. Other minor versions lose support six months after the next one.
    * Released on 2026-09-17. Source: docker-library/official-images#22312
    */
   redis: 'docker.io/library/redis:8.2.10',

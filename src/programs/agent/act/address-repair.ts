@@ -20,9 +20,11 @@ export interface AddressRepairHooks {
 }
 
 /**
- * Switches this pod's server and Sentinel to the Services' new ClusterIPs. `decideAddressRepair` chooses the steps.
- * This class runs only in pods that have seen a ClusterIP change. It sends its own queries to the server and the
- * Sentinel, because the agent's regular polls replace old addresses with current ones and so hide the problem.
+ * Points this pod's server and Sentinel at the new ClusterIPs after the Services' ClusterIPs have changed. It runs only
+ * in pods that have seen such a change. `decideAddressRepair` chooses the steps.
+ *
+ * This class queries the server and the Sentinel itself. The agent's regular polls cannot show that an old address is
+ * still in use, because they translate old addresses to current ones.
  */
 export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);

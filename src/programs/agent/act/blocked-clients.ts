@@ -1,8 +1,8 @@
 /**
- * Returns the IDs of the Sentinels' blocked command connections (flag `b`) in a CLIENT LIST reply.
+ * Returns the client IDs of the Sentinels' command connections that are blocked (flag `b`) in a CLIENT LIST reply.
  *
- * Any client can choose a name of several megabytes. Lines are split into fields, because a regular expression over a
- * whole line would backtrack on such a name and stall the agent.
+ * This splits lines into fields instead of using a regular expression. A client's name can be several megabytes long,
+ * and backtracking over it would stall the agent.
  */
 export function blockedSentinels(list: string): string[] {
   return list.split('\n').flatMap((line) => {

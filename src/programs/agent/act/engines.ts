@@ -32,8 +32,8 @@ export class Engines {
     private readonly sentinel: EngineContainer,
     private readonly volume: DataDirectory,
     /**
-     * Called just before the server is ordered to start. `token` identifies the current start of its container, and
-     * `aside` is true if damaged data files were moved aside.
+     * Called just before the server is started. `token` identifies the current run of the server's container. `aside`
+     * is true if damaged data files were moved aside first.
      */
     private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
   ) {}

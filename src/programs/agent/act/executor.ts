@@ -90,7 +90,7 @@ export class Executor {
     'reconnect-sentinel': () => this.sentinels.reconnect(),
   };
 
-  /** Starts the server, unless a flag such as `incomplete` could not be written to the volume. */
+  /** Starts the server. Throws instead if an earlier write of a flag file, such as `incomplete`, has failed. */
   private async startServer(order: Extract<Order, { do: 'start-server' }>): Promise<void> {
     if (this.unwritten.size > 0)
       throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
@@ -125,9 +125,9 @@ export class Executor {
   }
 
   /**
-   * Pauses writes on the local server. `number` is set for a switchover, and undefined when an isolated master is
-   * fenced. In the durable profile, a switchover first lets the gateway send the replies that it is holding back.
-   * Fencing never waits.
+   * Pauses writes on the local server, for a switchover or to fence an isolated master. In the durable profile, a
+   * switchover first waits for the gateway to send its pending replies. Fencing never waits.
+   * @param number the number under which the result is recorded. Set for a switchover, and undefined for fencing.
    */
   private pause(ms: number, number: number | undefined): void {
     const { local, gatewayPort } = this.context.settings;

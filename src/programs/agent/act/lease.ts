@@ -11,8 +11,8 @@ import { serverLink } from '../observe/servers.js';
  */
 const UNREACHABLE_REPLICA_COUNT = 999;
 /**
- * Extra time on the timer that allows writes again after the master's lease has expired. With this margin, one timer
- * lasts for several lease renewals. Replacing the timer is costly, because it needs a new connection.
+ * The margin added to the release timer, which unblocks writes some time after the master's lease has expired. The
+ * margin lets one timer last for several lease renewals, because each new timer needs a new connection.
  */
 const RELEASE_STEP_MS = 2500;
 
@@ -21,9 +21,7 @@ const RELEASE_STEP_MS = 2500;
  */
 interface LeaseTerm {
   readonly link: Link;
-  /**
-   * The latest time at which this period ends, by `Clock.realNow()`. Infinity until the server has started its timer.
-   */
+  /** An upper bound on this period's end time, by `Clock.realNow()`. Infinity until the server starts its timer. */
   endsBy: number;
   isRevoked: boolean;
 }
@@ -35,9 +33,9 @@ interface LeaseTerm {
  * followed by a pipelined command. One timer blocks writes. A longer timer on another connection allows them again. If
  * the agent's process exits, its connections close and neither command runs.
  *
- * A renewal cancels the previous blocking timer by appending a command that allows writes. The server then blocks and
- * allows writes with no other client in between, and the connection can be reused. Closing the connection would also
- * cancel the timer, but a new connection for each renewal takes twice the CPU time, plus a handshake if TLS is on.
+ * To renew the lease, the agent starts a new blocking timer, and queues a command that allows writes behind the old
+ * one. The old timer still fires, but the server undoes its block before it serves any other client. This keeps the
+ * connection reusable. A new connection for each renewal would take twice the CPU time, plus any TLS handshake.
  */
 export class Lease {
   private term?: LeaseTerm;

@@ -7,13 +7,13 @@ const PROBE_TIMEOUT_MS = 1000;
 const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
 
 /**
- * Checks whether a node is up by opening a connection, which its kernel answers even if its processes are busy. If
- * there is no response, the callback is never called.
+ * Checks whether a node is up by opening a TCP connection, which the node's kernel answers even if its processes are
+ * busy. The callback is not called if the attempt times out. Otherwise it gets:
  *
- * The callback gets `'done'` if the node accepts or refuses the connection. It gets `'refused'` for an error that does
- * not come from the node: no route, an unknown name, or a Service without endpoints behind Cilium's socket load
- * balancer (EPERM). With kube-proxy, a Service without endpoints gives `'done'`, because kube-proxy's refusal looks
- * like a refusal by the node.
+ * - `'done'` if the node is up: it accepted the connection or rejected it, for example with ECONNREFUSED. With
+ *   kube-proxy, a Service without endpoints gives the same result.
+ * - `'refused'` if the attempt did not reach the node: no route, an unknown name, or a Service without endpoints behind
+ *   Cilium's socket load balancer (EPERM).
  */
 export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });

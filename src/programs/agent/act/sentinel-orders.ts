@@ -12,7 +12,7 @@ import { resultOf } from './result-of.js';
 const COMMAND_TIMEOUT_MS = 1000;
 /** The timeout for commands that make a Sentinel save its configuration file. */
 const ANNOUNCE_TIMEOUT_MS = 2000;
-/** The epoch for reading a Sentinel's last vote. A Sentinel never votes in epoch 0, so the request changes nothing. */
+/** The epoch in a vote request that only reads a Sentinel's last vote. A Sentinel never votes in epoch 0. */
 const NO_EPOCH = 0;
 /** The run ID in a vote request that only reads a Sentinel's last vote. Any value except `*` works. */
 const NO_CANDIDATE = 'none';

@@ -112,9 +112,8 @@ export class SettingsGuard {
   }
 
   /**
-   * Returns the Sentinel's settings that were changed by someone other than an agent. Agents change
-   * `down-after-milliseconds` temporarily, and need a moment to undo that. An unexpected value of that setting
-   * therefore counts only if two checks in a row find it.
+   * Returns the Sentinel's changed settings, ignoring changes made by agents. Agents change `down-after-milliseconds`
+   * temporarily, so that setting is returned only if two checks in a row find an unexpected value.
    */
   private withoutAgentsChanges(expected: SettingValues, master: SettingValues): ChangedSetting[] {
     const isForeign =

@@ -20,9 +20,9 @@ export interface Login {
 }
 
 /**
- * Returns the user name and password with which an internal ACL user logs in. The password is derived from the
- * topology's `password`. If the topology has no `users`, or its processes still log in as `default`, the result is
- * `password` itself and no user name.
+ * Returns the login of an internal ACL user: its name, and a password derived from the topology's `password`.
+ *
+ * Returns only `password`, unchanged, if the topology has no `users` or its processes still log in as `default`.
  */
 export function loginOf(
   { users }: Pick<AgentSettings, 'users'>,

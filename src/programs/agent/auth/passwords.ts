@@ -84,7 +84,7 @@ export class Passwords {
     return this.current[0];
   }
 
-  /** A second password that is accepted during and after a rotation. */
+  /** A second password that this pod's server and Sentinel accept besides `used`, during and after a rotation. */
   get accepted(): string | undefined {
     return this.current[1];
   }

@@ -44,13 +44,13 @@ export interface AgentSettings extends Policy {
   /** Whether the data is persisted as RDB snapshots instead of an AOF. */
   readonly snapshots: boolean;
   /**
-   * Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. The
-   * setting has no effect if the volume is already in use.
+   * Whether the topology expects data from a migration, a restore or an active site. A pod with an empty volume may
+   * then wait for that data instead of starting empty. Ignored if the volume is already in use.
    */
   readonly mayReceive: boolean;
-  /** Whether the topology is one of two disaster recovery sites, because its file sets `standbyOf`. */
+  /** Whether the topology is one of two disaster recovery sites, that is, `standbyOf` names another topology. */
   readonly isSite: boolean;
-  /** Whether the topology has stopped being a disaster recovery site, because its file sets `standbyOf: none`. */
+  /** Whether the topology sets `standbyOf: none`, which marks it as a former disaster recovery site. */
   readonly isFormerSite: boolean;
   /** The memory that the topology's configuration assigns to the server's container, in bytes. */
   readonly memory: number;
@@ -76,8 +76,8 @@ export interface AgentSettings extends Policy {
    */
   readonly passwordsDir: string;
   /**
-   * The directory with one password file for each user that has its own Secret. It can be set even if `users` is not,
-   * because the `backup` user has such a file.
+   * The directory with the password files of users that have their own Secret. The `backup` user is such a user, so the
+   * directory can be set even without `users`.
    */
   readonly usersDir?: string;
 }
@@ -91,8 +91,10 @@ export interface AgentTlsSettings {
 
 export interface UserSettings {
   /**
-   * The state of the `default` user. `closed`: disabled. `open`: accepts the topology's password. `used`: like `open`,
-   * and the topology's own processes still log in as `default`.
+   * The state of the `default` user.
+   * - `closed`: it is disabled.
+   * - `open`: it accepts the topology's password.
+   * - `used`: it accepts that password, and the topology's own processes still log in as `default`.
    */
   readonly default: 'closed' | 'open' | 'used';
 }
