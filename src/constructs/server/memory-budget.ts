@@ -212,8 +212,8 @@ function defaultBacklog(memory: number): number {
 }
 
 /**
- * Returns the desired size in bytes of the replicas' buffer during a full sync, including the backlog. `memoryBudget()`
- * assigns less if the memory limit is too tight.
+ * Returns the preferred size of the master's output buffer for replicas, in bytes and including the backlog. The buffer
+ * holds writes during a full sync. `memoryBudget()` assigns less if memory is short.
  */
 function replicaBuffer(memory: number): number {
   return Math.floor(Math.max(memory * REPLICAS_SHARE, Math.min(memory * MAX_REPLICAS_SHARE, AMPLE_REPLICA_BUFFER)));

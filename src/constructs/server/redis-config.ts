@@ -99,10 +99,11 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that make the server free memory in a background thread. Otherwise, freeing a key with ten
-   * million members would block the server for 3 s. In the strict and durable profiles, the agent would treat that as a
-   * hang, and a failover would not help, because the next master has the same key. Redis counts the memory as used
-   * until the thread has freed it.
+   * Returns the directives that make the server free memory in a background thread. Redis counts the memory as used
+   * until that thread has freed it.
+   *
+   * Without them, freeing a key with ten million members blocks the server for 3 s. In the strict and durable profiles,
+   * the agent would treat that as a hang. A failover would not help, because the next master has the same key.
    */
   private lazyFree(): Directive[] {
     return [
@@ -139,8 +140,8 @@ export class RedisConfig {
   }
 
   /**
-   * The output buffer limit for replicas, in bytes. All replicas share one buffer. The limit includes the backlog,
-   * because Redis ignores a limit that is smaller than the backlog.
+   * The limit of the output buffer that all replicas share, in bytes. It is the backlog size plus the budget for
+   * replicas, because Redis ignores a limit that is smaller than the backlog.
    */
   private get replicaLimit(): number {
     return this.budget.backlog + this.budget.replicas;
@@ -185,18 +186,15 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that give a full sync its own connection.
+   * Returns the directives that make a full sync use two connections: one for the dump, and one for new writes.
    *
-   * With only one connection, the master buffers all writes until the dump is loaded, and restarts the sync if they
-   * exceed its buffer limit. Under a steady load, that repeats endlessly. With two connections, the master sends new
-   * writes at once, and the replica buffers them.
+   * With one connection, the master buffers all writes until the dump is loaded, and restarts the sync if they exceed
+   * its buffer limit. Under a steady load, that repeats endlessly. With two connections, the replica buffers the writes
+   * too, so more of them fit. Redis can buffer `replica-full-sync-buffer-limit` plus the master's limit, and Valkey
+   * twice the master's limit. docs/sizing.md has the figures.
    *
-   * The writes can then fill the buffers of both the replica and the master. In Redis, the total is
-   * `replica-full-sync-buffer-limit` plus the master's limit. In Valkey, the total is twice the master's limit.
-   * docs/sizing.md has the figures.
-   *
-   * A syncing replica does not fork and has no replicas of its own. Its buffer can therefore use the memory that the
-   * budget reserves for both (`fork` and `replicas`).
+   * The replica's buffer uses the `fork` and `replicas` parts of the memory budget. They are free, because a syncing
+   * replica does not fork and has no replicas of its own.
    */
   private fullSync(): Directive[] {
     return [

@@ -105,7 +105,7 @@ export class Tls {
   /** @internal */
   readonly clients: TlsClients;
   /**
-   * Undefined if only TLS connections are accepted.
+   * The current stage of enabling or disabling TLS. Undefined if only TLS connections are accepted.
    * @internal
    */
   readonly transition?: TlsTransition;

@@ -6,12 +6,15 @@ import type { Drill } from '../verification/drill.js';
 
 /** The settings that determine the ACL users and their permissions. */
 export interface AclProps {
-  /** The ACL users for applications. @default - all clients use the default user, and only `backup` is added */
+  /**
+   * The ACL users for applications.
+   * @default - all clients use the default user, except backups, which have their own user
+   */
   readonly users?: readonly ApplicationUser[];
   readonly defaultUser: DefaultUser;
   readonly engine: 'redis' | 'valkey';
   /**
-   * The verification Job, which gets its own user.
+   * The settings of the verification Job. If they are set, an ACL user is added for that Job.
    * @default - there is no verification
    */
   readonly verification?: { readonly drill?: Pick<Drill, 'mode'> };
@@ -148,8 +151,8 @@ export function sentinelUsers(props: AclProps): string {
 }
 
 /**
- * Returns the rules that disable the default user if it is `closed`. In the other states, there are no rules, and the
- * agents give the user the topology's password.
+ * Returns the ACL rules that disable the default user if `defaultUser` is `closed`. Otherwise, it returns no rules, and
+ * the agents give that user the topology's password.
  */
 function defaultUser({ defaultUser: choice }: AclProps): string[] {
   return choice === 'closed' ? ['off', 'resetpass'] : [];

@@ -19,8 +19,8 @@ export interface ServerPorts {
 }
 
 /**
- * Returns the ports on which clients reach a server. In the durable profile, they are ports of the gateway sidecar. In
- * the other profiles, both are the server's own port.
+ * Returns the `master` and `read` ports on which clients reach a server. In the durable profile, they are ports of the
+ * gateway sidecar. Otherwise, both are the Redis port.
  */
 export function serverPortsOf({ profile }: ProfileProps): ServerPorts {
   if (profile?.values.holdsReplies) return { master: RELAY_MASTER_PORT, read: RELAY_READ_PORT };

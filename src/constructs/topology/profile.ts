@@ -1,19 +1,16 @@
 import { Duration } from 'cdk8s';
 import type { MaxmemoryPolicy } from '../server/redis-config.js';
 
-/** The recovery policy for a server without data, and for a topology whose last master is gone. */
+/** The policy for recovering when a master has lost its data, or does not return after a full outage. */
 export interface Recovery {
-  /**
-   * The behaviour of a master that has lost its data and finds no other server with data: it stays down, or starts
-   * empty.
-   */
+  /** Whether a master that has lost its data stays down or starts empty, if no other server has data either. */
   readonly whenEmpty: 'stay-down' | 'start';
-  /** The time for which the master searches for data before `whenEmpty` applies. */
+  /** How long a master without data waits for another server with data, before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
   /**
-   * The behavior if all servers were stopped and the last master never returns. With `promote`, the most up-to-date
-   * server is promoted once a majority of the servers is back. With `promote-if-certain`, that server is promoted only
-   * if it is certain to have every write that `WAIT` confirmed.
+   * The action if the last master does not return after a full outage. `promote` promotes the most up-to-date server
+   * once a majority of the servers is back. `promote-if-certain` does so only if that server is certain to have every
+   * write that `WAIT` confirmed.
    */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   /** The time for which the servers wait for the last master before `whenAbandoned` applies. */
@@ -27,7 +24,7 @@ interface ProfileValues {
   readonly maxLag: Duration;
   readonly fsync: 'always' | 'everysec' | 'none';
   readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** Whether a master that is isolated from its replicas and the Sentinels pauses writes within about a second. */
+  /** Whether a master pauses writes within about a second of losing contact with its replicas and the Sentinels. */
   readonly fence: boolean;
   /**
    * Whether a proxy in each pod (the relay) delays every reply until enough replicas have all of the master's earlier

@@ -14,7 +14,10 @@ import type { TopologyContext } from './context.js';
 interface PolicyOptions {
   readonly name: string;
   readonly components: readonly Component[];
-  /** @default - the pods accept no connections */
+  /**
+   * The ports that the pods listen on, and the pods that may connect to each.
+   * @default - the pods accept no connections
+   */
   readonly listens?: readonly Listener[];
   readonly reaches: readonly EgressTarget[];
 }

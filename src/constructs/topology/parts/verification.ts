@@ -12,7 +12,10 @@ import { addPolicy } from './network-policies.js';
 
 export const VERIFICATION_ID = 'Verification';
 
-/** @throws TopologyValidationError if the options are invalid, or if the Job cannot be added to this topology */
+/**
+ * Adds the verification Job and its NetworkPolicy.
+ * @throws TopologyValidationError if the options are invalid, or if the Job cannot be added to this topology
+ */
 export function addVerification(context: TopologyContext, mounts: Mounts, options: VerificationOptions): Construct {
   const { scope, settings, names, proxyRoles } = context;
   const violations = [...verificationRules({ verification: options }), ...lateAdditionRules(context, options)];

@@ -51,13 +51,13 @@ interface SentinelSecretFields extends SecretKeyOptions {
 type ExternalSecretFields = Omit<ExternalSecretOptions, keyof AuthOptions>;
 type GeneratedFields = Omit<GeneratedSecretOptions, keyof AuthOptions>;
 
-/** The keys that represent the class `SentinelAuth` in a topology file. */
+/** The YAML form of `SentinelAuth`, as written in a topology file. */
 interface SentinelAuthFields {
   /** Reads the Sentinels' password from an existing Secret. */
   readonly secret?: SentinelSecretFields;
 }
 
-/** The keys that represent the class `Auth` in a topology file. */
+/** The YAML form of `Auth`, as written in a topology file. */
 interface AuthFields extends AuthOptions {
   /** Reads the password from an existing Secret. */
   readonly secret?: SecretFields;

@@ -6,7 +6,7 @@ import { bytes } from '../units.js';
 import { type Violation, violation } from '../violation.js';
 
 const MIB = 2 ** 20;
-/** Redis' default for `repl-backlog-size`. */
+/** The smallest allowed backlog, in bytes. It is Redis' default for `repl-backlog-size`. */
 const MIN_BACKLOG = MIB;
 
 /** The prop that sizes the replication backlog. */
@@ -15,7 +15,7 @@ export interface BacklogProps {
    * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that misses more writes
    * than this needs a full sync. The backlog counts towards `maxmemory`, so a larger backlog leaves less room for data.
    * The size must be at least 1Mi, and at most 45% of `maxmemory`.
-   * @default - 1/32 of `memory`, but at most 64Mi and at least 1% of `memory`
+   * @default - 1/32 of `memory` up to 64Mi, or 1% of `memory` if that is larger
    */
   readonly replicationBacklog?: Size;
 }

@@ -45,32 +45,30 @@ export interface BackupOptions extends BackupStoreOptions {
   /**
    * The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00.
    * @example
-   * Cron.schedule({ minute: '0', hour: '3' }) // Without a minute, it runs every minute of that hour.
+   * Cron.schedule({ minute: '0', hour: '3' }) // Always set the minute: its default is every minute.
    */
   readonly schedule: string | Cron;
   /**
-   * The destination, as an rclone path such as `s3:bucket/redis`, or as a folder on the PVC if `claim` is set. Each
-   * data set has its own subfolder, `<name>/<namespace>_<ID>`. A topology gets a new data set, with a new ID, when it
-   * starts empty or is restored.
+   * The destination: an rclone path such as `s3:bucket/redis`, or a folder on the PVC if `claim` is set. Backups go
+   * into the subfolder `<name>/<namespace>_<ID>`. The ID identifies the data set, and changes when the topology starts
+   * empty or is restored.
    */
   readonly to: string;
   /** The number of most recent backups to keep. @default 14 */
   readonly keep?: number;
   /**
-   * The number of daily backups to keep, even if `keep` no longer covers them. A daily backup is the last backup of a
-   * day.
+   * Also keeps the last backup of each day, for this many days. Days without a backup do not count.
    * @default 0
    */
   readonly keepDaily?: number;
   /**
-   * The number of weekly backups to keep, even if `keep` no longer covers them. A weekly backup is the last backup of a
-   * week. Weeks start on Monday.
+   * Also keeps the last backup of each week (Monday to Sunday), for this many weeks. Weeks without a backup do not
+   * count.
    * @default 0
    */
   readonly keepWeekly?: number;
   /**
-   * The number of monthly backups to keep, even if `keep` no longer covers them. A monthly backup is the last backup of
-   * a month.
+   * Also keeps the last backup of each month, for this many months. Months without a backup do not count.
    * @default 0
    */
   readonly keepMonthly?: number;
@@ -105,12 +103,16 @@ export interface BackupOptions extends BackupStoreOptions {
 
 /** A backup to load into a new topology. */
 export interface RestoreOptions extends BackupStoreOptions {
-  /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
+  /**
+   * The rclone path of the backups: the source topology's `backup.to`, followed by its name, as in
+   * `s3:bucket/redis/production`.
+   */
   readonly from: string;
   /**
    * The ID of the data set to restore from, as listed by `cdkrs backups`. A topology gets a new data set when it starts
    * empty or is restored.
-   * @default - the only data set from the same namespace. If there are several, the restore fails and lists them.
+   * @default - the data set backed up from this topology's namespace. If there are several, the restore fails and lists
+   * them.
    */
   readonly incarnation?: string;
   /**
@@ -216,8 +218,8 @@ const DEFAULT_KEEP = 14;
  */
 const DEFAULT_RESTORE_TEST = '0 5 * * 0';
 /**
- * The default deadline of a backup Job is `base`, plus `perGibibyte` for each GiB of memory. `base` outlasts a bucket
- * outage of ten minutes. `perGibibyte` is enough even at an upload speed of 3.5 MiB/s.
+ * The default deadline of a backup Job: `base`, plus `perGibibyte` for each GiB of memory. It allows for a bucket
+ * outage of ten minutes, and for uploads as slow as 3.5 MiB/s.
  */
 const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 

@@ -40,8 +40,8 @@ export interface ImageOptions {
    */
   readonly shell?: string;
   /**
-   * An image that you build with this release's programs and scripts. `cdkrs export-programs` writes those files. Pods
-   * refuse to start if the files in the image differ from this release's.
+   * Your own image with the programs and scripts that run in the pods. Build it from the output of `cdkrs
+   * export-programs`. Pods refuse to start if its files differ from this release's.
    * @default - programs and scripts are in ConfigMaps
    */
   readonly programs?: string;
@@ -103,7 +103,7 @@ export const engineKeys: EntriesOf<EngineProps> = {
   ),
 };
 
-/** The keys that represent the class `Engine` in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
+/** The YAML form of `Engine`, as written in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
 interface EngineFields extends EngineDetails {
   /** Runs this version of Redis. Put the version in quotes. The version is also the tag of the image. */
   readonly redis?: string;
@@ -171,7 +171,10 @@ export function* engineRules({ engine }: EngineSettings, props: EngineProps): Ge
 
 const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 
-/** @param example an image with its tag, for the suggested fix */
+/**
+ * Validates an image reference.
+ * @param example An image and tag that the error message shows as an example.
+ */
 export function* imageRules(path: string[], image: string | undefined, example: string): Generator<Violation> {
   if (image === undefined || (REFERENCE.test(image) && image.length < 512)) return;
   const rule = `'${path.join('.')}' must be a valid image reference`;

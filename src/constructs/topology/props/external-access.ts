@@ -36,13 +36,16 @@ export interface ExternalAccessOptions {
 export const NODE_PORTS = { min: 30_000, max: 32_767 } as const;
 const TCP_PORTS = { min: 1, max: 65_535 } as const;
 
-/** The advice in the error message for an attempt to expose the Service `<name>-sentinel` outside the cluster. */
+/** The fix that validation suggests if the user tries to expose the Service `<name>-sentinel` outside the cluster. */
 export const USE_EXTERNAL_ACCESS =
   "Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30100 } }' instead.";
 
 const PATH = ['access', 'external'];
 
-/** @param nodePorts The `nodePort` of each other Service, by its key under `access`. */
+/**
+ * Validates `access.external`.
+ * @param nodePorts The node ports that other Services already use, keyed by their name under `access`.
+ */
 export function* externalAccessRules(
   { host, firstPort, type = 'NodePort' }: ExternalAccessOptions,
   { servers, sentinels, network }: MemberSettings & NetworkSettings,

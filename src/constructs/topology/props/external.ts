@@ -68,7 +68,7 @@ interface CommonFields extends Pick<ExternalRedisOptions, 'user'> {
   readonly tls?: CertificateReference;
 }
 
-/** The keys that represent the class `ExternalRedis` in a topology file. */
+/** The YAML form of `ExternalRedis`, as written in a topology file. */
 interface ExternalRedisFields extends CommonFields {
   /** The address of a server, or of a Service in front of it, as `host` or `host:port`. */
   readonly server?: string;

@@ -11,7 +11,8 @@ import type { SafetySettings } from './safety.js';
 /** The intervals at which Sentinels poll. The defaults are shorter than Sentinel's own. */
 export interface PollPeriods {
   /**
-   * The interval between INFO commands to each server. Sentinel detects a promotion from the reply.
+   * The interval between INFO commands to each server. The reply shows Sentinel whether a replica has become the
+   * master.
    * @default Duration.seconds(1)
    */
   readonly info?: Duration;
@@ -21,8 +22,8 @@ export interface PollPeriods {
    */
   readonly ask?: Duration;
   /**
-   * The interval between PING commands to each server and Sentinel. The minimum is 500 ms, because Sentinel promotes a
-   * replica only if it has replied within the last five intervals.
+   * The interval between PING commands to each server and Sentinel. The minimum is 500 ms. A shorter interval could
+   * block a failover, because Sentinel skips replicas that have not replied for five intervals.
    * @default Duration.millis(500)
    */
   readonly ping?: Duration;
@@ -123,7 +124,7 @@ interface Bound {
   /** The path of the prop below `failover`. */
   readonly path: readonly string[];
   readonly value: Duration;
-  /** The smallest allowed value, in milliseconds. `max` is the largest. */
+  /** The smallest allowed value, in milliseconds. */
   readonly min: number;
   readonly max: number;
   readonly why: string;

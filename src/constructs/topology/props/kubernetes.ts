@@ -148,9 +148,7 @@ export const extraIngressRule = kubernetesType<NetworkIngressRule>(
   checkRestricts,
 );
 
-/**
- * Validates a prop with the schema of its key in a topology file, because TypeScript's types cannot express all checks.
- */
+/** Validates a TypeScript prop against the schema for topology files, which checks more than the prop's type can. */
 export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>, value?: T): Generator<Violation> {
   if (value === undefined) return;
   const context = ReadContext.begin();

@@ -33,7 +33,7 @@ export interface MemberSettings extends Required<Omit<MemberProps, 'sentinels'>>
   readonly hasSeparateSentinels: boolean;
 }
 
-/** The keys that represent the class `Sentinels` in a topology file. */
+/** The YAML form of `Sentinels`, as written in a topology file. */
 interface SentinelsFields {
   /** Runs the Sentinels in their own pods. The `strict` and `durable` profiles do not allow this. */
   readonly separate?: SeparateSentinelsOptions;
@@ -66,9 +66,9 @@ export function majority(sentinels: number): number {
 }
 
 /**
- * Returns the number of replicas that form a majority of the servers together with the master. If this many replicas
- * have confirmed a write, every majority that can elect a new master includes a server with that write. A master with
- * fewer replicas is on the minority side of a partition.
+ * Returns the number of replicas that the master needs for a majority: 1 with 3 servers, 2 with 5. If this many
+ * replicas have confirmed a write, every majority that can elect a new master includes a server with that write. A
+ * master with fewer replicas is on the minority side of a partition.
  */
 export function majorityOfReplicas(servers: number): number {
   return Math.floor(servers / 2);

@@ -26,11 +26,11 @@ export type NetworkSettings = Required<NetworkProps>;
 
 type ClientFields = Pick<ClientNetworkOptions, 'namespaces'>;
 
-/** The keys that represent the class `Network` in a topology file. */
+/** The YAML form of `Network`, as written in a topology file. */
 interface NetworkFields extends Omit<ClientNetworkOptions, 'namespaces'> {
   /**
-   * The namespaces from which pods with the topology's client label (which `bind()` sets) may connect. `any` allows all
-   * clients, like `network: open`.
+   * The namespaces from which clients may connect. Client pods need the topology's client label, which `bind()` sets.
+   * `any` allows all clients, like `network: open`.
    * @default - only the topology's namespace
    */
   readonly clients?: 'any' | ClientFields;

@@ -42,15 +42,15 @@ export interface PersistenceSettings {
   /** The `save` rules for RDB snapshots. Empty if snapshots are disabled. */
   readonly save: readonly string[];
   /**
-   * The profile's policy for recovering from lost data or a lost master. Without volumes, a master that finds no data
-   * starts empty.
+   * The policy for recovering from lost data or a lost master. It comes from the profile, except that `whenEmpty` is
+   * always `start` if the servers have no volumes.
    */
   readonly recovery: Recovery;
 }
 
 const SNAPSHOTS = ['3600 1', '300 100', '60 10000'];
 
-/** The keys that represent the class `Persistence` in a topology file. */
+/** The YAML form of `Persistence`, as written in a topology file. */
 type PersistenceFields = PersistenceOptions;
 
 const claimMetadata = textsByName('{ backup: daily }');

@@ -18,7 +18,7 @@ export interface PodProps {
    */
   readonly pod?: PodOptions;
   /**
-   * The spreading of pods across nodes and zones. A single value, `required` or `preferred`, applies to nodes only.
+   * Spreads the pods across nodes and zones. A plain `required` or `preferred` sets only `nodes`.
    * @default { nodes: Spread.REQUIRED, zones: Spread.PREFERRED }
    */
   readonly spread?: Spread | Partial<SpreadOptions>;

@@ -15,15 +15,14 @@ const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
 /**
- * An agent's default resources. The memory request covers the peak that `npm run bench:memory` measures. The limit also
- * covers the Node.js executable in the page cache.
+ * An agent's default resources. The memory request covers the peak that `npm run bench:memory` measures. The limit is
+ * higher, because cached pages of the Node.js executable also count towards it.
  */
 const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
 
 /**
  * An agent's default resources while TLS is being turned on or off (`tls.transition`). All traffic then passes through
- * the agent, so it requests more CPU. With the usual request, the agent stalled for a third of the time on a busy node,
- * and the master repeatedly paused its writes.
+ * the agent, so it requests more CPU. With less, the agent can stall on a busy node, which pauses the master's writes.
  */
 const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 

@@ -12,7 +12,7 @@ import type { ContainerResourceOptions, ResourceOptions, ResourceProps, Resource
 
 const MIB = 2 ** 20;
 /**
- * The smallest memory limit of a Node.js container, in bytes. Node.js itself uses 45 MiB. The rest is twice the heap
+ * The smallest memory limit of a Node.js container, in bytes. It covers 45 MiB for Node.js itself, plus twice the heap
  * that the agent or a Job needs.
  */
 const MIN_NODE_MEMORY = 96 * MIB;

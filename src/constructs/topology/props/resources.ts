@@ -29,7 +29,7 @@ export interface ContainerResourceOptions extends ResourceAmounts {
   readonly memory?: Size;
   /**
    * The container's resource requests.
-   * @default - the container's defaults, but if you set a memory limit, the memory request equals it
+   * @default - the container's defaults. If you set a memory limit, the memory request equals it
    */
   readonly requests?: ResourceAmounts;
   /**
@@ -40,8 +40,7 @@ export interface ContainerResourceOptions extends ResourceAmounts {
   /**
    * The request and limit of the container's ephemeral storage. The pod is evicted if it uses more than the sum of its
    * containers' limits.
-   * @default - none, except for a container whose data is on the node's disk: that volume's size plus 50Mi per
-   * container
+   * @default - none. With disk-backed `emptyDir` volumes, one container gets their size plus 50Mi per container
    */
   readonly ephemeralStorage?: Size;
 }
@@ -61,8 +60,8 @@ export interface ResourceOptions {
   readonly sentinel?: ContainerResourceOptions;
   /**
    * Resources of the agent's container in each pod.
-   * @default - 50m CPU, and a memory request of 32Mi with a limit of 128Mi. During a `tls.transition`, the agent
-   * forwards all connections and requests 200m and 128Mi
+   * @default - 50m CPU, and a memory request of 32Mi with a limit of 128Mi. During a `tls.transition`, the requests are
+   * 200m and 128Mi, because the agent forwards all connections
    */
   readonly agent?: ContainerResourceOptions;
   /**
