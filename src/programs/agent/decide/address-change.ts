@@ -58,7 +58,7 @@ export function decideAddressChange(
 export interface FormerAddressUse {
   /** The state of this pod's server as a replica. Undefined unless it replicates from another member. */
   readonly replica?: { readonly usesFormerMaster: boolean; readonly isSyncing: boolean };
-  /** Whether the master still lists this replica, or any replica, under an old address. */
+  /** Shows whether the master's list of replicas still has an old address: for this replica, and for any replica. */
   readonly master?: { readonly listsThisReplicaAsFormer: boolean; readonly listsFormerReplica: boolean };
   readonly sentinel?: {
     /** The Sentinel was started before the addresses changed, or reports the master under a former address. */
@@ -85,11 +85,11 @@ export interface AddressRepairMemory {
  *
  * | Condition | Action |
  * |---|---|
- * | The master does not reply, or is being replaced | Postpone all actions |
+ * | The master does not reply, or is being replaced | Postpone these actions |
  * | The local replica uses its master's old IP | Send `REPLICAOF` with the new IP, once no full sync is running |
  * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running |
  * | The Sentinel lists a replica under its old IP | Restart the Sentinel, once the master lists no old IP |
- * | The Sentinel predates the change, or reports the master's old IP | Restart it likewise, but wait at most 10 s |
+ * | The Sentinel predates the change, or reports the master's old IP | Restart it once the master lists no old IP, or after 10 s |
  */
 export function decideAddressRepair(
   use: FormerAddressUse,

@@ -17,10 +17,11 @@ const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
 const ANNOUNCE_DEADLINE_MS = 3000;
 
 /**
- * Announces the local server as master when another process has promoted it. An elected Sentinel notices the promotion
- * only with its next INFO, up to a second later, and clients are not notified until then.
+ * Announces the local server as master when another process has promoted it. This notifies clients sooner: the Sentinel
+ * that leads a failover sees the promotion only in its next INFO, up to a second later.
  *
- * The agent only announces the result of an election that has already been held. There are two cases:
+ * The agent only announces the result of an election that has already been held. The winner, called the leader, is a
+ * Sentinel or another agent:
  * - A majority has elected a Sentinel, and that Sentinel lists this server as promoted. The Sentinel would make the
  *   same announcement later.
  * - A majority has elected another agent, which has promoted this server but died before announcing it. An agent

@@ -25,9 +25,9 @@ const MIN_RESTART_INTERVAL_MS = 600_000;
 const SENTINEL_POLL_MS = 500;
 
 /**
- * Makes the clients of an isolated master look for the master on the other side of a network partition. A client may be
- * able to reach both sides. Because the local Sentinel keeps reporting this master, the client would otherwise stay
- * here and have its writes rejected.
+ * Makes the clients of an isolated master look for the master on the other side of a network partition. The agent does
+ * so by stopping the local Sentinel and disconnecting the clients. Otherwise, that Sentinel would keep sending clients
+ * to this master, which rejects their writes, even if they can reach both sides.
  *
  * The agent cannot tell a partition from dead nodes, so it stops the local Sentinel for only a few seconds. A client
  * that reaches another Sentinel in that time keeps using that Sentinel. All other clients come back and can still read.

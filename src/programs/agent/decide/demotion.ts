@@ -11,10 +11,7 @@ import { freshInfo, freshView, isDetached, localServer, majority, reportedMaster
  */
 const CONFIRMATION_GAP_MS = 200;
 const MAX_OBSERVATION_AGE_MS = 1500;
-/**
- * When its server is promoted, the agent records the Sentinels' current epoch. This is the maximum age of the replies
- * that it uses.
- */
+/** The maximum age of the Sentinel replies from which the agent takes the epoch when its server is promoted. */
 const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 /**
  * In the `strict` profile, how long an old master waits for the new master to reply before it becomes a replica anyway.
@@ -35,7 +32,7 @@ const REPLICAOF_RETRY_MS = 1000;
  * |---|---|
  * | A switchover is in progress | None |
  * | The Sentinels have no majority, or their majority reports this server or its current master | None |
- * | The reported master is not a member, and this server is master or was not its replica | None (see `decideForeignMaster`) |
+ * | The reported master is not a member, unless this server is a replica that last followed it | None (see `decideForeignMaster`) |
  * | This server was just promoted, and the Sentinels still report its previous master with no newer epoch | Wait for the announcement, up to the failover timeout |
  * | This replica was detached from the reported master for an election | Wait 5 s, then reattach it, because the election has failed |
  * | A second poll 200 ms later agrees, and the reported master replies as master | Replicate from it. A former master also disconnects its clients |

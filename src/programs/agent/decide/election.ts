@@ -24,8 +24,8 @@ const RIVAL_WAIT_PER_ORDINAL_MS = 200;
  */
 const MAX_STALL_MS = 1000;
 /**
- * How long an agent waits before it retries an election that it lost to a Sentinel. If that Sentinel does not get a
- * majority either, it abandons its failover after a second or two.
+ * How long an agent waits before it retries an election that it lost to a Sentinel. A retry is useful because a
+ * Sentinel without a majority abandons its failover after a second or two.
  */
 export const FAILOVER_RETRY_MS = 200;
 /** The lowest epoch of an election. Epoch 1 is reserved for the first start of a new topology. */
@@ -46,8 +46,7 @@ export type ElectionStep =
 /**
  * Creates an election to replace the master `old`.
  *
- * @param after the last epoch that this agent has won, if it may have promoted a replica in that epoch. The new
- * election uses a higher epoch.
+ * @param after an epoch that the new election must exceed, because this agent may already have promoted a replica in it
  */
 export function newElection(observed: ObservedState, old: MemberAddress, after = 0): Election {
   const { now, realNow } = observed;
@@ -86,9 +85,9 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stall
  * | Phase | Condition | Result |
  * |---|---|---|
  * | Views | No majority of the Sentinels replies within 1 s | Lost |
- * | Views | The Sentinels no longer report the old master, and the election is not meant to resolve a disagreement | Lost |
+ * | Views | The Sentinels no longer report the old master, and the election is not resolving a disagreement | Lost |
  * | Views | A Sentinel has been elected for a failover | Lost: that failover continues |
- * | Views | Otherwise, even if a Sentinel is requesting votes itself | Request votes in a higher epoch. In the same epoch, a tie would block both for seconds |
+ * | Views | Otherwise, even if a Sentinel is requesting votes itself | Request votes in a higher epoch. A tie with that Sentinel would block failover for seconds |
  * | Votes | A Sentinel has been elected, or has started a failover and has a majority of the votes | Lost |
  * | Votes | A majority voted for this agent, and the agent has not stalled | Elected |
  * | Votes | Outstanding replies may still change the result | Wait up to 1 s |

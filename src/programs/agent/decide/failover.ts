@@ -9,8 +9,8 @@ const PROMOTION_TIMEOUT_MS = 2000;
 /** The timeout for each of two failover steps: detaching the replicas, and comparing their offsets. */
 const DETACH_TIMEOUT_MS = 1000;
 /**
- * How long a replica stays without a master after a failover has detached it from the old master. By then the failover
- * has timed out, so the replica's own agent reconnects the replica.
+ * How long a replica's agent waits before it reconnects a replica that a failover has detached from the old master. By
+ * then the failover has timed out.
  */
 export const REATTACH_AFTER_MS = 5000;
 /**
@@ -39,8 +39,7 @@ export type FailoverStep =
  *
  * @param followers the replicas that may still confirm the old master's writes. Empty if the old master's process is
  * known to be dead.
- * @param after the last epoch that this agent has won, if it may have promoted a replica in that epoch. The new
- * election uses a higher epoch.
+ * @param after an epoch that the new election must exceed, because this agent may already have promoted a replica in it
  */
 export function newFailover(
   observed: ObservedState,
@@ -54,7 +53,7 @@ export function newFailover(
 }
 
 /**
- * Advances a failover that this agent leads, after a crash or instead of a Sentinel's slower failover:
+ * Advances a failover that this agent leads. Agents do this after a crash, or to act faster than a Sentinel would:
  * 1. `elect`: win the Sentinels' votes in a new epoch.
  * 2. `leave`: detach the replicas from the old master.
  * 3. `choose`: compare their offsets, which are now final.
@@ -62,7 +61,8 @@ export function newFailover(
  *
  * An unresponsive old master may return at any moment. A replica could then still confirm its writes, which the new
  * master would lack. The replicas are therefore detached before their offsets are compared. Raft has the same rule: a
- * node that has voted accepts nothing more from the previous leader. Steps 2 and 3 are skipped without `followers`.
+ * node that has voted accepts nothing more from the previous leader. Steps 2 and 3 are skipped if `failover.followers`
+ * is empty, as when the old master is known to be dead.
  */
 export function stepFailover(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
   if (failover.phase === 'elect') {
@@ -194,8 +194,8 @@ export function newCompletedPromotion(
 
 /**
  * Repeats the announcement of a new master until a majority of the Sentinels reports the new epoch, or the timeout
- * expires. The result then has no `promoted`. Only the Sentinels get the repeats. They ignore an outdated announcement,
- * whereas a server would obey an outdated REPLICAOF.
+ * expires. Returns `promoted` for as long as it must be called again. Nothing is resent to the servers, because they
+ * would obey an outdated REPLICAOF, whereas Sentinels ignore an outdated announcement.
  */
 export function repeatAnnouncement(
   observed: ObservedState,

@@ -19,8 +19,8 @@ const CONFIRM_TIMEOUT_MS = 500;
  * How much longer than `down-after-milliseconds` the CLIENT PAUSE of an isolated master lasts.
  *
  * If the agent dies or hangs, the pause must last until the master has been replaced. If writes resumed earlier, the
- * master's remaining replicas could confirm writes that the failover then loses. The margin includes up to 2.5 s for
- * Sentinels that still reach the master, because they notice the pause only when it blocks their next hello message.
+ * master's remaining replicas could confirm writes that the failover then loses. Up to 2.5 s of the margin is needed
+ * because a Sentinel that still reaches the master notices the pause only when its next hello message blocks.
  */
 const PAUSE_MARGIN_MS = 6000;
 const PAUSE_RENEWAL_MS = 1000;
@@ -47,20 +47,20 @@ export interface FenceState {
  * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` also stops writes, but a second
  * or two later, and the writes acknowledged in between are lost when the partition heals.
  *
- * A master is isolated if too few replicas confirm its writes and no majority of the Sentinels replies. If only one of
- * these conditions holds, the master is not isolated: a replica is busy or Sentinels are down, and the agent would
- * notice any election.
+ * A master is isolated if too few replicas confirm its writes and no majority of the Sentinels replies. One condition
+ * is not enough: a replica may only be busy, or Sentinels may be down. In both cases, the agent would notice any
+ * election.
  *
  * | State | Condition | Action |
  * |---|---|---|
  * | Any | The server is not master, or a switchover is in progress | No fence |
- * | Not fenced | `strict`: enough replicas confirm, but no Sentinel has had a reply to its PING for half of `downAfter` | Fence |
+ * | Not fenced | `strict`: enough replicas confirm, but the master has answered no Sentinel's PING for half of `downAfter` | Fence |
  * | Not fenced | Enough replicas confirm, in any other case | None |
  * | Not fenced | Too few replicas confirm, but a majority of the Sentinels replies | None |
  * | Not fenced | Too few replicas confirm twice, or the check hangs for 500 ms, and no majority of the Sentinels replies within 250 ms | Fence |
- * | Fenced | The outcome of a requested switchover is still open | Renew the pause |
- * | Fenced | A majority of the Sentinels reaches the master, their highest epoch has it as master, and no failover is in progress | Lift the fence |
- * | Fenced | Enough replicas have been back for 5 s, and no Sentinel reports it down, another master or a failover | Lift the fence |
+ * | Fenced | A requested switchover is still unresolved | Renew the pause |
+ * | Fenced | A majority of the Sentinels reaches the master, their highest epoch names it as master, and no failover is in progress | Lift the fence |
+ * | Fenced | Enough replicas have been back for 5 s, and no Sentinel reports this master as down, another master, or a failover | Lift the fence |
  * | Fenced | Otherwise | Renew the pause every second |
  *
  * When a partition heals, the agent may reach the Sentinels before they reach the master. The Sentinels could still
@@ -126,11 +126,11 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
  *
  * An expired certificate can cause this: the replicas' connections keep working, while Sentinels that reconnect fail.
  * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. Unlike an
- * agent, the Sentinels do not disconnect the replicas from the old master first, so without the fence a replica would
- * confirm writes that are then lost.
+ * agent, the Sentinels do not first disconnect the replicas from the old master. Without the fence, a replica would
+ * therefore confirm writes that the failover loses.
  *
- * The promotion can follow 200 ms after the last Sentinel marks the master as down, and a slow agent needs longer than
- * that. The fence is therefore raised half of `downAfter` before that.
+ * The agent fences the master half of `downAfter` before the last Sentinel would mark it as down. Waiting longer is
+ * unsafe: the promotion can follow within 200 ms, before a slow agent reacts.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
@@ -181,9 +181,9 @@ function fenceMaster(
 /**
  * Returns how many replicas confirm the master's writes according to WAIT, and when that was measured.
  *
- * If the WAIT has been pending for too long, the result is zero. Without this rule, a master that hangs on its disk
- * would be fenced seconds after a new master was elected. Such a hang is likely if network storage fails together with
- * the network.
+ * A WAIT that is pending for too long counts as zero replicas. Otherwise, a master that hangs on its disk would not be
+ * fenced until seconds after a new master was elected. Such a hang is likely if a partition also cuts off network
+ * storage.
  *
  * If WAIT cannot be sent, the replicas are counted by their lag in INFO instead. This happens if the connection is lost
  * while the server is at its client limit. The lag is in whole seconds, so an isolated master is detected later.
@@ -235,7 +235,7 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   };
 }
 
-/** Resumes writes on a fenced master, and at once checks whether the master is isolated again. */
+/** Resumes writes on a fenced master, and restarts the isolation checks at once. */
 function liftFence(memory: FenceState, why: string): Step<FenceState> {
   return {
     memory: lifted(memory),

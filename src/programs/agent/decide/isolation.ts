@@ -7,7 +7,7 @@ import { freshInfo, infoAt, majority, otherServers, receivesFromMaster, runningI
 
 /**
  * How long a server or Sentinel must be silent to count as unreachable. A replica must also be isolated for this long
- * before its `replica-priority` is set to 0. The value is longer than a connection attempt that loses one packet.
+ * before its `replica-priority` is set to 0. The value lets a connection attempt succeed despite one lost packet.
  */
 const ISOLATION_TIMEOUT_MS = 2000;
 /** The polling interval while the replica receives nothing from its master. */
@@ -24,10 +24,10 @@ export interface IsolationState {
 }
 
 /**
- * Makes an isolated replica unpromotable, because it misses writes. Without this, data could be lost if the master died
- * during the isolation: the replica's Sentinel might know no other replica yet, and would promote the outdated one. A
- * replica cannot tell whether it is cut off or the last survivor, so its priority is reconsidered when it reaches the
- * other members again.
+ * Makes an isolated replica unpromotable, because it misses writes. Otherwise, if the master died, the Sentinel in this
+ * pod could promote this outdated replica before it has discovered any other. The replica may also be the last
+ * survivor, which looks the same as isolation. The agent therefore reconsiders the priority once it reaches the other
+ * members again.
  *
  * A replica that cannot connect to a live master falls behind in the same way. If the cause is an expired certificate,
  * the Sentinels also consider that master down, and would promote any replica that they reach.

@@ -79,8 +79,8 @@ export function decideLease(
 }
 
 /**
- * Whether the master's lease has expired, by either the server's clock or the agent's. The agent's clock is needed
- * because a stalled server reads the renewal late, and so starts its timer late.
+ * Whether the master's lease has expired, by either the server's clock or the agent's. The server's timer is not
+ * enough: a stalled server reads the renewal late, so its timer also expires too late.
  */
 function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
   return number !== undefined && (results.get(number) === 'done' || realNow > endsAt);

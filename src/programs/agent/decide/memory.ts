@@ -84,8 +84,8 @@ export interface StartMemory {
   /** The time at which another server, which may be a promotable replica, stopped replying. */
   readonly silentSince?: number;
   /**
-   * The time at which this server began to wait as a master with incomplete data. It waits while the Sentinels report
-   * it as master and no replica can be promoted.
+   * The time at which the agent began to delay the server's start because its data is missing or outdated. Set only
+   * while the Sentinels report this server as master and no replica can be promoted.
    */
   readonly emptySince?: number;
   /** The start of the current period in which the reported master is down and no replica can be promoted. */
@@ -108,7 +108,8 @@ export interface MaintenanceMemory {
   /** The last master that this server replicated from. */
   readonly followed?: MemberAddress;
   /**
-   * The state of the data file. Undefined if the server was not in sync.
+   * The state of the data file. Undefined while the server is stopped or not in sync, except during or after a full
+   * sync.
    * - `complete`: the file holds all data, and the volume records that.
    * - `copying`: the server is loading a full sync, and the file still holds the old data.
    * - `outdated`: the file has not been rewritten since the full sync.
@@ -152,7 +153,10 @@ export interface FenceMemory {
   readonly unconfirmedSince?: number;
   /** The time at which a majority of the Sentinels last replied while too few replicas confirmed. */
   readonly sentinelsRepliedAt?: number;
-  /** The time at which the agent noticed that the nearest Sentinel gets no reply, although replicas confirm writes. */
+  /**
+   * The time at which the agent noticed that the nearest Sentinel gets no PING reply from the master, although the
+   * replicas still confirm writes.
+   */
   readonly pingOverdueSince?: number;
   /**
    * The time at which the agent paused the isolated master's writes. `pausedAt` is the time at which it last extended
@@ -160,7 +164,7 @@ export interface FenceMemory {
    */
   readonly fencedAt?: number;
   readonly pausedAt?: number;
-  /** The time at which enough replicas had reconnected to the fenced master. */
+  /** The start of the current period in which enough replicas are connected to the fenced master. */
   readonly replicasConnectedSince?: number;
 }
 
@@ -181,7 +185,7 @@ export interface LeaseMemory {
 }
 
 export interface NodeLossMemory {
-  /** The master being watched. `since` is the time at which the agent began to watch it. */
+  /** The master whose node the agent monitors. `since` is the time at which the monitoring began. */
   readonly master?: MemberAddress;
   readonly since?: number;
   /**
@@ -280,7 +284,7 @@ export interface CrashMemory {
   readonly lost?: string;
   /** The replicas that were slow to reply. */
   readonly slow: readonly MemberAddress[];
-  /** The time from the last crash to the promotion of a replica, in milliseconds. */
+  /** The duration of the last failover after a crash, in milliseconds: from `goneAt` until a replica was promoted. */
   readonly lastMs?: number;
 }
 
@@ -340,7 +344,10 @@ export interface CandidacyMemory {
 }
 
 export interface BlockedConnectionsMemory {
-  /** The time at which the Sentinels' blocked connections were last closed, or else the start of the pause. */
+  /**
+   * The time at which the Sentinels' blocked connections were last closed. Initially, the time at which the pause of
+   * writes began.
+   */
   readonly closedAt?: number;
   /**
    * Identifies, by its start time, the server process that is shutting down after a switchover. That process may still
@@ -351,13 +358,13 @@ export interface BlockedConnectionsMemory {
 
 export interface SentinelMemory {
   /**
-   * The time at which the agent began to ask the other Sentinels which server is master. The local Sentinel needs the
-   * answer to start. If an election may be running, its start is also delayed until `heldUntil`.
+   * The time at which the agent began to ask the other Sentinels which server is master. Without saved state, the local
+   * Sentinel cannot start until they reply. If an election may be running, the Sentinel also waits until `heldUntil`.
    */
   readonly adoptingSince?: number;
   readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
   readonly heldUntil?: number;
-  /** Whether another Sentinel has considered the master down or has been running a failover. */
+  /** Whether another Sentinel reported the master as down, or a failover, while the local Sentinel waited to start. */
   readonly seesDown?: boolean;
   readonly startedAt?: number;
   /**

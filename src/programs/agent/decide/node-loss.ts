@@ -26,7 +26,7 @@ const LEASE_TRUST_AFTER_MS = 3000;
  */
 const PROBE_INTERVAL_MS = 50;
 const MIN_PROBES = 10;
-/** A connection attempt to the master's node counts as unanswered after this long (over one round trip). */
+/** A connection attempt to the master's node counts as unanswered after this long, which exceeds a round trip. */
 const PROBE_TIMEOUT_MS = 200;
 /**
  * The `down-after-milliseconds` that the agent sets on the local Sentinel when it declares the master's node lost. The

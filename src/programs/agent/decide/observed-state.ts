@@ -100,8 +100,8 @@ export interface VolumeData {
    */
   readonly there: boolean;
   /**
-   * Whether this server was being started as the first master of a new topology, and exited before it had replied to
-   * the agent as master.
+   * Whether a new topology's first start was interrupted: this server was to be the first master, but the agent never
+   * saw it running as master.
    */
   readonly firstStart: boolean;
   /** The position of the data file, which shows how up to date it is. The epoch is 0 if the file does not record it. */
@@ -175,7 +175,10 @@ export interface PendingOrder {
  * migration, a restore or another site.
  */
 export interface ObservedIncarnation {
-  /** Whether a pod with an empty volume may wait for imported data instead of starting as part of an empty topology. */
+  /**
+   * Whether the topology is configured to import data. If so, a pod with an empty volume may wait for that data instead
+   * of starting empty.
+   */
   readonly mayReceive: boolean;
   /**
    * Whether the topology is one of two disaster recovery sites (`standbyOf`). The bridge between the sites may then
@@ -183,8 +186,8 @@ export interface ObservedIncarnation {
    */
   readonly isSite?: boolean;
   /**
-   * Whether the topology has stopped being a disaster recovery site (`standbyOf: none`). If so, its servers may start
-   * without waiting for the bridge to check the other site.
+   * Whether the topology is no longer a disaster recovery site (`standbyOf: none`). If so, its servers start without
+   * first checking whether the other site has been promoted.
    */
   readonly isFormerSite?: boolean;
   /** The time at which the bridge between the two sites last allowed the server to start after a full outage. */

@@ -40,8 +40,8 @@ export type Order =
   | { readonly do: 'pause'; readonly ms: number; readonly number?: number }
   | { readonly do: 'unpause'; readonly number?: number }
   /**
-   * Lets the master accept writes for another `ms` milliseconds, and notifies the replicas. If no new order arrives in
-   * that time, the server blocks writes for `refuseMs`. The result `done` means that this has happened.
+   * Renews the master's lease (its permission to accept writes) for `ms` milliseconds, and notifies the replicas. If
+   * the lease expires, the server blocks writes for `refuseMs`, and the order's result becomes `done`.
    */
   | { readonly do: 'hold-lease'; readonly ms: number; readonly refuseMs: number; readonly number: number }
   /**
@@ -50,15 +50,15 @@ export type Order =
    */
   | { readonly do: 'end-lease'; readonly mayWrite: boolean }
   /**
-   * Attempts a connection to a Sentinel's port. The result is `done` if the node responds, even with a refusal, and
-   * `refused` if the network reports the node unreachable.
+   * Tests whether a node is up, by connecting to the port of a Sentinel on it. The result is `done` if the node accepts
+   * or rejects the connection. `refused` means a network error, such as an unreachable host.
    */
   | { readonly do: 'probe'; readonly machine: MemberAddress; readonly number: number }
   /** Closes the Sentinels' connections that the pause of writes has blocked. */
   | { readonly do: 'free-sentinels' }
   /**
-   * Writes the master's epoch and offset into the AOFs, so that the files can be compared after a full outage. No key
-   * remains in the data set.
+   * Writes the master's epoch and offset into the AOFs, so that the files can be compared after a full outage. The
+   * order uses a temporary key, which it deletes at once.
    */
   | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
   /**
@@ -135,8 +135,8 @@ export interface PollNeeds {
    */
   confirmed?: number;
   /**
-   * On a replica, the maximum age, in milliseconds, of the master's last write lease renewal. When the renewal gets
-   * this old, the agent re-evaluates what to do.
+   * On a replica, how long to wait for the master to renew its write lease, in milliseconds. If no renewal arrives in
+   * that time, the decision functions run again.
    */
   lease?: number;
   /** The maximum age, in milliseconds, of the local Sentinel's CPU usage. */
