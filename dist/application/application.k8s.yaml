@@ -866,9 +866,9 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-13778d81
+                  name: application-agent-1b3fb37d
               - configMap:
-                  name: application-agent-555b28d5
+                  name: application-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288

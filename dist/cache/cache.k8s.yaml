@@ -998,9 +998,9 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-13778d81
+                  name: cache-agent-1b3fb37d
               - configMap:
-                  name: cache-agent-555b28d5
+                  name: cache-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288
@@ -1218,7 +1218,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-633c0cec
+  name: cache-verify-dccf1559
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1306,9 +1306,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-6363cf62
+                  name: cache-verify-519d896e
               - configMap:
-                  name: cache-verify-f1a02729
+                  name: cache-verify-36b97129
         - name: password
           secret:
             defaultMode: 288

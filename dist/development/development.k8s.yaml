@@ -884,9 +884,9 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-13778d81
+                  name: development-agent-1b3fb37d
               - configMap:
-                  name: development-agent-555b28d5
+                  name: development-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-309e3d0f
+  name: development-verify-0be65ba8
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1175,9 +1175,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-6363cf62
+                  name: development-verify-519d896e
               - configMap:
-                  name: development-verify-f1a02729
+                  name: development-verify-36b97129
         - name: password
           secret:
             defaultMode: 288

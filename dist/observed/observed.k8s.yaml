@@ -988,9 +988,9 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-13778d81
+                  name: observed-agent-1b3fb37d
               - configMap:
-                  name: observed-agent-555b28d5
+                  name: observed-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288
@@ -1883,7 +1883,7 @@ spec:
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
               2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
               3. If the change is wanted, make it in the topology. Otherwise give the applications ACL users.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a guarded setting changed at run time
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
           expr: sum by (namespace, topology, pod) (increase(redis_sentinel_agent_setting_changes_total{topology="observed"}[15m])) > 0
           labels:
             severity: warning
@@ -1916,7 +1916,7 @@ spec:
             severity: critical
         - alert: RedisSentinelVolumeFilling
           annotations:
-            description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data, but a peak of a few minutes does not trigger this alert.
+            description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. A peak of a few minutes does not trigger this alert.
             runbook: A volume is more than 85% full. Resize it now, because an AOF rewrite needs space for a second copy of the data.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has {{ $value | humanizePercentage }} of its volume left
           expr: min by (namespace, topology, pod) (redis_sentinel_agent_volume_available_bytes{topology="observed"}) / min by (namespace, topology, pod) (redis_sentinel_agent_volume_size_bytes{topology="observed"}) < 0.15
@@ -1925,7 +1925,7 @@ spec:
             severity: warning
         - alert: RedisSentinelNoSentinelMajority
           annotations:
-            description: Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts has to wait.
+            description: Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts waits until a majority is back.
             runbook: |-
               A majority of the Sentinels is unreachable. Clients are served, but failover is impossible and a restarted server waits. Find the
               missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and restore them.
@@ -2041,7 +2041,7 @@ spec:
       rules:
         - alert: RedisSentinelProxyWithoutMaster
           annotations:
-            description: No agent reports a master to this proxy. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise it closes client connections. If a master exists, the proxy cannot reach its agent.
+            description: No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise, it closes client connections.
             runbook: |-
               No agent is reporting a master to this proxy. If `RedisSentinelNoMaster` is firing, resolve that first. Otherwise check whether the master's
               agent is restarting, and whether the proxy can resolve the pods' Services and reach port 8379.
@@ -3420,7 +3420,7 @@ data:
        "id": 30,
        "type": "timeseries",
        "title": "Latency, p99.9",
-       "description": "The 99.9th percentile of the slowest command since the server started.",
+       "description": "Each command has its own p99.9 latency, measured since the server started. This is the highest.",
        "options": {
         "legend": {
          "displayMode": "list",
@@ -3813,7 +3813,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-c2f718a9
+  name: observed-verify-edb55145
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3905,9 +3905,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-6363cf62
+                  name: observed-verify-519d896e
               - configMap:
-                  name: observed-verify-f1a02729
+                  name: observed-verify-36b97129
         - name: password
           secret:
             defaultMode: 288

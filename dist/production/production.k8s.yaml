@@ -899,9 +899,9 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-13778d81
+                  name: production-agent-1b3fb37d
               - configMap:
-                  name: production-agent-555b28d5
+                  name: production-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288
@@ -1124,7 +1124,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-7c314741
+  name: production-verify-704e905b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1212,9 +1212,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-6363cf62
+                  name: production-verify-519d896e
               - configMap:
-                  name: production-verify-f1a02729
+                  name: production-verify-36b97129
         - name: password
           secret:
             defaultMode: 288

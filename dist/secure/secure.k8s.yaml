@@ -1002,9 +1002,9 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-13778d81
+                  name: secure-agent-1b3fb37d
               - configMap:
-                  name: secure-agent-555b28d5
+                  name: secure-agent-77c428ab
         - name: auth
           secret:
             defaultMode: 288
@@ -1259,7 +1259,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-85602ab3
+  name: secure-verify-940aa31b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1358,9 +1358,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-6363cf62
+                  name: secure-verify-519d896e
               - configMap:
-                  name: secure-verify-f1a02729
+                  name: secure-verify-36b97129
         - name: password
           secret:
             defaultMode: 288
