@@ -6,8 +6,8 @@ import { nullIfUnavailable } from './refusal.js';
 export interface ExpiryCommand {
   readonly name: 'PEXPIRETIME' | 'PTTL';
   /**
-   * Converts the command's reply to milliseconds since 1970. Negative replies, which mean no TTL or no key, are
-   * unchanged.
+   * Converts a reply to the expiry time in milliseconds since 1970. A negative reply (no TTL or no key) is returned as
+   * is.
    */
   toTime(reply: number): number;
 }

@@ -60,9 +60,9 @@ export class Ledger {
   }
 
   /**
-   * Commits the cutover: records that the other side accepts writes, or promotes a topology that is receiving data. If
-   * this throws, the commit may still have taken effect.
-   * @param offset the replication offset that a receiving topology must have reached
+   * Commits the cutover by recording that the other side accepts writes. If the topology is still receiving its data,
+   * promotes it instead. The commit may have taken effect even if this method throws.
+   * @param offset the replication offset that the topology must have reached to be promoted
    */
   async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
     if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record), ownership.record.version);
@@ -107,9 +107,9 @@ export class Ledger {
   }
 
   /**
-   * Sends a request (`order`) to one agent, after checking that the agent's state has not changed. The request includes
-   * the nonce that the agent returned for that check, and the agent refuses outdated nonces. An old mover that is still
-   * running therefore cannot undo a decision of its replacement.
+   * Reads an agent's status, and sends it the request `order`. Throws if the status has changed since the mover last
+   * read the record. The request includes the nonce from that status, and the agent refuses outdated nonces. An old
+   * mover that is still running therefore cannot undo a decision of its replacement.
    */
   private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {

@@ -9,7 +9,7 @@ import type { Checkpoint } from './decide/sync-plan.js';
  */
 export const MARKER_KEY = 'cdk8s-redis-sentinel:checkpoint';
 
-/** The migration and the side for which a stored checkpoint is valid. */
+/** The values that are signed together with a checkpoint, so that it is valid for only one migration and side. */
 export interface MarkerScope extends Migration {
   /** The ID of the topology's data set, which changes when the topology is recreated. */
   readonly topology: string;

@@ -224,7 +224,7 @@ export class Mover {
     return new Roles(this.options, ownership);
   }
 
-  /** Prepares a forced cutover to a copy that is complete but no longer in sync. */
+  /** Prepares a forced cutover when no sync is running. The copy may be out of date, but must be complete. */
   private async withoutSession(
     request: CutoverRequest,
     task: Task,

@@ -89,7 +89,10 @@ function sideOptions(read: EnvironmentReader, prefix: string, name: string): Sid
   };
 }
 
-/** Reads the current credentials of one side. @param file the variable that names the password's file */
+/**
+ * Reads the current credentials of one side.
+ * @param file the name, without `prefix`, of the environment variable that holds the password file's path
+ */
 export function loginOf(read: EnvironmentReader, prefix: string, file = 'PASSWORD_FILE'): SideLogin {
   const value = (key: string) => read.optional(`${prefix}_${key}`);
   const ownUser = value('OWN_USER') as InternalUser | undefined;

@@ -16,7 +16,7 @@ export interface SideOptions {
   /** The Sentinels that know the master. Empty if `server` is set. */
   readonly sentinels: readonly Endpoint[];
   readonly masterName: string;
-  /** The master or one of its replicas, if there are no Sentinels. */
+  /** The address of the master or of any replica. Set only if the side has no Sentinels. */
   readonly server?: Address;
   /** Returns the credentials. It is called for each connection, because passwords and certificates can change. */
   login(): SideLogin;
@@ -78,9 +78,8 @@ export class SideConnection {
 
   /**
    * Chooses the server for the mover to replicate from. Successive calls rotate through the replicas that are in sync.
-   * If no replica is in sync, the master is chosen.
-   * @throws Error if no replica is in sync and the side has Sentinels. The Sentinels would treat the mover as a
-   *   failover candidate if it replicated from the master.
+   * If there is no such replica, this returns the master, or throws if the side has Sentinels. Sentinels would treat
+   * the mover as a failover candidate if it replicated from the master.
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {

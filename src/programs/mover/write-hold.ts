@@ -5,7 +5,7 @@ import type { ServerConnection } from './side.js';
 
 /** Keeps applications from writing during a cutover, on the side that has accepted writes so far. */
 export interface WriteHold {
-  /** The endpoint through which the mover can still write. */
+  /** The master's endpoint, with credentials that still allow the mover to write after `fence()`. */
   readonly bypass: Endpoint;
   /** How long the last writes may take to reach the other side. */
   readonly drainTimeoutMs: number;
@@ -18,8 +18,8 @@ export interface WriteHold {
    */
   assertHeld(): Promise<void>;
   /**
-   * Disconnects the clients, so that they reconnect. If they stayed connected, their blocked writes would fail when the
-   * pause ends.
+   * Disconnects the clients before the pause ends. Otherwise their blocked writes would fail, because the master is now
+   * read-only for them.
    */
   disconnect(): Promise<void>;
   unpause(): Promise<void>;

@@ -8,7 +8,7 @@ export interface EngineRelease {
   readonly version: string;
 }
 
-/** A running server's release, and the data that it can load. */
+/** A running server's engine and version, and the modules and data formats that it supports. */
 export interface RunningEngine extends EngineRelease {
   readonly modules: readonly string[];
   /** The newest RDB version that the server is known to load. */

@@ -14,8 +14,8 @@ export class Frame {
   private parsed?: Buffer[];
 
   /**
-   * @param name the command's name in upper case, {@link ANNOTATION}, or empty for a keep-alive newline
-   * @param bounds the start and end in `bytes` of each argument that is complete in this frame
+   * @param name the command's name in upper case. It is `#` for an annotation, and empty for a keep-alive newline.
+   * @param bounds two offsets into `bytes` (start and end) for each complete argument in this frame
    */
   constructor(
     readonly name: string,
@@ -37,7 +37,7 @@ export class Frame {
     return this.parsed;
   }
 
-  /** The bytes after the last of `args`. They are empty unless the command continues in the next frame. */
+  /** The bytes of this frame that follow its last complete argument. Empty if the frame holds a whole command. */
   get remainder(): Buffer {
     return this.bytes.subarray((this.bounds.at(-1) ?? -2) + 2);
   }
@@ -95,9 +95,9 @@ export class CommandFramer {
   }
 
   /**
-   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. The syntax checks are as strict as a
-   * server's. Otherwise, malformed input could hide a command from this program that the server would then run.
-   * @param position the offset after the byte in the current frame
+   * Reads one byte of a header line (`*3`, `$5`) or of an annotation (`#TS:…`). The syntax checks are as strict as a
+   * server's, so that malformed input cannot make the server run a command that this program did not see.
+   * @param position the offset in the current frame just after this byte
    * @returns whether the byte ends a frame
    */
   private readLineByte(byte: number, position: number): boolean {

@@ -9,7 +9,7 @@ export type Party = 'topology' | 'external';
 /** The migration that `migrateFrom` or `migrateTo` configures in the topology file. */
 export interface Migration {
   readonly direction: 'from' | 'to';
-  /** The address of the external Redis, as it is written in the file. */
+  /** The address of the external Redis, as it is written in the topology file. */
   readonly external: string;
 }
 
@@ -22,8 +22,8 @@ export interface WriterRecord extends MigrationRecord, Migration {
   /** A number that identifies the last completed cutover. It is 0 before the first cutover. */
   readonly epoch: number;
   /**
-   * Whether a cutover has started to move the writes from `writer` to the other side. Even if this is true, the cutover
-   * may already have been committed.
+   * Whether a cutover from `writer` to the other side has started, and its result is not known yet. The cutover may
+   * already have been committed.
    */
   readonly isPending: boolean;
 }

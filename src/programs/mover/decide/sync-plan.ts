@@ -15,7 +15,7 @@ export interface EvictionCount {
   readonly keys: number;
 }
 
-/** The positions in the replication stream from which copying can resume. */
+/** The progress of a copy, saved so that copying can resume after an interruption. */
 export interface Checkpoint {
   /** Every command up to this position has been applied. */
   readonly applied: StreamPosition;
@@ -53,9 +53,9 @@ export type SyncPlan =
   | { readonly action: 'refuse' };
 
 /**
- * Decides how to bring the copy on a master in sync: resume copying, copy everything, or refuse. Existing data on that
- * master is deleted only if a user has asked for it. After the first cutover, that master is also fenced (made
- * read-only for applications).
+ * Decides whether to resume copying to a master, to copy everything, or to refuse. Existing data on that master is
+ * deleted only if a user has asked for it. After the first cutover, the plan also makes that master read-only for
+ * applications (`shouldFence`).
  */
 export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerObservation): SyncPlan {
   const isAfterCutover = record.epoch > 0;

@@ -48,9 +48,10 @@ export class ChangedKeys {
   }
 
   /**
-   * Subscribes to the changes. Throws if the server does not report every write.
+   * Subscribes to changed keys. Throws if the server does not report every write.
    * @param server another connection to the same server
-   * @param mayProbe whether a test key may be written to the server. True once the user has run `cutover`.
+   * @param mayProbe whether the mover may write a key to test keyspace notifications. True once a user has run
+   *   `cutover`.
    */
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
     if ((await this.track().catch(nullIfUnavailable)) !== null) return;

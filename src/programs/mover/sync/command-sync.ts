@@ -23,9 +23,7 @@ export interface CommandSyncOptions {
 }
 
 const NOT_DATA = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC', 'SELECT']);
-/**
- * The minimum time between two rounds of copying keys again. It limits how often a frequently written key is copied.
- */
+/** The minimum time between two calls of `repair()`. It limits how often a frequently written key is copied again. */
 const REPAIR_INTERVAL_MS = 100;
 const REFUSED_INTERVAL_MS = 2000;
 /**

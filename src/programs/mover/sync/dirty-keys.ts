@@ -17,8 +17,8 @@ export class DirtyKeys {
   }
 
   /**
-   * A position in the replication stream at which all these keys were still correct. Keys are added in stream order, so
-   * this is the first key's position.
+   * A position in the replication stream at which every dirty key was still correct. It is the position of the first
+   * key, because keys are added in stream order.
    */
   get oldestPosition(): StreamPosition | undefined {
     return this.positions.values().next().value;
@@ -43,8 +43,8 @@ export class DirtyKeys {
   }
 
   /**
-   * Handles a `SWAPDB`, which also moves the wrong values to the other database. A key that must be copied again in one
-   * of the two databases is therefore marked in both.
+   * Marks each dirty key of either database as dirty in both, because `SWAPDB` moves its possibly wrong value to the
+   * other database.
    */
   swap(one: number, other: number, position: StreamPosition): void {
     const affected = [...this.positions.keys()].map(keyOf).filter(({ database }) => [one, other].includes(database));

@@ -14,7 +14,7 @@ import type { Follower, Sync } from './session.js';
 
 const CONNECT_TIMEOUT_MS = 15_000;
 
-/** The mover's connection to server 0 of a topology that is waiting for its data. */
+/** Connects server 0 to the mover as a replica, while the topology is waiting for its data. */
 export class HeadConnector {
   private feed?: FeedServer;
 
@@ -95,8 +95,8 @@ export class ReceivingFollower implements Follower {
   }
 
   /**
-   * Returns the position up to which the replication stream has been sent to server 0. The field `database` is always
-   * 0. Its value does not matter, because a promoted server sends `SELECT` before its first write.
+   * Returns the position up to which the replication stream has been sent to server 0. `database` is a placeholder:
+   * once promoted, server 0 sends `SELECT` before the first write that it replicates.
    */
   async position(): Promise<StreamPosition> {
     return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };

@@ -26,7 +26,7 @@ import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start
 /** The state of both sides at the start of an attempt to sync. */
 interface Attempt extends SessionOptions {
   readonly roles: Roles;
-  /** The server to copy from, and its INFO. */
+  /** The server to copy from. `info` is its reply to `INFO`. */
   readonly source: Endpoint;
   readonly info: Info;
   readonly engine: RunningEngine;
@@ -151,7 +151,7 @@ export class Inbound {
 
   /**
    * Starts a sync that translates the source's dump and commands for the topology's engine.
-   * @param check whether to search the dump for module data, even if the dump needs no translation
+   * @param check whether to verify that the topology can load the dump, even if the dump itself needs no translation
    */
   private async translate(attempt: Attempt, check: boolean): Promise<Started> {
     const { task, info, engine, roles, isDiscarded } = attempt;
@@ -198,8 +198,8 @@ export class Inbound {
   }
 
   /**
-   * Sends a dump to server 0 as a full sync. The state `loading` is reported to the agents at the end of the transfer,
-   * because server 0 keeps its old data until the whole dump has arrived.
+   * Sends a dump to server 0 as a full sync. Server 0 keeps its old data until the whole dump has arrived, so the mover
+   * reports the state `loading` to the agents only at the end of the transfer.
    */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
     const { head } = this;

@@ -10,7 +10,7 @@ import type { KeyRef } from './key-finder.js';
 export interface KeyCopy extends KeyRef {
   /** The commands that replace the key in the copy. */
   readonly commands: Argument[][];
-  /** The reason why the server that holds the copy cannot store the value. Undefined if it can. */
+  /** An error message, set only if the receiving server cannot store this value. */
   readonly refusal?: string;
   readonly type: string;
 }

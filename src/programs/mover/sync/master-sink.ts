@@ -15,7 +15,7 @@ import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
  * which copying resumes) in the key `MARKER_KEY`.
  */
 export class MasterSink implements Sink {
-  /** @param client a connection that ran `WATCH` on `MARKER_KEY` before it last read or wrote that key */
+  /** @param client a connection that already watches `MARKER_KEY`, so that a write by another client is detected */
   constructor(
     private readonly client: ByteClient,
     private readonly marker: Marker,

@@ -21,8 +21,8 @@ export class MirrorSync implements Sync {
   private isFrozen = false;
 
   /**
-   * @param translated the commands that server 0 would apply incorrectly. If the source sends one of them, the sync
-   *   stops with `NeedsTranslation`.
+   * @param translated the names of commands that need translation, because server 0 would apply them incorrectly. If
+   *   the source sends one of them, the sync stops with `NeedsTranslation`.
    */
   constructor(
     private readonly source: SourceLink,

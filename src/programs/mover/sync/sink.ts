@@ -11,7 +11,7 @@ export interface StreamWrite {
 }
 
 export interface TranslatedWrite extends StreamWrite {
-  /** The equivalent commands for the receiving server's engine, encoded in RESP. */
+  /** The write, translated into RESP commands that the receiving server's engine supports. */
   readonly bytes: Buffer;
 }
 

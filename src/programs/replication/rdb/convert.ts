@@ -142,10 +142,7 @@ class DumpParser {
     }
   }
 
-  /**
-   * Runs the parser `reading`. If the dump is being translated, the output gets `replacement` instead of the bytes that
-   * the parser has read.
-   */
+  /** Runs a parser. If the dump is being translated, writes `replacement` to the output instead of the parsed bytes. */
   private *replace<T>(reading: Parsing<T>, replacement: Buffer): Parsing<T> {
     if (!this.isTranslated) return yield* reading;
     const result = yield* this.copier.drop(reading);

@@ -56,7 +56,7 @@ export const OPCODE = {
   end: 255,
 } as const;
 
-/** The length of `REDIS0011` or `VALKEY080`. */
+/** The length of the magic string at the start of a dump, such as `REDIS0011` or `VALKEY080`. */
 export const MAGIC_BYTES = 9;
 export const CHECKSUM_BYTES = 8;
 /** The length of the random mark that ends a dump in a diskless sync. */

@@ -13,7 +13,7 @@ export interface DumpHeader {
 
 export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;
 
-/** How much of a dump's header is read at most. The fields that this program needs come first. */
+/** The maximum number of header bytes to parse. The fields that this program needs are at the start of the header. */
 const MAX_HEADER_BYTES = 64 * 1024;
 
 /**

@@ -36,10 +36,7 @@ function elementAt(pack: Buffer, at: number): { value: Buffer; size: number } {
   throw new MalformedData(`invalid listpack element prefix ${first}`);
 }
 
-/**
- * Returns the length in bytes of the field that follows each listpack element. That field holds the element's size,
- * with 7 bits in each byte.
- */
+/** Returns how many bytes the size field after a listpack element takes. Each byte holds 7 bits of `size`. */
 function lengthOfLength(size: number): number {
   if (size <= 127) return 1;
   if (size < 16_383) return 2;

@@ -4,10 +4,7 @@ import { MalformedData } from './malformed.js';
 /** A parser that yields when it runs out of input, and continues after the next `feed()`. */
 export type Parsing<T> = Generator<undefined, T, undefined>;
 
-/**
- * RDB can store a string as an integer, and `length()` then returns a negative code. This maps each code to the
- * integer's width in bytes.
- */
+/** The width in bytes of a string that is stored as an integer, by the negative code that `length()` returns for it. */
 const INTEGER_WIDTHS: Readonly<Record<number, number>> = { [-1]: 1, [-2]: 2, [-3]: 4 };
 const COMPRESSED = -4;
 
@@ -82,13 +79,13 @@ export class Reader {
     return this.at < this.end ? this.bytes[this.at++] : undefined;
   }
 
-  /** Reads an uncompressed string of less than 16 KiB. */
+  /** Reads a string if it is uncompressed, under 16 KiB and fully buffered. Otherwise returns undefined. */
   stringNow(): Buffer | undefined {
     const length = this.skipStringNow();
     return length === undefined ? undefined : this.bytes.subarray(this.at - length, this.at);
   }
 
-  /** Skips an uncompressed string of less than 16 KiB, and returns its length. */
+  /** Skips a string and returns its length, or returns undefined if `stringNow()` could not read the string. */
   skipStringNow(): number | undefined {
     const { bytes, at, end } = this;
     const first = bytes[at] as number;

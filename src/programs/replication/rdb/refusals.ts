@@ -20,9 +20,9 @@ export function refuseKey(target: RunningEngine, key: Buffer, reason: string): U
 }
 
 /**
- * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not record
- * which module a type belongs to, so the check passes if any of the target's modules might match. A mismatch then shows
- * only when the target loads the data.
+ * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not name the
+ * module of a type, so this only distinguishes vector sets from all other module types. If the target has the wrong
+ * module, the check passes and loading the data fails later.
  * @param key the key that holds the data, or undefined for a module's global data
  */
 export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {
