@@ -160,7 +160,8 @@ export class Checks {
   }
 
   /**
-   * Records that a Sentinel's promotion command has reached the selected replica. Two cases do not count as violations:
+   * Records that a Sentinel's promotion command has reached the selected replica. A late promotion is not a violation
+   * in two cases:
    *
    * - The command was delayed, for example by a partition. It cannot be recalled, so it promotes the replica even if
    *   another replica has been selected since.
@@ -224,8 +225,8 @@ export class Checks {
   }
 
   /**
-   * Called when a server resumes after a stall. If the pod's agent did not run during the whole stall, the agent could
-   * not have killed the server. The guarantees do not cover that case, so the checks are relaxed.
+   * Called when a server resumes after a stall. Relaxes the checks if the pod's agent was also stalled or down, because
+   * it may then have had no chance to kill the server. The guarantees do not cover that case.
    */
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
@@ -234,17 +235,16 @@ export class Checks {
   }
 
   /**
-   * Records that a paused node resumes. Its server may then accept the writes that are queued in its sockets. Losing
-   * such a write is a violation only if a replica has confirmed it.
+   * Records that a frozen node resumes. At that instant, its server may accept the writes that are queued in its
+   * sockets. These do not count as split brain, and may be lost unless a replica has confirmed them.
    */
   thawed(host: number): void {
     this.thawedAt.set(host, this.now);
   }
 
   /**
-   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case. For the rest of
-   * the run, split brain is not a violation. Neither is the loss of a confirmed write that was accepted earlier or
-   * within the next `REPLY_WITHIN_MS`.
+   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case. Split brain is
+   * allowed for the rest of the run. Writes accepted up to `REPLY_WITHIN_MS` from now may be lost, even if confirmed.
    */
   excuseStall(): void {
     this.stalled = true;

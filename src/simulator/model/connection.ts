@@ -11,15 +11,15 @@ import type { Process } from './process.js';
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
- * Sends a reply to the agent. The argument is a function that runs in the agent when the reply arrives, or `false` for
- * an error reply. The function returns `'same'` if the reply changed nothing.
+ * Sends a reply to the agent. `take` runs in the agent when the reply arrives, and returns `'same'` if the reply
+ * changed nothing. Pass `false` instead to send an error reply.
  */
 export type Respond = (take: (() => unknown) | false) => void;
 /** A simulated request: a function that runs in the server or Sentinel that receives it. */
 export type SimulatedQuery = (respond: Respond, askedAt: number) => void;
 
 interface TcpSession {
-  /** The run of the process that accepted the connection, counted from 1. It is 0 until the connection is accepted. */
+  /** The remote process's start count (`Process.life`) when it accepted the connection, or 0 until then. */
   process: number;
   /** The time at which the first reply arrived, on the agent's clock. */
   readyAt?: number;
@@ -82,8 +82,8 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   }
 
   /**
-   * Handles a connection that the remote process has closed, by exiting or by disconnecting its clients. `session` is
-   * the number of times that the process had started by then.
+   * Closes this connection after the remote process has exited or disconnected its clients. `session` is the process's
+   * start count (`Process.life`) at that time. A connection to another run of the process stays open.
    */
   closed(process: Process, session: number): void {
     if (this.session && process === this.process && this.session.process === session)

@@ -3,7 +3,7 @@ import { Random } from './random.js';
 import type { ModelEvent, World } from './world.js';
 
 const CONDITION_POLL_MS = 100;
-/** The time from a pod's exit to the creation of its replacement, as measured on a cluster. */
+/** The range of delays from a pod's exit to the creation of its replacement, as measured on a cluster. */
 const POD_RECREATE_MS = [250, 500] as const;
 
 export type ProcessKind = 'server' | 'sentinel' | 'agent';
@@ -98,7 +98,7 @@ export class FaultInjector {
     else pod.killAgent();
   }
 
-  /** Sends SIGSTOP to a process, and returns a function that resumes it. Undefined if the process is not running. */
+  /** Sends SIGSTOP to a process. Returns a function that resumes it, or undefined if the process is not running. */
   stop(part: ProcessKind, host: number): (() => void) | undefined {
     const running = this.pod(host)[part];
     return !running || ('alive' in running && !running.alive) ? undefined : running.stop();

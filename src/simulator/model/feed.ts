@@ -3,10 +3,7 @@ import type { SimulatedServer } from './server.js';
 /** A server's state for one connected replica. */
 interface Slot {
   readonly replica: SimulatedServer;
-  /**
-   * The number of times that the replica's process had started when it connected. It identifies that run of the
-   * process.
-   */
+  /** The replica's start count (`Process.life`) when it connected. */
   readonly life: number;
   /** The sequence number that the replica gave to this connection. */
   readonly link: number;

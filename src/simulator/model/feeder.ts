@@ -38,8 +38,8 @@ class FeedServer extends SimulatedServer {
  * A simulated migration. It loads data from a source into the topology, pauses the source, and then orders the topology
  * to become writable (`promote`).
  *
- * To test the agents, it also does the worst that a client with the right password can do. It sends `promote` without
- * checking offsets, replays old orders, and keeps trying to load data after the promotion.
+ * To test the agents, it also misbehaves as badly as an authenticated client can: it sends `promote` without checking
+ * offsets, replays old orders, and keeps trying to load data after the promotion.
  */
 export class Feeder {
   readonly server: SimulatedServer;
@@ -51,8 +51,8 @@ export class Feeder {
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
   /**
-   * The one-time value (nonce) in the last reply of server 0's agent. If the agent later reports a different value, the
-   * migration connects server 0 to the source again.
+   * The one-time token (nonce) that server 0's agent returned when it accepted the last order. If the agent now reports
+   * another token, its status may have changed, so the migration connects server 0 to the source again.
    */
   private nonce?: string;
   private isSourcePaused = false;

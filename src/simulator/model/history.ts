@@ -19,9 +19,7 @@ export class Branch {
     /** The replication ID. */
     readonly id: number,
     readonly parent?: Branch,
-    /**
-     * The point at which this branch forks from its parent, as the number of the parent's own entries that it inherits.
-     */
+    /** The fork point: this branch inherits the first `from` entries that were appended to its parent. */
     readonly from = 0,
   ) {
     this.depth = parent === undefined ? 0 : parent.depth + from;
@@ -50,7 +48,7 @@ interface Mark {
   readonly index: number;
   readonly epoch: number;
   readonly offset: number;
-  /** The number of this entry's bytes that follow the recorded epoch and offset in the append-only file. */
+  /** The size of the part of this entry that comes after the epoch and offset, in bytes. */
   readonly after: number;
 }
 
@@ -77,7 +75,8 @@ export function holds(dataset: Dataset, branch: Branch, index: number): boolean 
 
 /**
  * Returns the last epoch and offset that an agent wrote to a dataset, and the number of bytes written since.
- * @param hidden the number of leading entries that are in the AOF base file, which the agent cannot read
+ * @param hidden how many of the dataset's first entries to ignore. They are in the AOF base file, which the agent
+ * cannot read.
  */
 export function lastMark(
   dataset: Dataset,

@@ -5,7 +5,7 @@ import type { SimulatedAgent } from './agent.js';
 import type { SimulatedPod } from './pod.js';
 import type { World } from './world.js';
 
-/** The timeouts for HTTP requests between agents. They match those of the real agent. */
+/** How long an agent holds another agent's long poll before it replies anyway. It matches the real agent. */
 const LONG_POLL_MS = 2000;
 const PEER_TIMEOUT_MS = 3000;
 
@@ -15,7 +15,7 @@ interface AgentRequest<Reply> {
   readonly timeoutMs: number;
   /** Runs in the agent that receives the request. */
   handle(agent: SimulatedAgent, reply: (reply?: Reply) => void): void;
-  /** Called once, without a reply if the request fails or times out. */
+  /** Called exactly once. `reply` is undefined if the request failed or timed out. */
   done(reply?: Reply): void;
 }
 
@@ -80,10 +80,7 @@ export class SimulatedIncarnation implements IncarnationHost {
     });
   }
 
-  /**
-   * Checks each pending long poll, and replies to it if the agent's status differs from the status that its sender last
-   * saw.
-   */
+  /** Replies to each pending long poll whose sender has not yet seen this agent's current status. */
   notify(): void {
     for (const poll of this.longPolls) poll(false);
   }

@@ -8,9 +8,8 @@ const RENEWAL_BYTES = 60;
  * Simulates the master's lease: the server refuses writes unless its agent keeps renewing the lease
  * (src/programs/agent/act/lease.ts).
  *
- * For each renewal, the agent pipelines four commands: a `WAIT` that serves as a timer, a command that makes the server
- * refuse writes, a second `WAIT`, and a command that allows writes again. The pending commands are discarded when the
- * agent's connection closes or the server becomes a replica.
+ * Each renewal starts two timers in the server. The first blocks writes when the lease expires, and the second allows
+ * them again later. The timers are cancelled when the agent's connection closes or the server becomes a replica.
  */
 export class SimulatedLease {
   /** The number of renewals so far. Replicas receive it with the replication stream. */

@@ -91,8 +91,8 @@ export class WriteLedger {
   }
 
   /**
-   * Returns the numbers of the acknowledged writes that `dataset` lacks. `confirmed` is the subset that should have
-   * survived: replicas had confirmed these writes, and the guarantees cover them.
+   * Returns the lost writes, by number. `acknowledged` lists all acknowledged writes that `dataset` lacks. `confirmed`
+   * lists those among them that should have survived, because replicas had confirmed them and the guarantees apply.
    */
   missing(dataset: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];

@@ -20,7 +20,7 @@ export class MasterLink {
   private number = 0;
   private since = 0;
   private masterLife = 0;
-  /** The master's count of lease renewals, as last received. */
+  /** The number of times that the master's lease has been renewed, as last received in the replication stream. */
   private renewals = 0;
   /** Whether the connection closed while the replica was loading a full sync. */
   private lost = false;
@@ -209,10 +209,9 @@ export class MasterLink {
 /**
  * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds.
  *
- * The replica connects in the next run of Redis's replication cron, which runs on every tenth 100 ms tick. Redis counts
- * the loading time as ticks too, rounded up. With nothing to load, the cron therefore runs at once. A short load uses
- * up one tick, so the cron runs 0.9 s later. This was observed in the logs of restarted servers
- * (docs/simulated-and-measured.md).
+ * The replica connects when Redis's replication cron next runs: on ticks 0, 10, 20 and so on of a 100 ms timer. Loading
+ * counts as one tick per started 100 ms. The wait is therefore 0 with nothing to load, and 0.9 s after a short load.
+ * This was observed in the logs of restarted servers (docs/simulated-and-measured.md).
  */
 export function firstCron(loadMs: number): number {
   const turns = Math.ceil(loadMs / 100) % 10;

@@ -13,7 +13,9 @@ export interface Latency {
 export interface Impairment {
   /** The probability that a packet is lost, from 0 to 1. */
   readonly loss: number;
-  /** The added delay in each direction, in milliseconds. It varies by up to a third. */
+  /**
+   * The added delay in each direction, in milliseconds. Each packet's delay is random, within a third of this value.
+   */
   readonly delay: number;
 }
 
@@ -36,9 +38,9 @@ const POD_LATENCY = 0.05;
 const DATA_RTO_MS = 200;
 const SYN_RTO_MS = 1000;
 /**
- * The longest retransmission timeout under packet loss, in milliseconds. With this limit, a packet is lost at most
- * three times. In this model, one late packet delays all connections between two hosts, so more losses would have an
- * unrealistically large effect.
+ * The retransmission timeout above which a packet is no longer lost, in milliseconds. It limits injected packet loss to
+ * three losses per packet. More would be unrealistic, because in this model one late packet delays all connections
+ * between two hosts.
  */
 const MAX_RTO_MS = 1000;
 

@@ -14,7 +14,7 @@ import type { World } from './world.js';
 
 export interface ContainerState {
   state: 'absent' | 'waiting' | 'running';
-  /** The number of state changes, which distinguishes one run of the container from the next. */
+  /** The number of times that `state` has changed. Comparing it with an earlier value detects a restart. */
   changes: number;
   restarts: number;
   timer?: ScheduledEvent;
@@ -37,7 +37,7 @@ const STALE_ADDRESS_MS = [2000, 3000] as const;
  * shortly after the first container starts.
  */
 const REACHABLE_AFTER_MS = [1000, 2000] as const;
-/** The part of the grace period that the preStop hook leaves for the server's shutdown. */
+/** The part of the grace period reserved for the server's shutdown. The preStop hook may use only the rest. */
 const SHUTDOWN_RESERVE_MS = 35_000;
 
 /**
@@ -50,10 +50,7 @@ const SHUTDOWN_RESERVE_MS = 35_000;
 export class SimulatedPod {
   run: RunDir = { handOverAsked: false, promoteOrdered: false };
   volume = new SimulatedVolume();
-  /**
-   * A description of the data on the volume. It is read each time the server's container starts and waits for the
-   * agent. Likewise, `sentinelState` is read each time the Sentinel's container starts.
-   */
+  /** The agent's view of the data on the volume. It is refreshed each time the server's container starts. */
   data: VolumeData = NO_VOLUME_DATA;
   sentinelState: SavedSentinelState = NO_STATE;
   agent?: SimulatedAgent;

@@ -16,13 +16,12 @@ export type HandshakeResult = 'in' | 'denied' | 'untrusted';
 export interface ProcessPeer {
   readonly host: number;
   /**
-   * The channel that delivers the closing of the connection, after all earlier data on that channel.
+   * The channel on which this peer is notified of the exit. The notification arrives after that channel's earlier data.
    * @default COMMANDS
    */
   readonly channel?: Channel;
   /**
-   * Called when the connections to `process` close. `life` is the number of times that the process had started when the
-   * connections were opened.
+   * Called when the connections to `process` close. `life` identifies the run of the process that had accepted them.
    */
   closed(process: Process, life: number): void;
 }
@@ -44,7 +43,7 @@ export abstract class Process {
   passwords: SimulatedPasswords = { used: '' };
   certificate: CertificateModel = { id: '', expiresAt: Number.POSITIVE_INFINITY };
   private busyUntil = 0;
-  /** The start times of the latest busy period and the one before it. */
+  /** The start time of the latest busy period, in which the process was blocked (for example by an fsync). */
   private busySince = 0;
   private previousBusySince = 0;
   private stops = 0;
@@ -73,7 +72,7 @@ export abstract class Process {
     return false;
   }
 
-  /** Whether the process has already replied to a request. `at` is the time at which the request arrived. */
+  /** Whether the process has replied to a request that arrived at the time `at`. */
   hasAnswered(at: number): boolean {
     return this.alive && (this.responsive || this.previousBusySince >= at);
   }
@@ -83,7 +82,10 @@ export abstract class Process {
     this.certificate = certificate;
   }
 
-  /** Returns the result of connecting with the given passwords. The certificate is not checked within a pod. */
+  /**
+   * Returns the result of a TLS handshake and login with the given passwords. A connection within a pod skips the
+   * certificate check.
+   */
   handshake({ used, accepted }: SimulatedPasswords, isWithinPod = false): HandshakeResult {
     if (!isWithinPod && this.certificate.expiresAt <= this.events.now) return 'untrusted';
     const { passwords } = this;

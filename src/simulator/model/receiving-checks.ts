@@ -5,8 +5,8 @@ import type { SimulatedServer } from './server.js';
 import type { World } from './world.js';
 
 /**
- * Checks the invariants of a topology that is loaded with data and then promoted. It inspects only the simulated
- * servers, never the agents' decisions.
+ * Checks the invariants of a migration's target: a topology that loads data and is then made writable (promoted). It
+ * inspects only the simulated servers, never the agents' decisions.
  */
 export class ReceivingChecks {
   /**

@@ -38,10 +38,7 @@ export class Instance {
   disconnected = true;
   connected = false;
   connectedAt = 0;
-  /**
-   * The run of the target process that accepted the connection, counted from 1. It is 0 until the connection is
-   * accepted.
-   */
+  /** The target's start count (`Process.life`) when it accepted the connection, or 0 until then. */
   life = 0;
   triedAt = 0;
   /**

@@ -8,8 +8,8 @@ export type WriteReply =
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
 /**
- * The size of the transaction with which an agent records the epoch and offset in the append-only file. The transaction
- * sets a key and deletes it again. `AFTER_MARK_BYTES` is the part of the transaction that follows the key's value.
+ * The size of a mark: the transaction with which an agent records the epoch and offset in the append-only file. It sets
+ * a key to these values and deletes the key again. Its last `AFTER_MARK_BYTES` bytes come after the values.
  */
 const MARK_BYTES = 140;
 const AFTER_MARK_BYTES = 59;

@@ -17,8 +17,8 @@ export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
   rewriting = false;
   /**
-   * Whether new writes are appended to the file. This is false from the start of loading a full sync until the file has
-   * been rewritten.
+   * Whether new writes are appended to the file. Appending stops when the server starts to load a full sync, and
+   * resumes once the file has been rewritten.
    */
   private follows = false;
   private unsynced = false;
@@ -99,7 +99,10 @@ export class ServerFile {
     this.follows = false;
   }
 
-  /** Called on promotion. Starts a rewrite if needed, because a master must append its writes to the file. */
+  /**
+   * Starts a rewrite if a full sync has stopped appending, because appending resumes only after a rewrite. Called when
+   * the server becomes master.
+   */
   ensure(): void {
     if (!this.follows && !this.rewriting) this.rewrite();
   }

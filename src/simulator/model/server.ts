@@ -49,7 +49,7 @@ export class SimulatedServer extends Process {
   hasSynced = false;
   changes = 0;
   /**
-   * The duration of each full sync that this server sends, in milliseconds. It is reset when the server restarts.
+   * Overrides how long each full sync from this server takes, in milliseconds. A restart clears the override.
    * @default - a random duration
    */
   copyMs?: number;
@@ -65,8 +65,8 @@ export class SimulatedServer extends Process {
   isInTurn = false;
   private loops = 0;
   /**
-   * The number of times that the server has disconnected its clients. A connection that was opened at a lower count has
-   * been closed.
+   * The number of times that the server has disconnected all clients. A client can compare it with the value at the
+   * time it connected, to detect that it was disconnected.
    */
   clients = 0;
 
