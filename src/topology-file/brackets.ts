@@ -60,7 +60,7 @@ function scanLine(text: string, { line, column: first }: TextPosition, open: Ope
   return undefined;
 }
 
-/** Ends the scan of a value at this position, with an error if anything but a comment follows on the line. */
+/** Returns the scan result for a value that ends at this position. Only a comment may follow on the same line. */
 function endOfValue(text: string, { line, column }: TextPosition): Scan {
   const trailing = /^\s*([^\s#].*)$/.exec(text.slice(column))?.[1];
   if (trailing === undefined) return { end: line };

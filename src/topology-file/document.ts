@@ -61,7 +61,7 @@ export class TopologyDocument {
     return this.position(offset);
   }
 
-  /** Returns the source text of the scalar at a path, such as `8.10` instead of the number 8.1. */
+  /** Returns the scalar at a path as the user typed it. For example, `8.10` stays `8.10`, although it parses as 8.1. */
   typed(path: Path): string | undefined {
     let node: unknown = this.document.contents;
     for (const key of path) node = findChild(node, key)?.value;
@@ -70,7 +70,7 @@ export class TopologyDocument {
 
   /**
    * Returns the syntax errors.
-   * @param layout returns a clearer error than the parser's, if it can find one
+   * @param layout a callback that looks for a clearer error to report instead of the parser's
    */
   private findErrors(layout: () => LayoutError | undefined): LayoutError[] {
     // Ignore BAD_INDENT, which the parser reports for a closing bracket that is aligned with its key. That style is
@@ -101,10 +101,9 @@ export class TopologyDocument {
   }
 
   /**
-   * Returns errors for keys that schema validation would miss: keys that are not strings, and keys such as `__proto__`.
-   *
-   * It also reports aliases that have no anchor. Checking them with the YAML library's `resolve` would be slower,
-   * because `resolve` searches the whole document for each alias.
+   * Returns errors for non-string keys and keys such as `__proto__`, which schema validation would miss, and for
+   * aliases without an anchor. It avoids the YAML library's `resolve`, which searches the whole document for each
+   * alias.
    */
   private findUnsupported(): LayoutError[] {
     const unsupported: LayoutError[] = [];

@@ -10,13 +10,13 @@ import { readTopologyText } from './read.js';
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * The maximum number of base files that a topology may include through `extends`. The limit also stops an `extends`
- * cycle through symbolic links, which the cycle check cannot detect. A malicious file could contain such a cycle.
+ * The maximum number of base files that a topology may include through `extends`. The limit also stops malicious cycles
+ * through symbolic links, which the cycle check cannot detect.
  */
 const MAX_FILES = 20;
 /**
- * The key whose value replaces the value from an `extends` base file as a whole, instead of being merged with it.
- * Merging `engine` would combine a new version with the base's `image` or `digest`, which belong to the old version.
+ * The mapping that is never merged with an `extends` base file, but replaced as a whole. Merging `engine` would combine
+ * a new version with the old version's `image` or `digest`.
  */
 const REPLACED_KEY = 'engine';
 
@@ -54,7 +54,7 @@ export class LayeredTopology {
     return { file, position: document.positionOf(part, path) };
   }
 
-  /** Returns the source text of the scalar at a path, such as `8.10` instead of the number 8.1. */
+  /** Returns the scalar at a path as the user typed it. For example, `8.10` stays `8.10`, although it parses as 8.1. */
   typed(path: Path): string | undefined {
     return this.layerOf(path).document.typed(path);
   }

@@ -22,9 +22,8 @@ interface Level {
 const SPACES = ['no spaces', '1 space'];
 
 /**
- * Scans text that the YAML parser has rejected for the first error in indentation, colons, quotes or brackets. This
- * scan gives better messages than the parser. The parser notices most of these errors several lines too late, and
- * describes them in terms of its grammar.
+ * Finds the first error in indentation, colons, quotes or brackets. It is used after the YAML parser has rejected the
+ * text, because the parser reports most of these errors several lines too late, and in terms of its grammar.
  * @param isKnown returns whether a path is a valid key, so that the error can suggest the right indentation
  * @returns undefined if no error is found, in which case the parser's message is used
  */

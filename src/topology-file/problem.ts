@@ -2,7 +2,7 @@
 export interface Problem {
   /** The path of the file, as the user gave it. */
   readonly file: string;
-  /** The position of the error. @default - the problem is the file as a whole */
+  /** The position of the error. Undefined if the error concerns the whole file. */
   readonly position?: FilePosition;
   readonly message: string;
 }

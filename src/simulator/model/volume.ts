@@ -9,8 +9,8 @@ export interface AppendOnlyFile {
   /** The data flushed by fsync, which survives a power loss. */
   synced: Dataset;
   /**
-   * The number of entries in the base file that the last AOF rewrite produced. The agent cannot read the base file, so
-   * it cannot find an epoch and offset that it recorded in one of these entries.
+   * The number of leading entries that the last AOF rewrite moved into the base file. The agent cannot read the base
+   * file, so the epochs and offsets recorded in these entries are hidden from it.
    */
   base: number;
   /** Whether a power loss has discarded the end of the file. */
@@ -32,10 +32,7 @@ export class SimulatedVolume {
   sentinel?: SentinelFile;
   incarnation?: IncarnationRecord;
   readonly facts = new Set<VolumeFact>();
-  /**
-   * The append-only file as it was when the agent flagged it as outdated. Comparing it with `aof` shows whether the
-   * file has been rewritten since.
-   */
+  /** The append-only file that the agent flagged as outdated. If `aof` differs, a rewrite has replaced that file. */
   private outdated?: AppendOnlyFile;
 
   note(fact: VolumeFact, holds: boolean): void {
@@ -45,8 +42,8 @@ export class SimulatedVolume {
   }
 
   /**
-   * Whether the append-only file has been rewritten since the agent flagged it as outdated. The result is `written` if
-   * it has, `outdated` if it has not, and undefined if the file is not flagged.
+   * The state of an append-only file that the agent flagged as older than the last full sync: `outdated` until the file
+   * is rewritten, then `written`. Undefined if the file is not flagged.
    */
   get copied(): 'outdated' | 'written' | undefined {
     if (!this.facts.has('outdated')) return undefined;
@@ -75,7 +72,7 @@ export class Disk {
     private readonly fsyncMs: number,
   ) {}
 
-  /** An upper bound for the duration of both the latest fsync and the next one, in milliseconds. */
+  /** The duration of the latest fsync or of the slowest possible next one, whichever is longer, in milliseconds. */
   get longestFsync(): number {
     return Math.max(this.lastFsync, this.fsyncMs * 1.5 + this.slowness * 1.2);
   }

@@ -35,10 +35,7 @@ export interface Differences {
   readonly decide?: Decide;
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
   readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
-  /**
-   * Disables the agents' stall detection. After a stall of its own, an agent then wrongly concludes that the servers
-   * were unresponsive.
-   */
+  /** Stops agents from detecting their own stalls, so that a stalled agent wrongly blames the servers. */
   readonly ignoresStalls?: boolean;
   /**
    * The `replica-priority` with which servers start.
@@ -51,7 +48,10 @@ export interface Differences {
     readonly renewal?: typeof decideRenewal;
     readonly staleVotes?: typeof decideStaleVotes;
   };
-  /** The number of replicas that must confirm a reply in the durable profile. @default - `minReplicas` */
+  /**
+   * The number of replicas that must confirm a write before the client gets its reply, in the durable profile.
+   * @default - `minReplicas`
+   */
   readonly relayConfirmations?: number;
   readonly engine?: Partial<SimulatedEngineSettings>;
   readonly plan?: (plan: PodConfig) => PodConfig;
@@ -261,7 +261,7 @@ export class World {
     }
   }
 
-  /** Notifies a replica's agent that the master has renewed its lease (its permission to accept writes). */
+  /** Notifies a replica's agent that the master's write lease has been renewed. */
   leaseRenewed(server: SimulatedServer): void {
     this.pods[server.host]?.agent?.leaseRenewed();
   }

@@ -23,8 +23,8 @@ export class SimulatedWriter {
   private server?: SimulatedServer;
   private life = 0;
   /**
-   * The number of times that the server had disconnected its clients when this client connected. If the server's count
-   * is higher now, this client's connection has been closed.
+   * The server's `CLIENT KILL` counter, copied when this client connected. If the counter has increased since, the
+   * server has closed this connection.
    */
   private clients = 0;
   private since = 0;

@@ -8,8 +8,8 @@ import type { FaultSchedule } from './schedule.js';
 /** The mean pause of a virtual machine during a live migration, in milliseconds. */
 const NODE_PAUSE_MS = 1000;
 /**
- * The duration and interval of the pauses in the fault `pause-agents`, in milliseconds. The duration equals the time
- * for which the master may accept writes without a renewal of its lease.
+ * The timing of the fault `pause-agents`: all agents pause for `ms` milliseconds, once per `every` milliseconds. A
+ * pause lasts as long as the master may accept writes without renewing its lease.
  */
 const AGENTS_PAUSE = { ms: 700, every: 3000 };
 /** The simulated time at which an unfinished rolling restart is abandoned, in milliseconds. */

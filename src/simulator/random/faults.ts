@@ -102,10 +102,10 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
 };
 
 /**
- * The fraction of runs that change the password or the certificate. The fraction is small because these runs are slow:
- * a new certificate takes a minute or two to roll out.
+ * The fraction of runs that change the password or the certificate. It is small because a new certificate takes a
+ * minute or two to roll out, which makes these runs slow.
  *
- * These changes use a separate random number generator, so they do not affect a seed's other faults.
+ * The changes use a separate random number generator, so they do not affect a seed's other faults.
  */
 const CHANGES_SHARE = 0.15;
 
@@ -120,7 +120,7 @@ const HARMLESS: ReadonlySet<FaultKind> = new Set([
   'hang-sentinel',
 ]);
 
-/** Whether every fault in a schedule is of a kind that must preserve all acknowledged writes. */
+/** Whether a schedule has only faults that must not lose an acknowledged write. */
 export function losesNothing(faults: readonly Fault[]): boolean {
   return faults.every(({ kind }) => HARMLESS.has(kind));
 }

@@ -61,8 +61,8 @@ function runBatch({ seeds, choice: options }: Batch): SeedOutcome[] {
 }
 
 /**
- * Prints one seed's timeline. If the run violates an invariant, it then removes as many faults as possible while
- * keeping the violation, and prints that shorter timeline too.
+ * Prints one seed's timeline. If the run violates an invariant, also prints a shorter timeline that reproduces the
+ * violation with as few faults as possible.
  */
 function explainSeed(seed: number, options: SettingOptions): number {
   const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, options)), options);

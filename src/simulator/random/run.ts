@@ -8,17 +8,15 @@ import { FaultSchedule } from './schedule.js';
 
 /** The minimum simulated duration of a run, in milliseconds. */
 const MIN_DURATION_MS = 60_000;
-/**
- * The deadline for writes to succeed again, in milliseconds. The next constant is the deadline for the topology to be
- * healthy. Both count from the end of the faults or the last container start, whichever is later.
- */
+/** The deadline for writes to succeed again, in milliseconds from the start of the recovery period. */
 const MASTER_WITHIN_MS = 45_000;
+/** The deadline for the topology to be healthy, in milliseconds from the start of the recovery period. */
 const HEALTHY_WITHIN_MS = 75_000;
 /**
- * The time after recovery by which all changes must have taken effect, in milliseconds. By then, every process must use
- * the new password or certificate, and Sentinels must have cleared their stale "master down" votes.
+ * The deadline for all processes to use the new password or certificate, and for Sentinels to clear their stale "master
+ * down" votes, in milliseconds after recovery.
  *
- * The time is long because Sentinels restart one at a time, each after the others have been healthy for a while.
+ * It is long because Sentinels restart one at a time, each after the others have been healthy for a while.
  */
 const CHANGED_WITHIN_MS = 600_000;
 /**
@@ -88,8 +86,8 @@ class RecoveryTracker {
   ) {}
 
   /**
-   * The start of the recovery period. It is the latest of three times: the end of the faults, the last container start,
-   * and the promotion after a simulated migration.
+   * The start of the recovery period: the end of the faults, the last container start, or the promotion after a
+   * simulated migration, whichever is latest.
    */
   private get since(): number {
     const { lastContainerAt, receivingChecks } = this.world;

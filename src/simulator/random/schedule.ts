@@ -12,7 +12,7 @@ import { Victims } from './victims.js';
  */
 const LOAD_BEFORE_MS = 500;
 const LOAD_AFTER_MS = 3000;
-/** The range of delays between a migration's `promote` order and a fault that is meant to interrupt the promotion. */
+/** The minimum and maximum delay from a migration's `promote` order to a fault that should hit the promotion. */
 const INTO_PROMOTION_MS = [3, 600] as const;
 
 /** Injects the faults of a random schedule, and reports the affected pods to the invariant checks. */
@@ -35,8 +35,8 @@ export class FaultSchedule extends FaultInjector {
   }
 
   /**
-   * Marks a pod as affected by a fault for `ms` milliseconds. A failover away from this pod's server then counts as
-   * justified.
+   * Marks a pod as affected by a fault for `ms` milliseconds. The invariant checks then accept a failover away from
+   * this pod's server.
    */
   disturb(host: number, ms: number): void {
     const { checks } = this.world;

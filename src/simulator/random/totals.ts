@@ -16,7 +16,7 @@ export interface Totals {
   acknowledged: number;
   confirmed: number;
   lost: number;
-  /** The longest time until writes succeeded again. Runs whose faults exceed the guarantees are excluded. */
+  /** The longest time from the end of the faults until writes resumed, among the runs within the guarantees. */
   masterAfterMs: number;
   healthyAfterMs: number;
   failures: SeedFailure[];

@@ -15,8 +15,8 @@ export class Victims {
   /** The hosts that are permanently lost. */
   readonly lost = new Set<number>();
   /**
-   * The time until which new faults are skipped, so that the topology can recover. It is ignored in runs whose faults
-   * may exceed the guarantees (severity `beyond`).
+   * New faults are skipped until this time, so that the topology can recover. Runs with the severity `beyond` do not
+   * skip them.
    */
   spareUntil = 0;
   private seed = 0;

@@ -80,7 +80,7 @@ function explainNoFailover(shape: Shape, result: FaultResult, notes: readonly Ti
   return 'There was no failover, and the fault did not interrupt writes.';
 }
 
-/** The longest gap between writes that is attributed to a slow disk instead of an outage, in milliseconds. */
+/** In a run without a failover, a gap between writes is reported as a stall if it exceeds this many milliseconds. */
 const LONG_GAP_MS = 1000;
 /** If writes resume at least this many milliseconds after a promotion, the explanation mentions the delay. */
 const NOTICEABLE_MS = 400;

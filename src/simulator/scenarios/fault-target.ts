@@ -3,7 +3,7 @@ import type { World } from '../model/world.js';
 import { SimulatedWriter } from '../model/writer.js';
 import { type Placement, podsInZone, podsOnNode } from './placement.js';
 
-/** The time from power-on until a node starts its pods. */
+/** The minimum and maximum time from power-on until a node starts its pods, in milliseconds. */
 const BOOT_MS = [3000, 6000] as const;
 
 /**
@@ -137,8 +137,7 @@ export class FaultTarget extends FaultInjector {
    * Starts a client on the same node as the given pod. Call this before the node is cut off, so that the client can
    * still find the master.
    *
-   * `WAIT` would block the client during the partition, so the client omits it unless the scenario requires `WAIT`
-   * after every write.
+   * The client sends `WAIT` only if the scenario requires it after every write, because `WAIT` blocks in a partition.
    */
   startClientOnNode(host: number): void {
     const { world } = this;

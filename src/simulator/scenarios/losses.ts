@@ -4,7 +4,7 @@ import type { World } from '../model/world.js';
 export interface Losses {
   /** The number of acknowledged writes that the current master lacks. */
   readonly acknowledged: number;
-  /** The number of lost writes that had also been confirmed. */
+  /** The number of writes that were lost although replicas had confirmed them. */
   readonly confirmed: number;
 }
 

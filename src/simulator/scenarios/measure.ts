@@ -10,9 +10,7 @@ import type { Shape } from './shape.js';
 /** The result of one fault with one seed. Durations are in milliseconds. */
 export interface FaultResult {
   readonly seed: number;
-  /**
-   * The longest time in which no client outside the pods had a write acknowledged. Infinity if writes never resumed.
-   */
+  /** The longest write outage, as seen by the clients outside the pods. Infinity if writes never resumed. */
   readonly gap: number;
   readonly acknowledged: number;
   readonly lost: number;

@@ -1,18 +1,20 @@
 import record from './measured.json' with { type: 'json' };
 import type { Shape } from './shape.js';
 
-/** The measurements of one fault and profile on a real cluster, across both engines. Durations are in milliseconds. */
+/**
+ * The results of one fault and profile on a real cluster, for Redis and Valkey together. Durations are in milliseconds.
+ */
 export interface Measured {
   readonly runs: number;
   readonly gap: number;
   /**
-   * The part of the write outage (`gap`) that the topology caused. It excludes the longest period in which the clients
-   * sent no requests because the test machine had stalled.
+   * The part of the write outage (`gap`) that the topology caused. The longest stall of the test machine is subtracted,
+   * because the clients sent no requests during that stall.
    */
   readonly ofTopology: number;
   readonly maxGap: number;
   readonly lost: number;
-  /** The number of lost writes that had been confirmed, summed over all runs. */
+  /** The number of writes that were lost although replicas had confirmed them, summed over all runs. */
   readonly lostConfirmed: number;
   /** The time from the end of the fault until the topology was healthy. */
   readonly healthy: number;

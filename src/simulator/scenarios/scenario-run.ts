@@ -44,8 +44,8 @@ interface Step {
 /**
  * A scenario in progress: a simulated topology, and the timed faults and repairs (`acts`) to apply to it.
  *
- * The same topology, seed and `acts` always give the same events, regardless of the steps in which the caller advances
- * the time. To ensure this, faults and repairs are applied only between simulated events.
+ * The same topology, seed and `acts` always give the same events, whether the caller advances the time in small or
+ * large steps. To ensure this, faults and repairs are applied only between simulated events.
  */
 export class ScenarioRun {
   readonly target: FaultTarget;

@@ -8,7 +8,7 @@ export interface Summary {
   readonly seeds: number;
   readonly gap: { readonly median: number; readonly p99: number; readonly max: number; readonly worstSeed: number };
   readonly lost: { readonly median: number; readonly max: number; readonly worstSeed: number };
-  /** The number of lost writes that had been confirmed, summed over all seeds. */
+  /** The number of writes that were lost although replicas had confirmed them, summed over all seeds. */
   readonly lostConfirmed: number;
   readonly refused: { readonly median: number; readonly max: number };
   readonly healthy: { readonly median: number; readonly p99: number };

@@ -3,7 +3,7 @@ import { parseAction, type TimedAction } from './actions.js';
 
 /** The state of the web simulator as stored in the URL fragment. It is enough to reproduce a run exactly. */
 export interface UrlState {
-  /** The topology's profile. If `profile` is omitted and `test` is set, the seed determines the profile. */
+  /** The topology's profile. If it is omitted in a replay of `npm run simulate` (`test`), the seed determines it. */
   readonly profile?: ProfileName;
   /** The contents of a topology file, which take precedence over `profile`. */
   readonly yaml?: string;
@@ -15,7 +15,7 @@ export interface UrlState {
   readonly acts: readonly TimedAction[];
   /**
    * The time at which the clients start writing at the full rate, in milliseconds.
-   * @default - before the first moment that the page shows
+   * @default 7000
    */
   readonly awake?: number;
   /** The simulated time to show, in milliseconds. */

@@ -24,7 +24,7 @@ const DEFAULT_SPEED = 1;
  * simulation from jumping ahead after the browser tab was suspended.
  */
 const MAX_FRAME_MS = 100;
-/** The refresh interval for everything except the clock, the topology diagram and the log, in milliseconds. */
+/** The refresh interval of the page, in milliseconds. The clock, diagram and log refresh on every frame instead. */
 const SLOW_FRAME_MS = 250;
 /** The maximum simulated time by which the Step button advances, in milliseconds. */
 const STEP_MS = 5000;

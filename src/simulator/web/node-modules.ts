@@ -32,7 +32,7 @@ export function isIP(text: string): 0 | 4 | 6 {
   }
 }
 
-/** Replaces the Node.js functions that the page must never call. */
+/** A stub that throws. It replaces the Node.js functions that the page must never call. */
 export function absent(): never {
   throw new Error('Node.js modules are not available in the browser');
 }

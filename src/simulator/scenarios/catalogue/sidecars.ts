@@ -3,7 +3,7 @@ import { HANG_MS, type NamedFault } from './fault.js';
 
 /** The duration of the Sentinels' stall, in milliseconds. A stall of more than 2 s puts a Sentinel into TILT mode. */
 const TILT_MS = 3000;
-/** The time until the kubelet has noticed a container's change of state, in milliseconds. */
+/** How long the kubelet takes to notice that a container has exited or started, in milliseconds. */
 const KUBELET_DELAY_MS = 2000;
 
 export const SIDECARS: readonly NamedFault[] = [
