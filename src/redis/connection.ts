@@ -71,8 +71,8 @@ export class Connection {
   /**
    * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user.
    *
-   * Holding them back also helps with a server that has reached `maxclients`. That server sends an error and closes the
-   * connection at once, so a second write would fail before the error is read.
+   * This also keeps the `maxclients` error from being lost. A full server sends that error and closes the connection at
+   * once, so writing a command after `AUTH` would fail before the error is read.
    */
   private held = false;
   private subscribed = false;
@@ -125,9 +125,8 @@ export class Connection {
   /**
    * Sends a command and resolves with its outcome. A timeout does not close the connection, and the command may still
    * run.
+   * @param timeoutMs how long to wait for the reply. If omitted, there is no timeout.
    * @param noReplyCommand a command to send first, with its reply suppressed by `CLIENT REPLY SKIP`
-   * @param timeoutMs how long to wait for the reply
-   * @default - as long as the connection lasts
    */
   send(args: readonly string[], timeoutMs?: number, noReplyCommand?: readonly string[]): Promise<Outcome> {
     if (this.ended) return Promise.resolve(this.ended);

@@ -23,8 +23,7 @@ const SENTINEL_TIMEOUT_MS = 500;
  * Makes one attempt to connect to the master. Asks one Sentinel for the address, and confirms the role with `ROLE`,
  * because the Sentinel's view may be stale.
  * @param turn selects the Sentinel. Increment it for each attempt, so that a dead Sentinel is not asked again.
- * @param askSentinel how to query a Sentinel
- * @default - a new connection for each query
+ * @param askSentinel sends the query to the Sentinel. If omitted, each query opens a new connection.
  */
 export async function findMaster(
   discovery: Discovery,

@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto';
 
 /**
- * The ACL users of the topology's own processes. They are used if the topology sets the prop `users`. Each user has
- * only the permissions that its process needs.
+ * The ACL users that the topology's own processes log in as if the `users` prop is set. Each user has only the
+ * permissions that its process needs.
  */
 export const INTERNAL_USERS = ['agent', 'replication', 'sentinel', 'exporter', 'mover', 'gateway'] as const;
 export type InternalUser = (typeof INTERNAL_USERS)[number];

@@ -10,9 +10,10 @@ export interface Gap extends Window {
 }
 
 /**
- * Measures an outage: the longest time between two acknowledged writes. Only gaps that overlap `window` count, but they
- * count in full. If there is no acknowledgement before the window, the first gap starts at the window's start. If there
- * is none after it, the last gap ends at the window's end, so an ongoing outage is counted too.
+ * Measures an outage: the longest gap between two acknowledged writes. Only gaps that overlap `window` count, including
+ * their parts outside the window. If no write was acknowledged before the window, the first gap starts at the window's
+ * start. If none was acknowledged after the window, the last gap ends at the window's end, so an ongoing outage is
+ * counted too.
  * @param acknowledgedAt the times of the acknowledgements, in any order
  */
 export function longestGap(acknowledgedAt: readonly number[], window: Window): Gap {

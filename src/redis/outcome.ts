@@ -27,8 +27,8 @@ export type Outcome =
       readonly kind: 'refused';
       readonly message: string;
       /**
-       * No process is listening on the port (`ECONNREFUSED`), so the command definitely did not run.
-       * @default - the connection was closed
+       * Set if no process is listening on the port (`ECONNREFUSED`), so the command definitely did not run. If it is
+       * not set, the connection was closed, and the command may have run.
        */
       readonly isNotListening?: true;
     }

@@ -76,9 +76,9 @@ interface OpenAggregate {
 }
 
 /**
- * An incremental parser for RESP2 and RESP3 replies. Its CPU and memory use depend only on the bytes received, so a
- * peer cannot inflate them with tiny chunks or false length headers. Text is UTF-8 by default, maps become flat lists,
- * and booleans become 1 and 0.
+ * An incremental parser for RESP2 and RESP3 replies. Text is UTF-8 by default, maps become flat lists, and booleans
+ * become 1 and 0. CPU and memory use depend only on the number of bytes received, so a peer cannot exhaust either with
+ * tiny chunks or false length headers.
  */
 export class Parser {
   private readonly open: OpenAggregate[] = [];

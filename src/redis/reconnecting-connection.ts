@@ -15,8 +15,9 @@ export type ReconnectEvent = 'ready' | 'close' | 'error';
 
 export interface ReconnectOptions {
   /**
-   * The delay between attempts to connect, in milliseconds.
-   * @default 20 - adds little to a measured outage
+   * The delay between attempts to connect, in milliseconds. The default is short, so that the delay hardly lengthens
+   * the outages that are measured with this connection.
+   * @default 20
    */
   readonly retryMs?: number;
   /**
@@ -39,9 +40,8 @@ export class ReconnectingConnection {
   private cleanUp = () => {};
 
   /**
-   * Connects to the master through the Sentinels, as an application does. Reconnects after a `READONLY` error, and when
-   * a Sentinel announces another master. The announcement is needed to leave a master that hangs, because a hung master
-   * sends no error.
+   * Connects to the master through the Sentinels, as an application does. Reconnects after a `READONLY` error. Also
+   * reconnects when a Sentinel announces another master, because a master that hangs sends no error.
    *
    * `options.first` is the index of the Sentinel to ask first. Vary it between clients, so that they do not all wait
    * for the same dead node.

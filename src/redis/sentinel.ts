@@ -94,7 +94,10 @@ export function reportedAddress(reply: Reply): { readonly host: string; readonly
   return port > 0 && port < 65_536 ? { host: reply[0], port } : undefined;
 }
 
-/** Queries a Sentinel's master, replicas and other Sentinels in one round trip. Returns the first failure, if any. */
+/**
+ * Asks a Sentinel what it reports about the master, the replicas and the other Sentinels, in one round trip. If any of
+ * the three commands fails, returns the first failure.
+ */
 export async function queryFullView(
   sentinel: Pick<Connection, 'send'>,
   masterName: string,

@@ -1,9 +1,9 @@
-/** A timer that fires at least this late indicates that the process was stalled. */
+/** How late a timer must fire for this process to count as stalled. */
 const STALL_THRESHOLD_MS = 50;
 
 /**
- * A timeout that allows for stalls of this process. If the timer fires late, the timeout is extended by the length of
- * that delay, but at most doubled. This leaves time to read replies that arrived during the stall.
+ * A timeout that is extended if this process stalls, to leave time to read the replies that arrived during the stall.
+ * If the timer fires late, it waits again for as long as it was late, up to the length of the original timeout.
  */
 export class Timer {
   private readonly dueAt: number;

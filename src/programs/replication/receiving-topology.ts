@@ -56,7 +56,7 @@ export class ReceivingTopology {
     return this.exchange(ordinal);
   }
 
-  /** Makes server 0 replicate from the given address. This replaces any other program that was loading data. */
+  /** Makes server 0 replicate from `feeder`, the program that loads the data, instead of from any earlier one. */
   async attach(feeder: Omit<Extract<UnsignedOrder, { order: 'attach' }>, 'order'>): Promise<IncarnationStatus> {
     this.last = await this.status();
     return this.orderHead({ order: 'attach', ...feeder });
@@ -66,7 +66,7 @@ export class ReceivingTopology {
     return this.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, MAX_PROBLEM_LENGTH) } });
   }
 
-  /** Waits until all servers have the expected data, checks it, and returns the number of keys. */
+  /** Waits until all servers have applied and persisted the data, checks their copies, and returns the key count. */
   verify(expected: ExpectedCopy, options?: VerifyCopyOptions): Promise<number> {
     return verifyCopy(this.options.servers, expected, options);
   }
@@ -81,7 +81,7 @@ export class ReceivingTopology {
   }
 
   /**
-   * Sends a signed request (`order`) to one agent.
+   * Sends `order` to the agent of server `ordinal`, as a signed request.
    * @param status the agent's latest status. Its ID and nonce are copied into the request.
    * @throws Error - if the agent refuses the order or does not reply
    */

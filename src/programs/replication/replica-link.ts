@@ -72,7 +72,10 @@ export class ReplicaLink {
     await this.waitUntil(() => this.acknowledged >= position.offset);
   }
 
-  /** Grants the replica a partial resync. `position` may have a newer replication ID than the replica requested. */
+  /**
+   * Accepts a partial resync (`+CONTINUE`). The replica adopts the replication ID in `position`, which may be newer
+   * than the ID in its PSYNC.
+   */
   resume(position: ReplicationPosition): void {
     this.reply(`+CONTINUE ${position.replicationId}`, position);
   }
@@ -85,7 +88,7 @@ export class ReplicaLink {
 
   /**
    * Starts sending a PING every second. Each PING advances `offset`.
-   * @param isAtBoundary returns false while a command is only partly written
+   * @param isAtBoundary must return false while a command is only partly written. The PING is then skipped.
    */
   keepAlive(isAtBoundary: () => boolean = () => true): void {
     clearInterval(this.keepAliveTimer);

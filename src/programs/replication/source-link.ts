@@ -25,11 +25,11 @@ export interface SourceLinkOptions {
 export class SyncRefused extends Error {}
 
 const HANDSHAKE_TIMEOUT_MS = 5000;
-/** The timeout for data on the command stream. A master sends a PING every 10 seconds by default. */
+/** How long the source may send no commands before the link counts as lost. By default, it sends a PING every 10 s. */
 const STREAM_TIMEOUT_MS = 25_000;
 /**
- * The timeout for data during a full sync, equal to the default of `repl-timeout`. A source sends nothing while it
- * waits for a slower replica that shares the same fork.
+ * How long the source may send nothing during a full sync. This is the default of `repl-timeout`. A source that sends
+ * one dump to several replicas pauses while it waits for the slowest one.
  */
 const DUMP_TIMEOUT_MS = 60_000;
 const ACK_INTERVAL_MS = 1000;

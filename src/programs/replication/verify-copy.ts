@@ -8,11 +8,11 @@ import type { ReplicationPosition } from './source-link.js';
 
 /** The data that the servers of a receiving topology must hold. */
 export interface ExpectedCopy {
-  /** The position in the replication stream up to which every server must have applied the commands. */
+  /** The position in the replication stream that every server must have reached. */
   readonly position: ReplicationPosition;
   /**
-   * The expected number of keys in all databases, once a server has applied the stream up to `position`.
-   * @default - the servers are only compared with each other
+   * The number of keys that each server must have at `position`, summed over all databases.
+   * @default - the servers' key counts are only compared with each other
    */
   readonly keys?: number;
   /** The result of {@link errorCount} for server 0, from before the data was loaded. */

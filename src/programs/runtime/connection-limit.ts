@@ -1,9 +1,9 @@
 import type { Server, Socket } from 'node:net';
 
 /**
- * Limits the number of a server's connections. When the limit is exceeded, the oldest connection of the client address
- * with the most connections is closed. If new connections were refused instead, one client could lock out all others
- * with idle connections.
+ * Limits the number of open connections to `server`. Above the limit, the client IP address with the most connections
+ * loses its oldest one. If new connections were refused instead, one client could lock out all others by keeping idle
+ * connections open.
  * @param isProtected returns true for a TCP connection that must stay open
  */
 export function limitConnections(server: Server, limit: number, isProtected: (socket: Socket) => boolean): void {

@@ -41,8 +41,8 @@ export interface HttpServerOptions {
 }
 
 /**
- * The maximum number of open connections. It is enough for the kubelet, Prometheus and three health checks from each
- * proxy.
+ * The maximum number of open connections. It leaves room for the kubelet, Prometheus and the proxies. Each proxy runs
+ * up to three health checks at a time.
  */
 const MAX_CONNECTIONS = 128;
 const REQUEST_TIMEOUT_MS = 5000;

@@ -13,8 +13,8 @@ import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /**
- * The number of reads with which `heldReplies` tests that replies wait for the replicas. If replies are not held, one
- * read can still pass by chance, but this many cannot: replicas then acknowledge only about five times a second.
+ * How often `heldReplies` repeats its test. A single test can pass by chance even if replies are not held. This many in
+ * a row cannot, because replicas would then acknowledge only about five times a second.
  */
 const READS = 20;
 
@@ -46,9 +46,9 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
 }
 
 /**
- * Checks that the master's replies are held back until the replicas confirm them. The check reads the master's
- * replication offset as a client. When that reply arrives, enough replicas must already have acknowledged a higher
- * offset.
+ * Checks that the master's replies are held back until the replicas confirm them. The check asks for the master's
+ * replication offset over an application's connection. By the time the reply arrives, `minReplicas` replicas must have
+ * acknowledged an offset beyond the one in the reply.
  */
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');

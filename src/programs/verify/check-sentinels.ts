@@ -61,7 +61,7 @@ export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
   return `each Sentinel sees the ${answered.length - 1} others as up, and has no stale entries`;
 }
 
-/** Checks that each Sentinel has the configured quorum and can reach it. */
+/** Checks that each Sentinel has the configured quorum, and can reach enough Sentinels for a failover. */
 export async function quorum({ survey, settings }: CheckContext): Promise<string> {
   const answered = responding(await survey());
   const different = answered.filter(({ view }) => view.quorum !== settings.quorum);

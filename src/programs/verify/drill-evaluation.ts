@@ -20,7 +20,7 @@ export interface DrillTimeline {
   readonly ended: number;
 }
 
-/** If no write was acknowledged for this long before a drill ended, the outage counts as ongoing. */
+/** The longest allowed time from the last acknowledged write to the end of a drill. A longer gap fails the drill. */
 const OPEN_OUTAGE_MS = 2000;
 
 export function measure(

@@ -61,7 +61,9 @@ export interface ProgramSettings {
   readonly sentinelPassword?: string;
   /** The CA bundle and the optional client certificate, in PEM format. Undefined without TLS. */
   readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
-  /** The host of `access.external`, which every certificate must include. */
+  /**
+   * The host at which clients outside the cluster connect (`access.external`). Every certificate must be valid for it.
+   */
   readonly externalHost?: string;
   readonly readyTimeoutSeconds: number;
   /**
@@ -72,8 +74,8 @@ export interface ProgramSettings {
     /** The agent of server 0. */
     readonly agent: Address;
     /**
-     * Whether the topology keeps receiving data until a user promotes it. If true, the topology counts as healthy once
-     * it holds a complete copy of the data. False for a restore, which promotes the topology by itself.
+     * Whether the topology keeps receiving data until a user starts the cutover. If true, the topology counts as
+     * healthy once it holds a complete copy of the data. False for a restore, which needs no cutover.
      */
     readonly awaitsCutover: boolean;
   };

@@ -12,8 +12,8 @@ import { mastersOf, takeSurvey } from './survey.js';
 /**
  * Waits while the topology is receiving its data, for example from a migration or a restore. During that time it has no
  * Sentinels and no master, so the other checks cannot run.
- * @returns a description if the topology holds a complete copy and awaits its promotion, or undefined if the topology
- * is active
+ * @returns undefined if the topology is active, so that the other checks can run. If it holds a complete copy but has
+ * not been promoted yet, returns a message for the report.
  * @throws Unhealthy if loading the data has failed
  * @throws Unknown if loading has not finished by the deadline
  */

@@ -49,8 +49,8 @@ export class Participants {
 
   /**
    * Pauses writes on the master. The pause expires by itself if this process dies. In the `durable` profile, the
-   * gateway is first asked to deliver the replies that it still holds. It could not deliver them during the pause,
-   * because the replicas cannot confirm them then.
+   * gateway is first asked to deliver the replies that it still holds, because it cannot get confirmations from the
+   * replicas during the pause.
    */
   pause(ms: number): Promise<unknown> {
     return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {

@@ -23,13 +23,16 @@ export interface DrillSwitchover {
   readonly pausedMs: number;
 }
 
-/** The total time for the replicas to catch up (normally milliseconds) and for the Sentinel to accept the failover. */
+/**
+ * The timeout for two steps together: the replicas catch up, and the Sentinel accepts `SENTINEL FAILOVER`. Catching up
+ * normally takes milliseconds.
+ */
 const CATCH_UP_TIMEOUT_MS = 1500;
 const MAX_ATTEMPTS = 3;
 const ATTEMPT_DELAY_MS = 1000;
 
 /**
- * Switches the master of a healthy topology. Makes up to three attempts, each with the next Sentinel.
+ * Switches the master of a healthy topology. Makes up to three attempts, and asks the Sentinels in turn.
  * @param deadline the time after which no further attempt starts, by `performance.now()`. Neither `deadline` nor `stop`
  * interrupts a running attempt.
  * @throws Unknown if a server or Sentinel does not reply

@@ -33,8 +33,8 @@ import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps
 import type { Differences, World } from './world.js';
 
 /**
- * How long the agent collects changes before it makes a decision, in milliseconds. `COALESCE_QUIET_MS` applies while no
- * fault is active, to speed up the simulation.
+ * How long the agent collects changes before it makes a decision, in milliseconds. While no fault is active, the longer
+ * `COALESCE_QUIET_MS` is used instead, to speed up the simulation.
  */
 const COALESCE_MS = 0.5;
 const COALESCE_QUIET_MS = 5;
@@ -50,8 +50,8 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   readonly clock: Clock;
   readonly driver: Driver<SimulatedQuery>;
   /**
-   * The agent's record of the ID and the import phase of the topology's data. Undefined unless the simulated topology
-   * imports data (`Setting.receives`).
+   * Simulates how the agent stores the ID of the topology's data and the phase of its import. Undefined unless the
+   * simulated topology imports data (`Setting.receives`).
    */
   readonly incarnation?: SimulatedIncarnation;
   dead = false;
@@ -176,7 +176,10 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.timer = this.world.events.after(ms, () => this.take(run));
   }
 
-  /** Sends a reply from a process to this agent. `since` is the time at which the connection was opened. */
+  /**
+   * Simulates a reply from the process `from`: calls `run` in this agent when the reply arrives.
+   * @param since the time at which the connection was opened
+   */
   answered(from: Process, since: number, run: () => void): void {
     from.send(this.host, () => this.take(run), since);
   }
@@ -221,8 +224,8 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   // Incoming notifications.
 
   /**
-   * Closes this agent's connections to one run of `process`. `life` identifies the run: it is the number of times that
-   * the process had started when the connections were opened.
+   * Closes this agent's connections to `process`, but not those that were opened after a later restart.
+   * @param life how many times the process had started when it dropped the connections
    */
   closed(process: Process, life: number): void {
     this.take(() => {

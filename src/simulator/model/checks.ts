@@ -43,12 +43,12 @@ const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
 /** The longest normal time from a Sentinel's election until it promotes a replica, in milliseconds. */
 const PROMPT_PROMOTION_MS = 2000;
-/** A server counts as healthy if it has been unresponsive for less than this many milliseconds. */
+/** How long a server must have been unresponsive before killing it is justified, in milliseconds. */
 const MAX_UNRESPONSIVE_MS = 1000;
 
 /**
- * Checks the invariants during a simulation and records the first violation of each. It inspects only the models, never
- * the agents' decisions.
+ * Checks the invariants during a simulation and records the first violation of each. The checks use the actual state of
+ * the simulation, never the agents' decisions.
  */
 export class Checks {
   readonly violations: InvariantViolation[] = [];

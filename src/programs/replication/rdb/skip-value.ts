@@ -92,9 +92,10 @@ export function* skipModuleFields(reader: Reader): Parsing<void> {
 }
 
 /**
- * A callback for the parts of a stream value that were added in later RDB value types. `since` is the first type that
- * has the part. `section` is a parser that skips the part. The parser returns true if the part holds data that
- * applications need, so that it must not be dropped.
+ * A callback that handles one section of a stream value that older versions of the RDB format lack.
+ * @param since the first RDB value type that has this section
+ * @param section a parser that skips the section. It returns true if the section holds data that applications need, and
+ * therefore must not be dropped.
  */
 export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
