@@ -13,10 +13,7 @@ import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.
 
 /** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
 const REQUEST_TIMEOUT_MS = 3000;
-/**
- * How long the agent waits before it handles a failed write to the volume. The delay keeps it from retrying in a tight
- * loop.
- */
+/** The pause after a failed write to the volume, which keeps the agent from retrying in a tight loop. */
 const FAILED_SAVE_DELAY_MS = 1000;
 
 /**

@@ -37,7 +37,7 @@ export class Lifecycle {
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
-  /** Identifies the run of the server's container in which this agent process started the server. */
+  /** The ID (token) of the container run in which this agent process last started the server. */
   private startedHere?: string;
 
   constructor(
@@ -73,7 +73,10 @@ export class Lifecycle {
     return this.startedHere !== undefined && this.startedHere === this.redis.runningToken;
   }
 
-  /** Restores the previous agent's state for the processes that are still running. Call `poll()` first. */
+  /**
+   * Loads the state that was saved before the agent restarted. The state of a server or Sentinel is used only if that
+   * process is still running. Call `poll()` first.
+   */
   loadState(): Partial<DurableMemory> {
     const { durable = {}, server, sentinelToken } = this.saved;
     const sameServer = server !== undefined && server.token === this.redis.runningToken;
@@ -166,9 +169,9 @@ export class Lifecycle {
   }
 
   /**
-   * Restores data files that were moved aside as damaged, if the server also fails to start without them. The files are
-   * then not the cause, which may be a missing module or an unknown command in an ACL rule. The agent cannot tell those
-   * errors from a damaged file, because the server exits at the same stage and in the same way.
+   * Moves back the data files that the agent took for damaged. Called if the server also fails to start without them,
+   * which shows that the cause is something else, such as a missing module or an unknown command in an ACL rule. The
+   * agent cannot know this earlier, because such errors make the server exit in the same way as a damaged file.
    */
   private async restoreSetAside(): Promise<void> {
     const { server } = this.saved;

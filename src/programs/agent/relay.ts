@@ -49,17 +49,18 @@ export class RelayAccessWriter {
 }
 
 /**
- * Returns the server's `bind` directive. In the durable profile, the directive lists explicit addresses, because the
- * server must not listen on the loopback addresses from which the gateway connects (see `RELAY_SOURCE_PREFIX`).
+ * Returns the server's `bind` directive. In the durable profile, it lists each address instead of a wildcard. A
+ * wildcard would include the loopback addresses that the gateway connects from. `RELAY_SOURCE_PREFIX` explains why the
+ * server must not listen on those.
  */
 export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
   return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
 }
 
 /**
- * Returns the ACL rules that all users of the server get. With Valkey in the durable profile, the rules forbid
- * `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would redirect its client to the master's own port, which
- * bypasses the gateway.
+ * Returns the ACL rules that apply to every user. The only such rule forbids `CLIENT CAPA` on Valkey in the durable
+ * profile. Otherwise a client could send `CLIENT CAPA redirect`, and a replica would then redirect that client straight
+ * to the master, bypassing the gateway.
  */
 export function commonAclRules({ engine, gatewayPort }: Pick<AgentSettings, 'engine' | 'gatewayPort'>): string[] {
   return engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : [];

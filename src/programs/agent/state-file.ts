@@ -21,8 +21,8 @@ export interface SavedState {
   /** The last failure to load the data files. */
   readonly failure?: LoadFailure;
   /**
-   * Whether the server has failed to start even without its data files. If so, the agent does not treat those files as
-   * damaged until the server has started successfully.
+   * True if the server also failed to start after its data files were moved aside, which shows that the files are not
+   * the cause. The agent then does not treat them as damaged again until the server has started successfully.
    */
   readonly blameless?: boolean;
   /** The unique ID of the Sentinel container's run, which changes each time the container restarts. */

@@ -23,8 +23,8 @@ export interface StaleVotesHost {
 }
 
 /**
- * Restarts the local Sentinel if it keeps counting other Sentinels' outdated reports that the master is down. The check
- * runs at a fixed interval.
+ * Periodically checks the local Sentinel for stale votes: reports from other Sentinels that the master is down,
+ * although it is up. Restarts the local Sentinel if it keeps counting such votes.
  */
 export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */

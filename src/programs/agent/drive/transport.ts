@@ -29,8 +29,8 @@ export interface Transport<Query> {
     seen: MutableServerState,
   ): Readonly<Record<'info' | 'position', Query>> & { readonly clients?: Query };
   /**
-   * Returns the query (PUBLISH, then WAIT) that counts the replicas that confirm writes. The callback `confirmed`
-   * receives each result, and must return true if nothing has changed.
+   * Returns the query (`PUBLISH`, then `WAIT`) that counts how many replicas acknowledge a write.
+   * @param confirmed receives each result. It returns true if the result changes nothing for the agent's decisions.
    */
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): Query;
   /**

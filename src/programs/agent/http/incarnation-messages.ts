@@ -21,8 +21,8 @@ const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
  */
 const MAX_TERM = 100_000_000;
 /**
- * The size limit of a JSON message on `/incarnation`. The largest message is the agent's status. It can contain the
- * data from two `POST` requests, plus a few short fields.
+ * The size limit of a JSON message on `/incarnation`. It must fit the largest message, the reply to `GET`. That reply
+ * can repeat the data of two earlier `POST` requests, and adds a few short fields.
  */
 const MAX_MESSAGE_BYTES = 2 * MAX_ORDER_BYTES + 1024;
 

@@ -16,9 +16,9 @@ export type ProxyState =
 export const HOLD_MS = 250;
 
 /**
- * The longest time that the agent delays its reply to a proxy's health check with the query parameter `unsure=404`.
- * Such proxies keep working if the agent stops responding, so a long delay is safe and saves requests. The value must
- * stay below the HTTP server's idle timeout of 5 s.
+ * Replaces `HOLD_MS` for the health checks with which a proxy tracks the last known master (query `unsure=404`). These
+ * checks need not detect a dead agent quickly, so a long delay is safe and saves requests. The value must stay below
+ * the HTTP server's idle timeout of 5 s.
  */
 export const LONG_HOLD_MS = 4000;
 
@@ -94,7 +94,7 @@ export class LongPolls {
     for (const one of this.waiting) if (one.attempt()) this.end(one);
   }
 
-  /** Stops holding a request, so that it gets only one reply even if its connection stays open. */
+  /** Removes a held request and cancels its timeout, so that no second reply is sent. */
   private end(one: HeldRequest): void {
     clearTimeout(one.timer);
     this.waiting.delete(one);

@@ -22,7 +22,10 @@ export interface MetricsInput {
   readonly clockAheadMs?: number;
   /** The memory limit of the server's container, in bytes. Undefined if there is no limit or it is unknown. */
   readonly memoryLimit?: number;
-  /** Reasons for waiting outside the decision loop, such as DNS, a password or a volume, by component. */
+  /**
+   * What each component of the pod is waiting for, such as DNS, a password or a volume. Waits that the decision loop
+   * causes are not included.
+   */
   readonly waiting: ReadonlyMap<string, WaitingFor>;
   /** The disk usage of the data volume. Undefined without a persistent volume, or before the first measurement. */
   readonly diskUsage: DiskUsage | undefined;

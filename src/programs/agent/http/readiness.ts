@@ -35,9 +35,10 @@ export function whyNotReady(
 }
 
 /**
- * Returns why the pod is not ready while the topology imports data, or undefined if it is ready. The kubelet's probes
- * succeed, so that the Services have endpoints before the cutover. A proxy's check for a master always fails. Its check
- * for a replica succeeds only on a standby site.
+ * Checks readiness while the topology imports data. Returns why the pod is not ready, or undefined if it is.
+ * - The kubelet's probes need no data to succeed, so that the Services have endpoints before the cutover.
+ * - A proxy's check for a master always fails.
+ * - A proxy's check for a replica succeeds only on a standby site.
  */
 function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
   const { plan, servers } = observed;

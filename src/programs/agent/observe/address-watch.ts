@@ -67,8 +67,8 @@ export async function awaitAddressChange(
 }
 
 /**
- * Saves the former and the current addresses. The current addresses are written last. If the agent is killed in
- * between, it therefore detects the same change again.
+ * Saves the former addresses, and then the current ones. With this order, an agent that is killed between the two
+ * writes detects the same change again after its restart.
  */
 function save(settings: DnsProps['settings'], before: AddressMap, changed: AddressMap): void {
   const { runDir } = settings;

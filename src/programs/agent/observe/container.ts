@@ -36,7 +36,7 @@ export class EngineContainer {
   private prepared?: string;
   private stamp = '';
 
-  /** @param prepare runs once for each container start, before the container counts as waiting */
+  /** @param prepare called once after each container start. The state becomes `waiting` only after it has finished. */
   constructor(
     runDir: string,
     part: EngineContainerName,
@@ -48,7 +48,7 @@ export class EngineContainer {
     this.process = { state: 'absent', since: now };
   }
 
-  /** Describes the container while it waits for the agent to start Redis or Sentinel in it. Otherwise undefined. */
+  /** The container's current run, if the container is waiting for the agent to start Redis or Sentinel in it. */
   get waitingRun(): ContainerRun | undefined {
     return this.process.state === 'waiting' ? this.waiting : undefined;
   }

@@ -81,16 +81,16 @@ export class Link {
 
   /**
    * Sends a command and calls `done` exactly once.
+   * @param timeoutMs how long to wait for the reply. By default, waits until the reply arrives or the connection
+   *   closes.
    * @param noReplyCommand a command to send first, with its reply suppressed
-   * @param timeoutMs how long to wait for the reply
-   * @default - wait until the reply arrives or the connection closes
    */
   ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number, noReplyCommand?: readonly string[]): void {
     const attempts = this.props.keys.accepted === undefined ? 1 : 2;
     this.send({ args, noReplyCommand, timeoutMs }, done, attempts);
   }
 
-  /** Closes the connection. Pending commands finish as `silent`. */
+  /** Closes the connection. Each pending command gets the outcome `silent` (no reply). */
   abort(): void {
     const { session } = this;
     if (!session) return;

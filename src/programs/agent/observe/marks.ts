@@ -22,9 +22,8 @@ const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 const [ARRAY, BULK, ANNOTATION, CR, ZERO] = [0x2a, 0x24, 0x23, 0x0d, 0x30];
 const CHUNK_BYTES = 2 ** 20;
 /**
- * The overlap between two consecutive chunks when the AOF is scanned. It is longer than any RESP header line, and
- * longer than the command that records the master's epoch and offset. Each of these therefore appears whole in one
- * chunk.
+ * The AOF is scanned in chunks that overlap by this many bytes. The overlap ensures that every RESP header line, and
+ * every `SET` command that stores a `Mark`, appears whole in one chunk.
  */
 const LOOKAHEAD_BYTES = 256;
 
@@ -62,12 +61,12 @@ export async function readPosition(
 }
 
 /**
- * Scans an AOF for the last `Mark`, which records the master's epoch and offset. The server's start waits for the scan,
- * so the scan skips values and allocates nothing per command.
+ * Scans an AOF for the last `Mark`, which records the master's epoch and offset. The scan must be fast, because it
+ * delays the server's start. It therefore skips values and allocates nothing per command.
  */
 class MarkScanner {
   mark?: Mark;
-  /** The total size of the complete commands after `mark`. */
+  /** The total size of the complete commands that follow the last `Mark` in the AOF. */
   bytes = 0;
   private argumentsLeft = 0;
   private commandStart = 0;

@@ -11,8 +11,8 @@ const LIMIT_CHECK_INTERVAL_MS = 60_000;
 const MAX_PAGE_BYTES = 65_536;
 
 /**
- * Reports if the cgroup memory limit of the server's container is below the configured memory. An autoscaler can lower
- * the limit while the server runs. `maxmemory` then stays the same, and the next fork can get the server killed.
+ * Detects when the server container's actual (cgroup) memory limit is lower than the configured one. An autoscaler can
+ * lower the limit while the server runs. `maxmemory` stays the same, so the next fork can get the server OOM-killed.
  */
 export class MemoryLimitMonitor {
   /**

@@ -5,11 +5,14 @@ import { Link, type LinkProps } from './link.js';
 /** A query that the agent polls: its commands and the handler for the reply. */
 export interface RespQuery {
   commands(): readonly (readonly string[])[];
-  /** A command that is sent before the others. Its reply is suppressed, which saves the agent a wake-up. */
+  /** A command that is sent before `commands()`. Its reply is suppressed, so the agent has one reply less to handle. */
   readonly noReplyCommand?: readonly string[];
   /**
-   * Records the reply to the last command. Returns true if the observed state was updated, `same` if nothing relevant
-   * changed, `again` to repeat the query at once, or false if the reply is unusable.
+   * Stores the reply to the query's last command in the observed state, and returns:
+   * - `true` if the state was updated
+   * - `'same'` if nothing relevant changed
+   * - `'again'` to repeat the query at once
+   * - `false` if the reply is unusable
    * @param earlier the replies to the preceding commands
    */
   take(reply: Reply, askedAt: number, earlier: readonly Reply[]): boolean | 'again' | 'same';

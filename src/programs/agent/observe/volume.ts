@@ -14,13 +14,15 @@ export interface VolumeInspection {
    * the files are still the same.
    */
   readonly fingerprint: string;
-  /** The leftover files that were removed, each with its size in bytes. */
+  /** The leftover temporary files that were removed, each as `NAME(BYTES)`. */
   readonly removed: readonly string[];
 }
 
 export interface LoadFailure {
   readonly status: number;
-  /** The fingerprint of the files that failed to load. If undefined, the failure applies to the current files. */
+  /**
+   * Identifies the data files that failed to load (`VolumeInspection.fingerprint`). Undefined means the current files.
+   */
   readonly fingerprint?: string;
 }
 
@@ -63,7 +65,7 @@ export class DataDirectory {
   /**
    * Removes leftover temporary files, and checks whether the data files are complete, readable and up to date.
    * @param version the engine's `--version` line
-   * @param incarnationId the ID of the data set. Offsets that were written into the AOF with another ID are ignored.
+   * @param incarnationId the ID of the data set. The AOF's offset records (`Mark`) count only if they have this ID.
    */
   async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
     const removed = await this.removeLeftovers();
@@ -128,9 +130,9 @@ export class DataDirectory {
   }
 
   /**
-   * Moves back the data files that `setAside()` has renamed, and returns their path. Does nothing and returns undefined
-   * if there are no such files, or if the server has since written new data files. New files from an unfinished first
-   * sync do not count, and are deleted.
+   * Undoes `setAside()`: gives the `*.damaged` data its original name, and returns that path. Returns undefined if
+   * there is no such data, or if the server has written new data since. As an exception, new data from an unfinished
+   * first sync is replaced.
    */
   async restoreSetAside(): Promise<string | undefined> {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);

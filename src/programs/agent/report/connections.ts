@@ -14,8 +14,9 @@ import { readCertificate } from '../tls/certificate.js';
 import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
 
 /**
- * Tests new connections to each member's Service, to the master that each Sentinel returns, and to each of `services`.
- * New connections are needed, because existing ones keep working after a Service or a NetworkPolicy has changed.
+ * Tests whether this pod can connect to each member's Service, to the master that each Sentinel reports, and to
+ * `services`. It opens new connections, because existing ones keep working after a Service or a NetworkPolicy has
+ * changed.
  *
  * The test logs in only to the Sentinels. For the other targets, a `NOAUTH` error is enough to prove that a server
  * replied.

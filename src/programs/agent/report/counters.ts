@@ -8,8 +8,8 @@ import type { AgentEvent } from '../events.js';
 const UNRESPONSIVE_MS = 500;
 
 /**
- * The log events that count as a failover: an agent has promoted a replica, or has announced a promotion by another
- * process. Switchovers do not count.
+ * The log events that count as a failover. Either this agent promoted a replica, or it announced a promotion that a
+ * Sentinel or another agent had made. Switchovers do not count.
  */
 const FAILOVERS: readonly EventName[] = ['failover-completed', 'promotion-announced'];
 

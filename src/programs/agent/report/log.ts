@@ -36,7 +36,7 @@ export class WaitTracker {
 
   /**
    * Records why a component is waiting, and logs the reason unless it was logged recently.
-   * @param name `error` if a person has to intervene
+   * @param name the name of the log event. Use `error` if a person has to intervene.
    */
   set(who: string, reason: string, name: 'waiting' | 'error' = 'waiting'): void {
     const now = this.now();
@@ -56,8 +56,7 @@ export class WaitTracker {
 
   /**
    * Returns the reason why each component is waiting, by component name.
-   * @param server the decision loop's reason for not starting the server. It is used only if this tracker has no reason
-   *   of its own for `server`.
+   * @param server why the agent has decided not to start the server yet. A reason from `set('server', …)` overrides it.
    */
   all(server?: WaitingFor): Record<string, WaitingFor> {
     return { ...(server && { server }), ...Object.fromEntries(this.reasons) };

@@ -32,10 +32,10 @@ const MAX_UNREAD_BYTES = 1024;
 const KEEPALIVE = /^\n{1,64}$/;
 
 /**
- * Streams the role of this pod's server to the proxies in application pods, as one line on connect, on every change,
- * and every few seconds.
+ * Streams the role of this pod's server to the proxies in application pods. Each proxy receives a line with the role
+ * when it connects, when the role changes, and every few seconds.
  *
- * This is the only port of the agent that clients can reach, so a client that sends anything but newlines is
+ * This is the only port of the agent that clients can reach. For safety, a client that sends anything but newlines is
  * disconnected.
  */
 export class RoleFeed {

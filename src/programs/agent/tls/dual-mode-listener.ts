@@ -21,7 +21,7 @@ export interface DualModeListenerProps {
   readonly staleMs: number;
   /** Called when the agent has stalled for longer than `staleMs`, before any more data is forwarded. */
   stalled(): void;
-  /** Whether clients may be connected to the server or Sentinel now. */
+  /** Whether the listener may open, because the server or Sentinel is ready for clients. */
   mayOpen(): boolean;
   log(event: AgentEvent): void;
   /**
@@ -65,7 +65,7 @@ const TLS_HANDSHAKE = 0x16;
  * covers only its loopback connection to the agent.
  */
 const KEEP_ALIVE_MS = 300_000;
-/** How many times the agent checks whether its own process has stalled, within each period of `staleMs`. */
+/** The agent checks this many times per `staleMs` whether its own process has stalled. */
 const STALL_CHECKS = 4;
 /** The listen backlog, equal to Redis's default `tcp-backlog`. */
 const BACKLOG = 511;
@@ -76,8 +76,8 @@ const BACKLOG = 511;
  * first byte of a connection selects the port. Nothing is decrypted.
  *
  * Other members use this port to assess the engine's health, so the listener must behave like the engine:
- * - It listens only while the engine does. If the engine closes a connection and is no longer listening, the port is
- *   closed before the connections, so a client that reconnects is refused.
+ * - It listens only while the engine does. If the engine stops, the listener closes its port first and its connections
+ *   second, so that a client that reconnects is refused.
  * - If the engine hangs, connections are accepted and get no reply.
  * - After a long stall of the agent, all connections are closed, because buffered writes may be meant for a former
  *   master. The port opens again once clients may use the server.
@@ -93,7 +93,7 @@ export class DualModeListener {
   private probing?: Promise<boolean>;
   private ended = false;
   private fault?: string;
-  /** The time of the last stall check. */
+  /** When the agent last checked whether its own process had stalled. */
   private ranAt = performance.now();
   private readonly heartbeat: NodeJS.Timeout;
 
@@ -240,7 +240,7 @@ interface ConnectionPairEvents {
   ended(): void;
   /** Closes all connections if the agent's process has stalled, and returns true in that case. */
   closeIfStalled(): boolean;
-  /** Reports that the engine closed the connection. Resolves after the engine's port has been probed. */
+  /** Called when the engine closes the connection. Resolves after a check of whether the engine is still listening. */
   engineEnded(): Promise<void>;
   /** Adds to the total of buffered bytes. A negative number subtracts from it. */
   addBuffered(bytes: number): void;

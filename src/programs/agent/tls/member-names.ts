@@ -15,8 +15,8 @@ export interface MemberNames {
    */
   canonical(reported: MemberAddress): MemberAddress;
   /**
-   * Returns the address of `member` in the same form as the address `reported`. If `reported` is a hostname, the result
-   * is the member's hostname. Otherwise it is `member` unchanged.
+   * Returns the hostname of `member` if `reported` is a hostname, so that both addresses have the same form. Otherwise
+   * returns `member` unchanged.
    */
   like(reported: string | undefined, member: MemberAddress): MemberAddress;
   /**

@@ -66,7 +66,10 @@ export class CertificateRenewal implements RenewalHost {
     return this.isSentinelRunning();
   }
 
-  /** Whether the nearest Sentinel still reports an IP address for a member that is now addressed by hostname. */
+  /**
+   * Whether Sentinel still reports a server by IP address, although members now use hostnames. Only one Sentinel is
+   * checked: this pod's, if it has one.
+   */
   get announcesAddresses(): boolean {
     const { plan, memberNames } = this.context;
     const { master, replicas = [] } = this.transport.sentinels.reportedBy(plan.nearest);

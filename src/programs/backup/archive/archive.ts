@@ -17,9 +17,8 @@ import { WindowKeeper } from './window.js';
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
 /**
- * How often the archiver checks whether it must take a dump. It also waits this long before the first check, because
- * the dump may come from a replica that lags by 2 s. Without the wait, the dump could be older than the first archived
- * write.
+ * How often the archiver checks whether it must take a dump, and how long it waits before the first check. A dump can
+ * come from a replica that lags by 2 s, so an earlier dump could end before the first archived write.
  */
 const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;
@@ -31,7 +30,7 @@ export interface ArchiverOptions {
   readonly namespace: string;
   readonly incarnation: string;
   readonly source: BackupSource;
-  /** The bucket folder that holds all backups of topologies with this name. */
+  /** The bucket folder named after the topology. It has one subfolder for each namespace and data set ID. */
   readonly root: Store;
   readonly log: Logger<BackupEvent>;
   /**
@@ -50,7 +49,7 @@ export class Archiver {
   private readonly uploads: UploadQueue;
   private readonly window: WindowKeeper;
   private recorder?: Recorder;
-  /** The last segment that was recorded since the last gap in the archive. It may still be queued for upload. */
+  /** The most recently recorded segment, which may still be queued for upload. Reset after a gap in the archive. */
   private last?: Segment;
   private position?: ReplicationPosition;
   private recordingProblem = 'The archiver is starting.';

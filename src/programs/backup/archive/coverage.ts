@@ -22,8 +22,8 @@ export const timeText = (second: number): string => new Date(second * 1000).toIS
  * Groups the archive's segments (files) into chains. A chain is a sequence of segments without a gap. The newest chain
  * comes first, and each chain starts with its oldest segment.
  *
- * Chains are built from the end, because each segment has only one predecessor. After a split brain, a segment can have
- * two successors.
+ * Each chain is traced backwards from its newest segment. Tracing forwards would be ambiguous, because a segment can
+ * have two successors after a split brain.
  */
 function chainsOf(segments: readonly Segment[]): Segment[][] {
   const newestFirst = segments.toSorted((one, other) => other.begin - one.begin || other.to - one.to);
@@ -48,8 +48,8 @@ function chainsOf(segments: readonly Segment[]): Segment[][] {
 }
 
 /**
- * Returns the earliest restorable time, in seconds since 1970. Only the segment `last` and the segments that are
- * connected to it without a gap count. Returns undefined if no dump was taken while they were recorded.
+ * Returns the start of the recovery window that includes the segment `last`, in seconds since 1970. The window cannot
+ * cross a gap in the archive. Returns undefined if no dump was taken in that gapless part of the archive.
  */
 export function windowStart(
   last: Segment,
@@ -61,8 +61,8 @@ export function windowStart(
 }
 
 /**
- * Returns the earliest restorable time in a sequence of segments without a gap, in seconds since 1970. The exact time
- * of a dump is not known, so the result is the end of the first segment that contains a dump's offset.
+ * Returns the earliest time to which `chain` can be restored, in seconds since 1970. That is the time of its first
+ * dump. Only the dump's offset is known exactly, so the result is the end time of the segment with that offset.
  */
 function firstSecond(chain: readonly Segment[], bases: readonly BaseDump[]): number | undefined {
   return chain.find((segment) => bases.some(isIn(segment)))?.end;
