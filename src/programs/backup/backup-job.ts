@@ -18,7 +18,7 @@ export interface BackupJobOptions extends TakeBackupOptions {
 
 /**
  * Takes a backup, checks that it is listed in the bucket, and deletes old backups according to the retention policy.
- * @param root the bucket folder for all topologies with this name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  * @returns the Job's final event
  */
 export async function runBackup(source: DumpSource, root: Store, options: BackupJobOptions): Promise<BackupEvent> {

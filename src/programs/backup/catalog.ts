@@ -27,7 +27,7 @@ export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`
 /**
  * Reads all backups of a topology, grouped by data set. A new data set, with its own folder, starts each time the
  * topology is recreated.
- * @param root the bucket folder for all topologies with this name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  */
 export async function readIncarnations(root: Store): Promise<IncarnationBackups[]> {
   const incarnations: IncarnationBackups[] = [];
@@ -90,7 +90,7 @@ function validateManifest(
 
 /**
  * Downloads a manifest or a test result.
- * @returns undefined if the file does not exist, and an empty text if it is too large
+ * @returns undefined if the file does not exist, and an empty string if it is too large
  */
 async function readSmallFile(store: Store, file: string, sizes: ReadonlyMap<string, number>) {
   const bytes = sizes.get(file);

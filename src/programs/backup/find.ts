@@ -53,7 +53,7 @@ export interface FindOptions {
 
 /**
  * Finds the dump and the archived writes in the bucket that `selector` asks for.
- * @param root the bucket folder for all topologies with one name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  * @throws Error that lists the alternatives, if nothing matches or the choice is ambiguous
  */
 export async function findBackup(root: Store, selector: RestoreSelector, options: FindOptions): Promise<Restorable> {
@@ -119,9 +119,8 @@ function notCovered(time: string, parts: readonly Segment[], backups: readonly B
 }
 
 /**
- * Throws if the topology that is being restored already has a backup of its own that is newer than the selected one.
- * This protects users who leave `restore` in the topology file: after a second disaster, that setting would bring back
- * old data.
+ * Throws if the topology has a newer backup than the one that is about to be restored. Otherwise, a `restore` setting
+ * that was left in the topology file would bring back old data after the next disaster.
  */
 async function refuseStaleRestore(
   selector: RestoreSelector,

@@ -1,8 +1,8 @@
 import type { BackupManifest, RestoreTestResult } from '../../contract/backups/catalog.js';
 
 /**
- * The highest sequence number of a backup. Later backups reuse this number. Without the cap, a forged manifest with a
- * huge number could push the next backup's number out of the valid range.
+ * The cap on the sequence numbers of backups. Once it is reached, all further backups get this number. Without the cap,
+ * a forged manifest with a huge number could make the next backup's number invalid.
  */
 export const MAX_SEQUENCE = 2 ** 48;
 

@@ -12,7 +12,7 @@ import type { Store } from './store.js';
  */
 const UNFINISHED_UPLOAD_GRACE_MS = 24 * 60 * 60 * 1000;
 /**
- * How much of the archive is kept from before a backup's time. A backup from just after midnight may need an archive
+ * How far before a backup's time the archive is still kept. A backup from just after midnight may need an archive
  * segment in the previous day's folder.
  */
 const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
@@ -20,7 +20,7 @@ const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
 /**
  * Applies the retention policy to the folder of the backup that was just taken. Unknown and invalid files are left
  * alone.
- * @param root the bucket folder for all topologies with this name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  * @returns the names of the deleted backups, and of the deleted daily folders of the archive
  */
 export async function prune(root: Store, taken: BackupManifest, policy: RetentionPolicy): Promise<string[]> {
@@ -40,8 +40,8 @@ export async function prune(root: Store, taken: BackupManifest, policy: Retentio
 }
 
 /**
- * Returns the names of old uploads that never got a manifest. An upload's age is measured against the two newest
- * backups. Both must show it as old, so that a single wrong clock cannot get it deleted.
+ * Returns the names of abandoned uploads: those that have no manifest, and are over a day older than both of the two
+ * newest backups. Two backups are used so that one wrong timestamp cannot cause a deletion.
  */
 function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
   if (backups.length < 2) return [];

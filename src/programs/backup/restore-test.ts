@@ -12,7 +12,7 @@ export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number
 /**
  * Tests a restore of a topology's newest backup and of all writes that were archived after it. Stores the result next
  * to the backup.
- * @param root the bucket folder for all topologies with this name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  * @throws Error if the test failed. If the backup is not to blame, as in a bucket outage, no result is stored.
  */
 export async function testLatest(root: Store, owner: FolderOwner, load: TestLoader): Promise<BackupEvent> {

@@ -9,7 +9,10 @@ import type { RetentionPolicy } from '../../contract/backups/retention-policy.js
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** Maps a time to its period, in UTC. Weeks start on Monday, and 1 January 1970 was a Thursday. */
+/**
+ * Functions that map a time to its day, week or month, in UTC. Adding 3 days makes weeks start on Monday, because 1
+ * January 1970 was a Thursday.
+ */
 const PERIODS = {
   daily: (time: string) => time.slice(0, 10),
   weekly: (time: string) => String(Math.floor((Date.parse(time) / DAY_MS + 3) / 7)),

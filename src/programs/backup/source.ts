@@ -31,8 +31,7 @@ export interface SentinelSourceOptions {
   readonly sentinels: readonly Address[];
   readonly agentPort: number;
   /**
-   * The address of server 0. While the topology is the standby of another site, server 0 is used instead of the
-   * master.
+   * The address of server 0. A standby site has no master, so server 0 takes the master's place there.
    * @default - the topology is never a standby
    */
   readonly standbyHead?: Address;

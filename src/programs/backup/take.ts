@@ -48,7 +48,7 @@ export interface TakeBackupOptions {
 /**
  * Uploads a replica's dump to the topology's backup folder, and then writes the manifest. The dump is not parsed, so
  * any type of value works.
- * @param root the bucket folder for all topologies with this name
+ * @param root the bucket folder for the topology's name, with one subfolder for each data set
  */
 export async function takeBackup(source: DumpSource, root: Store, options: TakeBackupOptions): Promise<BackupManifest> {
   const {

@@ -36,8 +36,8 @@ const SITE_POLL_MS = 500;
  */
 const REQUEST_POLL_MS = 10;
 /**
- * The timeout for a status request to the other site's bridge. It must allow for the second that the other bridge waits
- * if one of its pods is down.
+ * The timeout for a status request to the other site's bridge. That bridge needs an extra second to reply if one of its
+ * site's pods is down.
  */
 const PEER_TIMEOUT_MS = 3000;
 /**

@@ -6,9 +6,9 @@ import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
 /**
- * How many heartbeats (timestamps in the data) are kept. There is one for each replication ID, and each failover or
- * restart of the master creates a new ID. If more IDs than this are created while the standby is disconnected, a user
- * must decide whether the standby may replicate again.
+ * The number of replication IDs for which the latest heartbeat is kept. Each failover or restart of the master creates
+ * a new ID. If a standby is disconnected for so long that its ID is dropped, a user must decide whether it may
+ * replicate again.
  */
 const MAX_STREAMS = 16;
 const STREAM_ID_LENGTH = 8;
@@ -19,9 +19,9 @@ export async function readHeartbeats(server: PolledConnection): Promise<SiteHear
 }
 
 /**
- * Writes the current time into the master's data as a heartbeat, and keeps the earlier heartbeats. The earlier
- * heartbeats are read and written back over the same connection. Otherwise, a master that restarted with older data
- * between the two steps would receive heartbeats that are newer than its data.
+ * Adds the current time to the heartbeats in the master's data. The list is read and written back over one connection,
+ * so that the write fails if the master restarts in between. Otherwise, a master that restarted with older data would
+ * get heartbeats that hide the loss.
  */
 export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   const stream = infoIn(await master.ask('INFO', 'replication'))

@@ -103,7 +103,7 @@ export class LocalSite {
     await Promise.allSettled(orders);
   }
 
-  /** Writes a dump on the volume of the server that has the most writes. Returns a sentence that names the file. */
+  /** Saves a dump on the volume of the most up-to-date server. Returns a message for the user with the file's path. */
   async keepDump({ infos }: ObservedSite): Promise<string> {
     const [ordinal = HEAD_ORDINAL] = [...infos.keys()].toSorted((a, b) => compareData(infos[b], infos[a]));
     const server = this.server(ordinal);

@@ -83,8 +83,8 @@ export class PeerServer {
 /**
  * Returns the ordinal of the replica that should serve the other site. Only replicas that are connected to their master
  * qualify. A replica that can serve a partial resync from `requested` is preferred.
- * @param mayWait what to do if no replica can serve a partial resync yet, but one soon may. If true, the result is
- *   undefined, so that the caller can retry. If false, a replica is chosen for a full sync.
+ * @param mayWait if true, and a partial resync may soon become possible, returns undefined instead of choosing a
+ *   replica for a full sync. The caller can then retry.
  */
 export function chooseReplica(
   infos: readonly (Info | undefined)[],

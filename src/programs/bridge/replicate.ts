@@ -23,7 +23,7 @@ export interface ReplicationOptions {
 /**
  * Makes server 0 replicate from the other site, through this bridge. Resolves once writes are flowing. Replication
  * continues until `task` stops.
- * @param peer the other site's status at the time when the caller decided that a full sync is safe
+ * @param peer the other site's status, which the caller has checked to make sure that a full sync is safe
  * @param onFullSync called before a full sync starts
  */
 export async function replicate(

@@ -5,8 +5,8 @@ import type { Logger } from '../runtime/log.js';
 import { type ReplicationOptions, replicate } from './replicate.js';
 
 /**
- * The first delay before a failed full sync is retried. The delay is long, because each retry makes a replica of the
- * other site fork.
+ * The initial delay before a failed full sync is retried. Retries must not be more frequent, because each one makes a
+ * replica of the other site fork.
  */
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 60_000;
@@ -14,7 +14,7 @@ const MAX_RETRY_MS = 60_000;
 /** Manages the standby's replication link to the other site, and tracks its state from one attempt to the next. */
 export class Replication {
   phase: 'idle' | 'connecting' | 'full-sync' | 'streaming' = 'idle';
-  /** The reason why the last attempt to replicate has ended. Cleared when writes flow again. */
+  /** Why the last attempt to replicate ended. Cleared when writes flow again. */
   private failure?: string;
   private task?: Task;
   private retryAt = 0;

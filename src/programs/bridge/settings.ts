@@ -7,7 +7,7 @@ import type { BridgeOptions } from './bridge.js';
 export interface BridgeSettings {
   /** The HTTP port for probes and metrics. */
   readonly port: number;
-  /** The path of the Unix socket for commands. */
+  /** The path of the Unix socket on which the bridge receives user commands, such as `promote`. */
   readonly socket: string;
   readonly bridge: BridgeOptions;
 }

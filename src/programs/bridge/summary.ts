@@ -72,8 +72,8 @@ function isActive({ role }: SiteRecord): boolean {
 }
 
 /**
- * Whether the site is not ready because this pod's Sentinel is missing. This applies only to a standby. A demoted site
- * counts as ready without its Sentinels, so that their restart does not delay the promotion of the other site.
+ * Whether the site is a standby that must still wait for the Sentinel in this agent's pod. A demoted site does not wait
+ * for its Sentinels, because their restart would delay the promotion of the other site.
  */
 function needsSentinel({ role }: SiteRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
   return role === 'standby' && lacksSentinel;

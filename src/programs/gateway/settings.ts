@@ -15,7 +15,7 @@ export interface GatewaySettings {
 }
 
 export interface FrontSettings {
-  /** The port of the Sentinel process itself. */
+  /** The port on which the pod's Sentinel listens, behind the proxy. */
   readonly sentinelPort: number;
   readonly maxConnections: number;
   /** The hostnames of the Services of all servers and Sentinels, by ordinal. */

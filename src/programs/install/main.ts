@@ -1,11 +1,12 @@
 /**
- * The init container of pods that get their programs from an image: `install.cjs DIGEST SOURCES TARGETS`.
+ * Copies the programs from an image into a pod's volumes. It runs as an init container: `install.cjs DIGEST SOURCES
+ * TARGETS`.
  *
- * Each directory in TARGETS is a volume. Into each volume, the installer copies the configuration from the directory of
- * the same name in SOURCES, and the programs from the installer's own directory.
+ * Each directory `TARGETS/<name>` is a volume. It receives the configuration files in `SOURCES/<name>`, and the
+ * programs in the installer's own directory.
  *
- * DIGEST is the expected SHA-256 of the list of the programs' checksums. If it does not match, the installer copies
- * nothing and exits with 1.
+ * DIGEST is the expected SHA-256 of the programs' checksum list. If it does not match, the installer copies nothing and
+ * exits with 1.
  */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -11,8 +11,8 @@ import { Task } from './task.js';
 export class Attempt {
   readonly task = new Task();
   /**
-   * The side that accepts writes, and the side that holds the copy. Undefined until the agents have replied and the
-   * writing side is known to be writable.
+   * Which side accepts writes, and which holds the copy. Undefined until the mover has read this from the agents, and
+   * has made sure that the first side is writable.
    */
   roles?: Roles;
   /** The running sync. Undefined unless the copy is complete and in sync. */

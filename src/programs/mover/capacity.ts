@@ -26,8 +26,8 @@ export function assertNotCluster(name: string, info: Info): void {
 }
 
 /**
- * Returns the reasons why an external Redis cannot hold the data. Unlike `checkCapacity`, this function avoids
- * `CONFIG`, which an external server may refuse. Its messages also do not mention the topology file.
+ * Returns the reasons why an external Redis cannot hold the data. It replaces `checkCapacity` for such a server, which
+ * may refuse `CONFIG` and is not configured through the topology file.
  */
 async function externalProblems(name: string, needs: { usedMemory: number; databases: number }, server: Endpoint) {
   const { usedMemory, databases } = needs;

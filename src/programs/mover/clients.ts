@@ -95,7 +95,7 @@ async function listClients(server: ServerConnection): Promise<Client[]> {
     .map((line) => new Map(line.split(' ').map((field) => field.split(/=(.*)/s, 2) as [string, string])));
 }
 
-/** Whether a connection belongs to a server, a Sentinel, an agent, or a mover that writes. */
+/** Whether a connection belongs to a server, a Sentinel or an agent, or uses an ACL user that a mover created. */
 function isInternal(client: Client): boolean {
   return (
     /[MSO]/.test(client.get('flags') ?? '') ||

@@ -9,7 +9,7 @@ const WRITER_TIMEOUT_MS = 1000;
 
 /**
  * Returns the handler for the CLI's commands to the mover. The events of `cutover` and `discard` are also written to
- * the pod's log, because these commands change a side.
+ * the pod's log, because these commands modify the source or the target.
  */
 export function commandHandler(mover: Mover, podLog: Logger<MoverEvent>): CommandHandler<MoverCommand> {
   return (command, reply) =>

@@ -25,8 +25,8 @@ export interface CutoverContext {
    */
   readonly session?: SyncSession;
   /**
-   * The replication offset that the topology's copy has reached. If `session` is undefined, the topology is promoted at
-   * this offset.
+   * The replication offset at which to promote the topology if no sync is running, as in a forced cutover. It is the
+   * offset that the topology's data has reached.
    */
   readonly offset?: number;
   /** The task that owns the cutover's connections, and closes them when the cutover has finished. */

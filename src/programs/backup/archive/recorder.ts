@@ -29,7 +29,7 @@ export class Recorder {
   private pendingFlush?: Segment['flush'];
   private isInTransaction = false;
 
-  /** @param isFirst true if the writes before the link's position were not recorded */
+  /** @param isFirst true if the writes just before the start of this recording are missing from the archive */
   constructor(
     private readonly link: SourceLink,
     private isFirst: boolean,

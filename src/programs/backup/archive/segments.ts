@@ -4,12 +4,12 @@ import { nameAt } from '../manifest.js';
 /** One file of the archive, which holds a part of the replication stream. All fields are encoded in the file's name. */
 export interface Segment {
   /**
-   * The times at which recording started (`begin`) and ended (`end`), in seconds since 1970. Writes that arrived during
-   * the last second may be split between this segment and the next.
+   * The times at which recording started (`begin`) and ended (`end`), in seconds since 1970. The next segment may also
+   * hold writes from the second `end`.
    */
   readonly begin: number;
   readonly end: number;
-  /** The replication offsets at the start and at the end. */
+  /** The replication offsets at which the segment starts (`from`) and ends (`to`). */
   readonly from: number;
   readonly to: number;
   readonly replicationId: string;

@@ -11,7 +11,7 @@ import { type Loadable, loadBackup } from './load.js';
 export interface RestoreSettings {
   readonly topology: ReceivingTopologyOptions;
   readonly feed: FeedServerOptions;
-  /** The IP address at which server 0 reaches this Job to replicate the backup from it. */
+  /** This Job's IP address. Server 0 connects to it to receive the backup by replication. */
   readonly host: string;
   readonly allowFunctions: boolean;
 }

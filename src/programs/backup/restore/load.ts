@@ -105,9 +105,10 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
 }
 
 /**
- * Prepares a backup's dump for the target server. A server exits on data that it cannot load, so doubtful dumps are
- * parsed and checked here first. A dump is doubtful if it has no manifest, or if its manifest lists a module that the
- * target lacks. Other dumps normally pass through unparsed, and the target checks their CRC.
+ * Prepares a backup's dump for the target server, and converts it to another RDB version if necessary. A server exits
+ * on data that it cannot load, so the dump is parsed and checked first if it has no manifest, or if its manifest lists
+ * a module that the target lacks. Otherwise, a dump that needs no conversion is passed on unparsed, and the target
+ * checks its CRC.
  */
 function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
@@ -128,8 +129,8 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
  * Throws unless the server has loaded exactly as many keys as the backup has. Expired keys are included, because a
  * replica loads them too.
  *
- * A dump without a manifest may be old and contain empty keys, which servers do not load. Such a dump is therefore
- * checked only if it was converted to another RDB version.
+ * The check is skipped for a dump that has no manifest and was not converted to another RDB version. Such a dump may be
+ * old and contain empty keys, which servers do not load.
  */
 function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: number): void {
   const counted = manifest || dump.isTranslated ? dump.keys() : undefined;

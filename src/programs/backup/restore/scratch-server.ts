@@ -9,15 +9,16 @@ import { type Loadable, type LoadResult, loadBackup } from './load.js';
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
 /**
- * The `repl-timeout` of the restore test's disposable server. It is high enough that a slow download never times out.
- * If the replication link closes, the server must therefore have exited.
+ * The `repl-timeout` of the restore test's disposable server. It is so high that a slow download never times out. The
+ * test can therefore treat a closed replication link as a sign that the server has exited.
  */
 const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
 
 /**
  * Restores a backup into a disposable server on this host, in the same way as into a topology. This replaces the
- * server's data. Archived commands that load Redis functions are allowed by default, because this server has no
- * credentials and no clients.
+ * server's data.
+ * @param allowFunctions whether archived commands may load Redis functions. True by default, because this server holds
+ *   no credentials and has no clients.
  * @throws BadBackup - if the backup cannot be restored
  * @throws Error - if the test failed for a reason other than the backup
  */

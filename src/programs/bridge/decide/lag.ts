@@ -29,8 +29,8 @@ export function withSample({ syncedAt, pending }: LagMemory, sample: LagSample):
 }
 
 /**
- * Updates the lag after this site has replicated up to `position`. `syncedAt` becomes the time of the newest sample of
- * the other site's position that this site has reached.
+ * Updates the lag after this site has replicated up to `position`. The pending samples up to that position are removed,
+ * and the time of the newest one becomes `syncedAt`.
  */
 export function withPosition(memory: LagMemory, position: SitePosition | undefined): LagMemory {
   const reached = memory.pending.findLastIndex((sample) => includesPosition(position, sample.position));

@@ -20,11 +20,11 @@ export interface RoutineStep {
 }
 
 /**
- * How many seconds of writes the active site may lose before the standby stops replicating to protect its own copy.
- * After a smaller loss, the standby discards the same writes and continues.
+ * The largest data loss on the active site that the standby tolerates, by discarding the same writes. After a larger
+ * loss, the standby stops replicating to protect its own copy.
  *
- * A failover or crash can lose 2 s (`appendfsync everysec`). The loss is measured with timestamps that are up to 1.5 s
- * apart. The value allows for both.
+ * The value covers the 2 s that a failover or crash can lose (`appendfsync everysec`), plus a measurement error of up
+ * to 1.5 s.
  */
 const MAX_LOST_SECONDS = 5;
 

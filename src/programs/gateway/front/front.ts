@@ -40,8 +40,8 @@ export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
 
 const GREETING_TIMEOUT_MS = 10_000;
 /**
- * The TCP keepalive time for client connections. The value equals Sentinel's `tcp-keepalive`. The proxy needs its own
- * keepalive, because Sentinel's probes do not reach the clients.
+ * The TCP keepalive time for client connections, equal to Sentinel's `tcp-keepalive`. The proxy must detect dead
+ * clients itself, because Sentinel's keepalive packets only reach the proxy.
  */
 const KEEP_ALIVE_MS = 300_000;
 /**

@@ -15,8 +15,8 @@ import { sourceAddress } from './source-address.js';
  */
 const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
 /**
- * How long the relay holds back requests after `drain()`, so that the agent has time to pause the master for a
- * switchover. Requests resume sooner if the server becomes a replica.
+ * How long forwarding of requests stays suspended after `drain()`. This gives the agent time to pause the master for a
+ * switchover. Forwarding resumes sooner if the server becomes a replica.
  */
 const SUSPEND_MS = 1000;
 
@@ -36,15 +36,15 @@ export interface RelayOptions {
 
 /** The sessions and new clients that wait for the same confirmation from the replicas. */
 interface Batch {
-  /** The time at which the first entry was added, in milliseconds of `performance.now()`. */
+  /** The time at which the batch was created, in milliseconds of `performance.now()`. */
   readonly since: number;
   readonly sessions: Set<Session>;
   readonly newClients: Map<Socket, RelayPort>;
 }
 
 /**
- * The proxy between clients and the pod's server in the `durable` profile. It holds each reply until a confirmation has
- * succeeded. A confirmation checks that enough replicas have all writes, and must start after the reply arrived. One
+ * The proxy between clients and the pod's server in the `durable` profile. It holds each reply until it has confirmed
+ * that enough replicas have all writes. A confirmation counts only for the replies that arrived before it began. One
  * confirmation runs at a time and serves all clients. If it fails, or if the server's role or replication ID has
  * changed, all connections are closed.
  *

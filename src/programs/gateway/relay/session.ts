@@ -5,9 +5,9 @@ const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
- * How long the relay collects output for a replica or a `MONITOR` client before it confirms that output. These clients
- * receive the commands of each confirmation as new output, so the delay prevents a busy loop. There is no delay once
- * `ECHO_BYTES` are buffered, for example during a full sync.
+ * How long the relay waits before it confirms output for a replica or a `MONITOR` client. Each confirmation sends
+ * commands to the server, which copies them to these clients as new output. Without the delay, this would be a busy
+ * loop. The delay is skipped once `ECHO_BYTES` are buffered, for example during a full sync.
  */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
@@ -90,7 +90,7 @@ export class Session {
     this.covered = this.held.length;
   }
 
-  /** Sends the client the replies that `cover()` has marked. */
+  /** Sends the client the held replies that are now confirmed: those that arrived before the last `cover()`. */
   release(): void {
     if (this.isClosed) return;
     const chunks = this.held.splice(0, this.covered);

@@ -1,11 +1,11 @@
 import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
 
 /**
- * How many connections the relay opens from one source address before it moves on to the next address.
+ * How many connections the relay opens from one loopback source address before it moves on to the next address.
  *
- * One address is not enough: a bound socket cannot reuse a port in TIME_WAIT, so the ports would run out at 470
- * connections per second. Addresses should still change rarely, because Sentinels count a relayed replica as a new
- * replica each time its address changes.
+ * With a single address, the ports would run out at 470 connections per second, because a bound socket cannot reuse a
+ * port in TIME_WAIT. The value is high so that the address changes rarely: if a replica connects through the relay, the
+ * Sentinels register it again for each new address.
  */
 const CONNECTIONS_PER_ADDRESS = 5000;
 const ADDRESSES = 128;

@@ -84,8 +84,8 @@ function scanned(command: string, elementsIn: (flat: Bytes[]) => Reply[]): Read 
 }
 
 /**
- * Reads a value whose type has no entry in `READ`. `DUMP` is used because no other command can read the values of every
- * module.
+ * Reads a value whose type has no entry in `READ`, such as a module's type. It uses `DUMP`, the only command that can
+ * read any type.
  */
 async function* dumped(server: ByteClient, key: Buffer): ReturnType<Read> {
   yield [(await server.ask<Bytes | null>('DUMP', key))?.slice(0, -PAYLOAD_FOOTER_BYTES) ?? null];

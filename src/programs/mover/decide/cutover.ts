@@ -4,13 +4,13 @@
  *
  * | Step | Action | If it fails |
  * |---|---|---|
- * | `prepare` | Connects, saves the ACL permissions, and records the pending cutover at the agents | Run `undo` |
+ * | `prepare` | Connects, saves the ACL permissions, and has the agents record the pending cutover | Run `undo` |
  * | `pause` | Pauses writes on the old writer. The pause expires by itself | Run `undo` |
  * | `drain` | Waits until the copy has the last writes, and verifies the copy | Run `undo` |
  * | `fence` | Removes the write permissions on the old writer | Run `undo` |
  * | `confirm` | Verifies the copy again, because the pause may have expired. Then stops copying | Run `undo` |
- * | `mark` | Stores on the old writer the position from which it will receive the new writer's writes | Run `undo` |
- * | `commit` | Promotes the topology, or records the new writer at the agents | Run `resolve` |
+ * | `mark` | Stores a checkpoint on the old writer, so that copying can continue in reverse | Run `undo` |
+ * | `commit` | Promotes the topology, or has the agents record the new writer | Run `resolve` |
  * | `resolve` | Checks whether the commit took effect. If not, ensures that it never will | End as `undecided` |
  * | `open` | Restores the write permissions on the new writer | End as `undecided` |
  * | `undo` | Restores the write permissions on the old writer | End as `undecided` |
@@ -22,10 +22,7 @@ export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
 
 const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
 
-/**
- * The steps that are allowed to fail in a forced cutover. They need the side that has accepted writes so far, which may
- * be down.
- */
+/** The steps that may fail in a forced cutover, because they need the old writer, which may be down. */
 const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
 
 export interface RunningCutover {
