@@ -126,11 +126,11 @@ export function newPasswordMemory(): PasswordMemory {
  * | All peers accept the new password | Wait 2 s times the pod's ordinal, then use it. Keep accepting the old one |
  *
  * Pods take turns, because a Sentinel reconnects when its password changes. If a majority reconnected at once, that
- * could cause a failover. The function is called once per second with `isPollDue` set, and whenever a survey finishes.
- * A survey tries one password on all servers and Sentinels.
+ * could cause a failover.
  *
- * A Sentinel does not reopen a connection on which authentication failed, so the agent also surveys the peers with the
- * password in use:
+ * To find out which peers accept a password, the agent tries it on all servers and Sentinels (a survey). This function
+ * runs after each survey, and once per second with `isPollDue` set. The password in use is surveyed too, because a
+ * Sentinel does not reopen a connection on which authentication failed:
  *
  * | Survey result | Action |
  * |---|---|
@@ -218,8 +218,8 @@ function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: b
  * Resets the local Sentinel's connections when peers start to accept its password. A Sentinel never reopens a
  * connection on which authentication failed, so it would consider that peer down forever.
  *
- * To detect this, the agent tests the password on all peers. The tests run for a while after the pod starts and after
- * each password change, and continue while any peer rejects the password.
+ * To detect when peers start to accept the password, the agent tests it on all of them. The tests run for a while after
+ * the pod starts and after each password change, and continue while any peer rejects the password.
  */
 function reconnectSentinel(
   observed: PasswordObservation,
@@ -265,8 +265,8 @@ function reconnectSentinel(
 
 /**
  * Orders the pod's server and Sentinel to apply the password rotation step, unless they already have. Logs one event
- * when both have applied it. The order is also repeated for a process that does not reply yet, because that process may
- * be starting with the previous passwords.
+ * when both have applied it. A process that does not reply yet keeps getting the order, because it may be starting with
+ * the previous passwords.
  */
 function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];
@@ -293,7 +293,7 @@ function switchPassword(
   return { ...step, log };
 }
 
-/** Changes the passwords and resets the progress of the rotation. */
+/** Starts the next rotation step, in which the pod logs in with `used` and also accepts `accepted`. */
 function activate({ surveyedAt }: PasswordMemory, used: string, accepted: string, why: string): PasswordStep {
   return {
     memory: { ...newPasswordMemory(), surveyedAt },

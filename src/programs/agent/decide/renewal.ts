@@ -105,12 +105,12 @@ export function newRenewalMemory(): RenewalMemory {
  * | The Sentinel's certificate is untrusted, and all reachable Sentinels with lower ordinals have had the new one for 30 s | Restart the Sentinel, whatever the health of the others |
  *
  * After a certificate expires, or a CA is replaced in one step, Sentinels with the old certificate are untrusted. They
- * do not count as unhealthy, because only a restart makes them trusted again. A pod that starts in the meantime waits
- * for a trusted Sentinel. To avoid a deadlock, the untrusted Sentinels restart without waiting for that pod.
+ * do not count as unhealthy, because only a restart makes them trusted again. They also do not wait for an unreachable
+ * Sentinel. It may belong to a new pod that is itself waiting for a trusted Sentinel, which would be a deadlock.
  *
  * A Sentinel that reports IP addresses instead of host names is restarted too. While TLS is being turned on or off,
- * both forms are announced, and a Sentinel keeps the last one that it received. Clients that verify host names cannot
- * use IP addresses, and the Sentinel would eventually list a server twice.
+ * members are announced both by IP address and by host name, and a Sentinel keeps the form that it received last.
+ * Clients that verify host names cannot use IP addresses, and the Sentinel would eventually list a server twice.
  *
  * | Condition | Action |
  * |---|---|
@@ -175,8 +175,8 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
 }
 
 /**
- * Whether a Sentinel is healthy enough that another Sentinel may restart. A Sentinel with an untrusted certificate
- * counts as healthy. Waiting for it would not help, because only its own restart replaces that certificate.
+ * Whether a Sentinel counts as healthy, so that it does not block the restart of the others. A Sentinel with an
+ * untrusted certificate never blocks them, because it cannot recover until it is restarted itself.
  */
 function isHealthy({ healthy, untrusted }: SentinelCertificate): boolean {
   return healthy || untrusted === true;

@@ -7,8 +7,8 @@ import { freshInfo, isSilent } from './views.js';
  */
 const SLOW_REPLY_MS = 400;
 /**
- * The maximum age of the INFO replies that are used to choose a replica for promotion. After an older reply, the
- * replica may have exited or been promoted.
+ * The maximum age of the INFO replies that are used to choose a replica for promotion. An older reply could hide that
+ * the replica has exited or been promoted.
  */
 const INFO_MAX_AGE_MS = 2000;
 
@@ -75,7 +75,10 @@ export function selectBestReplica(
   return best ? { kind: 'found', ...best } : { kind: 'none' };
 }
 
-/** Whether the server refuses connections or, with `bySentinel`, the nearest Sentinel considers it down. */
+/**
+ * Whether the server refuses connections. If `bySentinel` is true, it is also enough that the nearest Sentinel (this
+ * pod's, if it has one) considers the server down.
+ */
 function isDown(observed: ObservedState, address: MemberAddress, since: number, bySentinel: boolean): boolean {
   const seen = observed.servers.get(address);
   if (seen?.contact === 'refused' && seen.askedAt >= since) return true;

@@ -11,8 +11,8 @@ import { freshView } from './views.js';
 const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
  * How long a newly started Sentinel waits for an unreachable master before its normal `down-after-milliseconds` is
- * restored. The Sentinel can then fail over to a replica that has started. A topology that never had data waits without
- * a limit.
+ * restored. The Sentinel can then fail over to a replica that has started. If the topology has never had data, the
+ * Sentinel waits indefinitely.
  */
 export const STARTUP_GRACE_MS = 10_000;
 /**
@@ -33,24 +33,26 @@ const STUCK_LINK_MS = 3000;
  * The agent generates a new configuration file at each start, because the file that Sentinel last wrote may contain
  * stale addresses, or duplicates that keep it from starting. Only the master and the epochs are carried over.
  *
- * The first matching row applies.
+ * Before the Sentinel starts, the first matching row applies:
  *
  * | Condition | Action |
  * |---|---|
  * | The Sentinel has saved a master | Start with the saved master and epochs |
  * | No other Sentinel replies, and some reject the password or a certificate | Wait |
  * | Another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
- * | Another Sentinel is silent | Wait equally long, or until it replies. Its network may just be coming up |
+ * | Another Sentinel is silent | Wait until it replies, at most that long. Its network may be starting |
  * | Other Sentinels reply | Adopt the newest configuration and start |
  * | No other Sentinel is running | Start with server 0 as master, in epoch 0 |
  *
  * Epoch 0 means that the topology has never stored data. In that epoch server 0 may start empty, and its start raises
- * the epoch to 1. A Sentinel that has seen a replica in sync never starts in epoch 0. Elections start at epoch 2,
- * because two configurations with the same epoch cannot be ranked.
+ * the epoch to 1. A Sentinel that has seen a replica in sync never starts in epoch 0. Elections start at epoch 2, so
+ * that their result always outranks epoch 1.
+ *
+ * While the Sentinel runs:
  *
  * | Condition | Action |
  * |---|---|
- * | The running Sentinel has not reached the master yet | Raise its down-after. A failover would fail while all pods start, and would delay the next attempt |
+ * | The running Sentinel has not reached the master yet | Raise its down-after. A failover while the pods start would fail, and delay the next attempt |
  * | For 3 s, the master has replied to the agent but not to the Sentinel | Reset the Sentinel's connections, which may date from when the master's pod was down |
  * | The Sentinel has reached the master | Restore the normal down-after |
  * | After 10 s, the master replies to neither of them, and the topology has had data or a failover | Restore the normal down-after |

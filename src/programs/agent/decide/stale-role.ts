@@ -3,13 +3,15 @@ import { type ObservedState, REPORTED_MASTER } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 
 /**
- * How often the agent polls its Sentinel's list of replicas while the local master is isolated and its writes are
- * paused. The interval is much shorter than the time that the other members need to promote a replica.
+ * How often the agent polls its Sentinel's list of replicas while the local master is fenced (isolated, with writes
+ * paused). The other members need much longer than this to promote a replica.
  */
 const FENCED_POLL_MS = 200;
 
 export interface StaleRoleMemory {
-  /** Whether the Sentinel has already been restarted since the master was fenced. */
+  /**
+   * Whether the agent has already restarted the local Sentinel since it fenced the local master (paused its writes).
+   */
   readonly hasRestarted?: boolean;
 }
 
@@ -17,10 +19,10 @@ export interface StaleRoleMemory {
  * Restarts the local Sentinel if it could wrongly demote a new master after a partition. The risk exists while the
  * local master is fenced, if the Sentinel lists an unreachable replica that it last saw in the master role.
  *
- * A Sentinel demotes a server that has wrongly reported the master role for 8 s. The delay is meant to let news of a
- * failover arrive first, but the time also counts while the server is unreachable. Suppose the Sentinel last saw a
- * server as master before a switchover, and the other side of a partition promotes that same server. The Sentinel then
- * demotes it on first contact, and confirmed writes are lost. A restarted Sentinel waits the full 8 s.
+ * If a listed replica reports the master role, a Sentinel waits 8 s for news of a failover, and then demotes it. The 8
+ * s also run while the server is unreachable. Suppose that a switchover demotes server A, and a partition starts before
+ * the local Sentinel sees A's new role. The other side then promotes A again. When the partition heals, the Sentinel
+ * demotes A at once, and confirmed writes are lost. A restarted Sentinel waits the full 8 s.
  *
  * | Condition | Action |
  * |---|---|

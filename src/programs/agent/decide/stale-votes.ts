@@ -32,8 +32,8 @@ export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
  */
 export const STALE_VOTES_POLL_MS = 10_000;
 /**
- * How long the local Sentinel may count another Sentinel's outdated report that the master is down. The agent then
- * restarts the local Sentinel. Redis discards such a report after 5 s.
+ * How long the local Sentinel may keep a stale vote before the agent restarts it. A stale vote is another Sentinel's
+ * outdated report that the master is down. Redis discards such votes after 5 s.
  */
 const STALE_VOTE_TIMEOUT_MS = 30_000;
 /**
@@ -50,7 +50,7 @@ const MIN_RESTART_INTERVAL_MS = 60_000;
 /**
  * Restarts a Sentinel that still counts stale `master_down` votes. A Sentinel that considers the master down asks the
  * others and records which agree. Redis and Valkey 8 discard those votes after 5 s, but Valkey 9.1.2 keeps them forever
- * after a failover. If this Sentinel later loses contact with the master, the old votes make up a quorum. It then
+ * after a failover. If such a Sentinel later loses contact with the master, the old votes give it a quorum. It then
  * replaces a master that all other Sentinels can still reach.
  *
  * The first matching row applies.

@@ -44,8 +44,8 @@ export function startMaster(
 }
 
 /**
- * Returns the order that creates a new data set ID if the master starts empty. With a new ID, the master's backups
- * cannot be mistaken for backups of the lost data.
+ * Returns an order to store a new data set ID, or no order if the starting master has data. With a new ID, the master's
+ * backups cannot be mistaken for backups of the lost data.
  */
 function newIncarnation(observed: ObservedState): Order[] {
   const { incarnation } = observed;

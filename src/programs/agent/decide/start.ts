@@ -21,8 +21,8 @@ import { freshInfo, majority, reportedMaster } from './views.js';
  */
 const SILENT_PEER_WAIT_MS = 5000;
 /**
- * The extra time, on top of `whenAbandonedAfter`, that a master with an outdated data file waits before it starts. In
- * this time, the other servers can elect a new master.
+ * How long the other servers get to elect a new master, once `whenAbandonedAfter` has passed. After that, the old
+ * master starts even though its data file is outdated.
  */
 const PEER_ELECTION_MS = 20_000;
 /**
@@ -41,8 +41,8 @@ export interface StartState {
  * master restarts empty, and its replicas sync the empty data set.
  *
  * If the Sentinels report this server as master, the server stays down until they report another master, or until it is
- * clear that no other server can take its place. While it is down, a replica with the data is promoted. In doubt the
- * server waits, and the decision is made again with each reply.
+ * clear that no other server can take its place. While it is down, a replica with the data is promoted. If the state is
+ * unclear, the server waits, and each new reply triggers another decision.
  *
  * The first matching row applies.
  *

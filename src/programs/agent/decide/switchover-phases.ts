@@ -59,7 +59,7 @@ interface PauseProgress extends ElectionProgress {
 /** The agent waits for the server to confirm the pause of writes. */
 export interface SwitchoverPausing extends PauseProgress {
   readonly phase: 'pause';
-  /** The number of the order whose result is awaited. */
+  /** The key in `observed.results` for the result of CLIENT PAUSE. */
   readonly number: number;
 }
 
@@ -73,7 +73,7 @@ export interface SwitchoverPromoting extends PauseProgress {
   readonly phase: 'promote';
   readonly chosen: MemberAddress;
   readonly epoch: number;
-  /** The number of the order whose result is awaited. */
+  /** The key in `observed.results` for the result of the promotion. */
   readonly number: number;
 }
 

@@ -39,9 +39,9 @@ const MIN_REMAINING_PAUSE_MS = 3000;
  * itself lets the old master accept writes until it is demoted, and those writes are lost. Sentinel also notices the
  * promotion up to a second late.
  *
- * Clients are unaffected until the pause. No data changes until the promotion, and by then the chosen replica has every
- * write. Every phase has a timeout. If the switchover fails after the pause, writes stay paused and the SIGTERM that
- * follows waits for the replicas (`shutdown-timeout`), which costs availability but no data.
+ * Clients are unaffected until writes are paused. No data changes until the promotion, and by then the chosen replica
+ * has every write. Every phase has a timeout. If the switchover fails after the pause, writes stay paused. On SIGTERM,
+ * the server then waits for its replicas (`shutdown-timeout`). This costs availability but no data.
  *
  * | Phase | Action | If that fails |
  * |---|---|---|
@@ -49,7 +49,7 @@ const MIN_REMAINING_PAUSE_MS = 3000;
  * | `elect` | Win an election among the Sentinels | Continue, and use `by-sentinel` instead of `promote` |
  * | `pause` | Pause writes | Stop without a switchover |
  * | `catch-up` | Wait up to 5 s for a replica to reach the master's offset. Prefer the lowest ordinal, which a rolling update replaces last | Stop with writes paused |
- * | `promote` | Promote that replica | Continue with `by-sentinel`, also if the agent has stalled since the election |
+ * | `promote` | Promote that replica | Use `by-sentinel`. An agent stall since the election also counts as failure |
  * | `agree` | Announce the new master, reconfigure all servers, disconnect clients, and wait up to 15 s for a majority of the Sentinels | Stop with writes paused |
  * | `by-sentinel` | With writes still paused, request a Sentinel failover every 2 s for up to 15 s, unless the chosen replica is already master | Stop with writes paused |
  *
@@ -111,8 +111,8 @@ export function stepSwitchover(
 }
 
 /**
- * Whether a switchover has passed its initial checks, including one that has since ended. If so, no other part of the
- * agent may change the master.
+ * Whether a switchover is past its first phase (`begin`), or has ended. If so, no other part of the agent may change
+ * the master.
  */
 export function isSwitchingOver({ phase }: SwitchoverPhase): boolean {
   return phase !== undefined && phase !== 'begin';

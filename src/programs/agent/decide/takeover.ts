@@ -32,25 +32,26 @@ const BEST_REPLICA_AGENT_WAIT_MS = 1000;
 const SILENT_REPLICA_WAIT_MS = 3000;
 
 /**
- * Leads a failover from a replica's agent when a majority of the Sentinels considers the master down. Sentinel would do
- * the same, but half a second later. A Sentinel that has voted, or has failed an attempt, also waits twice the failover
- * timeout before its next attempt.
+ * Leads a failover from a replica's agent when a majority of the Sentinels considers the master down. This is faster
+ * than leaving it to a Sentinel, which starts half a second later, and must wait twice the failover timeout after a
+ * vote or a failed attempt.
  *
- * The conditions are Sentinel's own: a quorum considers the master down, and a majority elects the leader. An isolated
- * `strict` master has stopped accepting writes by then, because `maxLag` is shorter than down-after.
+ * The agent applies the same conditions as Sentinel: a quorum considers the master down, and a majority elects the
+ * leader. An isolated `strict` master has stopped accepting writes by then, because `maxLag` is shorter than
+ * down-after.
  *
  * The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|
- * | This agent has promoted a replica that no majority of the Sentinels reports yet | Repeat the announcement |
+ * | This agent has promoted a replica | Announce it until a majority of the Sentinels reports it |
  * | The local server is not a promotable replica | None |
  * | It received data from its master within 2 s, and the master's node has not been declared lost | None |
  * | A Sentinel has been elected for a failover | Leave the failover to that Sentinel |
  * | No majority of the Sentinels considers the master down | Wait |
  * | Another replica has already become master | None, because it may have accepted writes |
  * | A replica is silent | Wait, because it may be more up to date. If the nearest Sentinel considers it down, wait only 3 s |
- * | Another replica is more up to date, or equal with a lower ordinal | Give its agent 1 s, then continue |
+ * | Another replica is ahead, or tied and has a lower ordinal | Give its agent 1 s to lead, then continue |
  * | `strict`: the master replies to this agent, and the reachable promotable replicas are not a majority of the servers | Wait, because they may lack confirmed writes |
  * | Otherwise | Run an election, detach the replicas, promote the one with the highest offset, and announce it. If a replica became master during the election, announce that one |
  */

@@ -106,7 +106,7 @@ export function receivesFromMaster(info: ServerInfo): boolean {
 
 /**
  * Whether the last request to a server or Sentinel timed out, or a request has been pending for `timeoutMs`
- * milliseconds. The result stays true while the peer is polled again. Silence never proves that the peer is down.
+ * milliseconds. Sending another request does not reset the result. Silence never proves that the peer is down.
  */
 export function isSilent(
   seen: ObservedServer | ObservedSentinel | undefined,
@@ -118,7 +118,9 @@ export function isSilent(
   return seen.contact === 'silent';
 }
 
-/** Whether the peer is alive but returns no state, because of a password or certificate error or a long script. */
+/**
+ * Whether the peer is alive but does not report its state, because of a password or certificate error or a long script.
+ */
 export function isOpaque(seen: ObservedServer | ObservedSentinel | undefined): boolean {
   return seen?.contact === 'denied' || seen?.contact === 'untrusted' || seen?.contact === 'busy';
 }

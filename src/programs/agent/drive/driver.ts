@@ -12,10 +12,7 @@ import { Scheduler } from './scheduler.js';
 import type { Transport } from './transport.js';
 
 export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
-/**
- * The actions that `Driver` passes to its `DriverHost` (the pod or the simulator). `Driver` performs all other actions
- * itself.
- */
+/** The orders that `Driver` passes to its host (the pod or the simulator). It executes the other two itself. */
 export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
 export type Decide = (observed: ObservedState, memory: Memory) => Decision;
 
@@ -74,8 +71,9 @@ export interface DriverProps<Query> {
 }
 
 /**
- * The agent's main loop, in a pod and in the simulation. Replies, lost connections, files and time update the observed
- * state. The driver then runs all decisions, passes their orders to the host, and polls what they need next.
+ * The agent's main loop, in a pod and in the simulation. The driver updates the observed state when a reply arrives, a
+ * connection closes, a file changes or a timer fires. It then runs the decision functions, passes their orders to the
+ * host, and sends the polls that they request.
  */
 export class Driver<Query> {
   readonly peers: PeerPollers<Query>;

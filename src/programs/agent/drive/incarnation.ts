@@ -54,8 +54,8 @@ interface Watch {
 }
 
 /**
- * Tracks the phase and data set ID of this pod and of its peers. It also holds the pending request
- * (order) from the process that imports data.
+ * Tracks the data set ID and the import phase (such as `receiving` or `active`) of this pod and its peers. It also
+ * holds the pending order from the process that imports data.
  */
 export class IncarnationDriver {
   readonly observed: { -readonly [K in keyof ObservedIncarnation]: ObservedIncarnation[K] };
@@ -86,8 +86,8 @@ export class IncarnationDriver {
   }
 
   /**
-   * The status that `GET /incarnation` returns. It reflects only what is already on disk, and is undefined until the
-   * volume has a record of the pod's phase.
+   * The reply to `GET /incarnation`: the data set ID, and whether this pod is importing data (`receiving`) or is
+   * `active`. A change is reported only once it is saved to the volume. Undefined until the volume has such a record.
    */
   get status(): IncarnationStatus | undefined {
     const { record } = this.observed;

@@ -21,8 +21,8 @@ export class LeaseTracker {
   }
 
   /**
-   * Expects the next lease renewal within `ms` milliseconds of the last one. If that time has already passed, or `ms`
-   * is undefined, no renewal is expected.
+   * Sets the deadline for the next lease renewal to `ms` milliseconds after the last one. Clears the deadline if that
+   * time has already passed, or if `ms` is undefined.
    */
   expectWithin(ms: number | undefined, now: number): void {
     this.within = this.lease && ms !== undefined && now < this.lease.renewedAt + ms ? ms : undefined;

@@ -64,16 +64,13 @@ export class PasswordDriver {
   /** Counts the password changes, so that replies from before a change are discarded. */
   private generation = 0;
 
-  /**
-   * @param decide replaces the decision function, for tests
-   * @default - the real decisions
-   */
+  /** @param decide a replacement for `decidePassword`, for tests */
   constructor(
     private readonly host: PasswordHost,
     private readonly decide = realDecide,
   ) {}
 
-  /** Runs the decision if it is due, and returns the time of the next run. */
+  /** Runs `decidePassword` if it is due, and returns the time of the next run. */
   tick(now: number): number {
     if (this.schedule.startIfDue(now)) this.run(true);
     return this.schedule.due;

@@ -24,8 +24,8 @@ interface PollEntry<Query> {
   attemptAt: number;
   inFlight: boolean;
   /**
-   * The time at which the next request is due. If the reply to the previous request arrives later than this, the agent
-   * reruns its decision functions even if nothing has changed.
+   * The time at which this query should be sent again. A reply that arrives after this time always triggers a run of
+   * the main loop, so that the overdue query is sent.
    */
   dueAt: number;
 }
@@ -41,8 +41,8 @@ export interface PeerPollerProps<Query> {
   /** Called when a reply reports no change. */
   unchanged(): void;
   /**
-   * Whether to measure the peer's silence only while a connection is open. If true, time spent connecting counts as
-   * silence only after `REQUEST_TIMEOUT_MS`.
+   * Whether the time spent connecting is excluded from how long the peer has been silent (has not replied). At most
+   * `REQUEST_TIMEOUT_MS` is excluded.
    */
   readonly connectedOnly?: boolean;
   /**
@@ -99,8 +99,8 @@ export class PeerPoller<Query> {
   }
 
   /**
-   * Sends a query, unless it is still pending or was sent in the last `age` milliseconds (approximately). `kind`
-   * selects the query. Returns the time at which to call this method again, or Infinity if this peer has no such query.
+   * Sends the query named `kind`, unless it is still pending or was sent less than about `age` milliseconds ago.
+   * Returns the time at which to call this method again, or Infinity if this peer has no such query.
    */
   want(kind: string, age: number, now: number): number {
     const entry = this.polls.get(kind);
@@ -125,7 +125,10 @@ export class PeerPoller<Query> {
     if (entry) entry.attemptAt = -Infinity;
   }
 
-  /** Updates `pendingSince` and closes the connection if it has timed out. Returns when the next call is due. */
+  /**
+   * Updates `pendingSince`, and closes the connection if a request has timed out. Returns the time at which to call
+   * this method again.
+   */
   tick(now: number): number {
     const [oldest] = this.open;
     const { seen, connectedOnly } = this.props;

@@ -62,8 +62,8 @@ export class PeerPollers<Query> {
 
   /**
    * The time at which the local server began to reply BUSY because of a script, or undefined if no script is running.
-   * The agent polls the server on two connections. The more recent request decides whether a script is running, and the
-   * earlier BUSY reply gives the time.
+   * The agent polls the server on two connections. If the one that was polled last reports BUSY, the result is the
+   * earliest time at which either did.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;
@@ -95,8 +95,8 @@ export class PeerPollers<Query> {
   }
 
   /**
-   * Makes the next SENTINEL MASTER poll of the nearest Sentinel due at once, and schedules a run of the decision
-   * functions.
+   * Requests an immediate SENTINEL MASTER poll of the nearest Sentinel (this pod's, if it has one). Also schedules a
+   * run of the decision functions.
    */
   expireNearest(): void {
     this.nearest?.expire('view');

@@ -4,8 +4,8 @@
  */
 
 /**
- * How much earlier than scheduled a periodic task may run, to share a wake-up with other tasks. A master's agent wakes
- * up at this interval anyway.
+ * How much earlier than scheduled a periodic task may run, to share a wake-up with other tasks. The value equals the
+ * interval at which an agent polls its local master.
  */
 const MAX_EARLY_MS = 250;
 /**
@@ -16,9 +16,9 @@ const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
  * The longest time that the agent sleeps while it waits for a reply from the local server. By waking up regularly, the
- * agent can detect that its own process has stalled, and does not blame the server for the delay. The value equals a
- * master's polling interval. A shorter value would cost CPU time, because a timer wakes the process even if the timer
- * was reset.
+ * agent can detect that its own process has stalled, and does not blame the server for the delay. An agent polls its
+ * local master at this interval anyway. A shorter value would add wake-ups, even if the reply arrives in time and the
+ * timer is reset.
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
 

@@ -41,16 +41,13 @@ export class RenewalDriver {
   private server?: string;
   private sentinels: readonly SentinelCertificate[] = [];
 
-  /**
-   * @param decide replaces the decision function, for tests
-   * @default - the real decisions
-   */
+  /** @param decide a replacement for `decideRenewal`, for tests */
   constructor(
     private readonly host: RenewalHost,
     private readonly decide = realDecide,
   ) {}
 
-  /** Runs the decision if it is due, and returns the time of the next run. */
+  /** Runs `decideRenewal` if it is due, and returns the time of the next run. */
   tick(now: number): number {
     if (this.schedule.startIfDue(now)) this.run(this.host.refresh(now));
     return this.schedule.due;

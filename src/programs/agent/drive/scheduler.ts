@@ -15,8 +15,8 @@ export class Scheduler {
   private decideAt = Number.NEGATIVE_INFINITY;
 
   /**
-   * Records that the decision functions have run, and schedules their next run for no later than `due`. `due` is the
-   * time of the next periodic task or connection timeout.
+   * Records that the decision functions have run, and schedules their next run. That run is in `again` milliseconds, or
+   * earlier if a periodic task or connection timeout is `due` before then.
    */
   decided({ needs, again }: Pick<Decision, 'needs' | 'again'>, now: number, due: number): void {
     this.needs = needs;

@@ -13,10 +13,7 @@ const REPEAT_ORDER_MS = 5000;
  * Kubernetes may give that process's IP address to another pod.
  */
 const FEEDER_TIMEOUT_MS = 30_000;
-/**
- * How often the agent repeats REPLICAOF until the master has become a replica, when its disaster recovery site must
- * stop accepting writes.
- */
+/** The retry interval for the REPLICAOF that makes the master of a disaster recovery site read-only. */
 const REPEAT_STOP_MS = 200;
 
 export interface ChainMemory {
@@ -34,9 +31,10 @@ export interface ChainMemory {
 }
 
 /**
- * Keeps the local server a replica while data is imported by a migration, a restore or another site. Server 0
- * replicates from the importing process (the feeder), and the other servers replicate from server 0. Without a feeder,
- * server 0 replicates from a closed port, which keeps it read-only. The first matching row applies.
+ * Keeps the local server in the replica role while the topology imports data from a migration, a restore or another
+ * disaster recovery site. Server 0 replicates from the importing process (the feeder), and the other servers replicate
+ * from server 0. Without a feeder, server 0 replicates from a closed port, which keeps it read-only. The first matching
+ * row applies.
  *
  * | Condition | Action |
  * |---|---|
@@ -45,7 +43,7 @@ export interface ChainMemory {
  * | The server is the master of a demoted or fenced site | Make it read-only, and disconnect its clients |
  * | The server has the wrong master, and its site's last writes are still being replicated | Wait |
  * | The server is master or has the wrong master, and a peer may have been promoted | Wait |
- * | The server is master or has the wrong master | Make it a replica of server 0 (server 0 uses a closed port) |
+ * | The server is master or has the wrong master | Replicate from server 0. Server 0 itself uses a closed port |
  * | Server 0's link to the feeder has been down for 30 s | Stop replicating from the feeder |
  */
 export function decideChain(observed: ReceivingState, memory: ChainMemory): Step<ChainMemory> {
@@ -95,10 +93,11 @@ function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: st
 }
 
 /**
- * Whether a server must wait before it replicates from server 0, after its disaster recovery site was demoted. There
- * are two reasons to wait:
- * - The server has not yet received all writes of its old master.
- * - Server 0 still replicates from another member, and could overwrite that member's data with a full sync.
+ * Whether the local server must keep its current master for now, instead of switching to server 0. When a disaster
+ * recovery site is demoted, switching too early could lose the last writes. The server waits in two cases:
+ * - It has not yet received all writes from its current master.
+ * - Server 0 is still master, or still replicates from another member. A full sync from server 0 could then overwrite
+ * newer data.
  */
 function isDraining(observed: ReceivingState, info: ServerInfo, since: number): boolean {
   const { plan, servers } = observed;
@@ -110,8 +109,8 @@ function isDraining(observed: ReceivingState, info: ServerInfo, since: number): 
 }
 
 /**
- * Whether the local server is server 0 and is a replica of the process that imports data. Without such a process,
- * server 0 is configured as a replica of itself.
+ * Whether the local server is server 0, and is configured to replicate from the feeder (the process that imports data).
+ * Any master that is not one of the topology's servers counts as a feeder.
  */
 export function isAttached({ plan }: Pick<ReceivingState, 'plan'>, info: ServerInfo | undefined): boolean {
   return isHead(plan) && info?.role === 'replica' && !plan.servers.includes(info.master);

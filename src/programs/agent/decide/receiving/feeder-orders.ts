@@ -27,7 +27,8 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the migration pod, the restore
- * Job or the bridge. For the orders that only a bridge sends, see `executeSiteOrder`. The first matching row applies.
+ * Job, or the bridge between two disaster recovery sites. For the orders that only a bridge sends, see
+ * `executeSiteOrder`. The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|

@@ -8,7 +8,7 @@ const PRECONDITION_TIMEOUT_MS = 2000;
 const POLL_NEEDS: PollNeeds = { own: 0, servers: 0 };
 
 export interface FeederOrderMemory {
-  /** The command that the agent has issued to execute the pending order: its number, and when it was sent. */
+  /** The command, such as REPLICAOF, that the agent sent for the pending order. `number` identifies its result. */
   readonly command?: { readonly number: number; readonly sentAt: number };
 }
 

@@ -13,8 +13,9 @@ import {
 } from './state.js';
 
 /**
- * Decides whether this pod waits for imported data (the phase `receiving`) or runs normally (`active`). The decision
- * uses the contents of the pod's volume and the phases of the other members.
+ * Decides this pod's import phase, from the contents of its volume and the phases of the other members. The phase is
+ * `new` while undecided, `receiving` while data is imported, `promoting` while server 0 becomes master, and `active` in
+ * normal operation.
  *
  * | This pod's phase | Condition | Action |
  * |---|---|---|
@@ -43,8 +44,8 @@ export function decidePhase(observed: ReceivingState): Step<undefined> {
  * Whether the topology may be waiting for imported data. If so, a pod with an empty volume must ask its peers for their
  * phase before it starts its server or Sentinel.
  *
- * The result is true if the pod's settings or any member's phase indicate an import. Removing `migrateFrom` or
- * `restore` from the topology file therefore does not end a running import.
+ * The result is true if this pod is configured for an import, or if any member has recorded an unfinished one. The
+ * second condition keeps an import running even if `migrateFrom` or `restore` is removed from the topology file.
  */
 export function expectsToReceive({ incarnation }: ReceivingState): boolean {
   const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];

@@ -36,8 +36,9 @@ export interface PromotionMemory {
 
 /**
  * Makes server 0 the master after a data import, once the promotion is recorded on its volume. The other members become
- * `active` and start their Sentinels as soon as they see that record. If server 0 exits during the promotion, this
- * function does not restart it, because it may have lost data. The first matching row applies.
+ * `active` and start their Sentinels as soon as they see that record. If server 0 exits during the promotion, it may
+ * have lost data. Its pod then becomes `active`, so that the normal start checks (`decideStart`) apply. The first
+ * matching row applies.
  *
  * | Condition | Action |
  * |---|---|
@@ -91,10 +92,7 @@ export function decidePromotion(
   return issue({ do: 'follow', server: plan.me }, 'promoting');
 }
 
-/**
- * Whether server 0 holds the newest data. The promotion checks this if server 0 has not synced since it started or was
- * demoted.
- */
+/** Whether server 0 holds the newest data. Needed only if server 0 has not been in sync with the importing process. */
 function holdsNewestData(observed: ReceivingState, info: ServerInfo): boolean {
   if (observed.incarnation.record?.site) {
     if (isBehindReplica(observed, info)) return false;

@@ -86,8 +86,8 @@ function whileReceiving(observed: ReceivingState, memory: Memory, round: Round):
 }
 
 /**
- * Runs the decisions that need no Sentinel: routine maintenance, hang detection and the preStop hook. These decisions
- * keep each replica's priority and volume ready for a failover.
+ * Runs the decisions that need no Sentinel: routine maintenance, hang detection and the preStop hook. They run during
+ * an import too, so that each replica can be promoted afterwards.
  */
 function superviseServer(observed: ObservedState, memory: Memory, round: Round): Memory {
   const maintained = round.add(

@@ -85,9 +85,9 @@ export function asReadOnly({ id }: IncarnationRecord, site: SiteRecord): Incarna
 }
 
 /**
- * Returns the record that server 0 stores when its disaster recovery site is promoted. If the site has held data, the
- * record marks that data as completely loaded. This makes the promotion check that server 0 still has the data, so that
- * an empty server cannot become master.
+ * Returns the record that server 0 stores when its disaster recovery site is promoted. If the site has held data,
+ * `load` is set to `complete`. `decidePromotion` then verifies that server 0 still has the data, so that an empty
+ * server cannot become master.
  */
 export function asPromoting(record: IncarnationRecord, site: SiteRecord): IncarnationRecord {
   const hasData = record.site?.syncedAt !== undefined || record.site?.role === 'fenced';

@@ -7,8 +7,8 @@ import { asReadOnly } from './site-orders.js';
 import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /**
- * After a full outage, the longest time that a server delays its start. In this time the bridge pod can start and check
- * whether the other disaster recovery site was promoted.
+ * The longest time that a server waits for the bridge pod after a full outage. The bridge, which connects two disaster
+ * recovery sites, checks whether the other site was promoted in the meantime.
  */
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;

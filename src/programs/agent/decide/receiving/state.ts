@@ -28,8 +28,8 @@ export function isPastReceiving({ phase }: IncarnationRecord): boolean {
 }
 
 /**
- * Returns the other members that may have recorded that the topology is writable. The result leaves out a member only
- * if it has reported the phase `new` or `receiving`, in reply to a request sent at or after `since`.
+ * Returns the other members whose import phase is `promoting`, `active` or unknown. A phase is unknown unless the
+ * member has replied to a request that was sent at or after `since`.
  */
 export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGATIVE_INFINITY): MemberAddress[] {
   return otherMembers(observed.plan).filter((address) => {

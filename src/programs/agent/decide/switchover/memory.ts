@@ -17,11 +17,14 @@ export interface Preflight {
 }
 
 export interface ResumeMemory {
-  /** The number of the `unpause` order that is in progress. */
+  /** The key in `observed.results` for the result of the pending CLIENT UNPAUSE. */
   readonly unpause?: number;
   readonly election?: Election;
   /** The earliest time for the next election. */
   readonly notBefore?: number;
-  /** After an aborted switchover, the announcement to the Sentinels that this server is still the master. */
+  /**
+   * Set while the agent announces to the Sentinels that this server is still the master, because a switchover was
+   * aborted. As after a promotion, the announcement is repeated until a majority agrees.
+   */
   readonly announced?: CompletedPromotion;
 }

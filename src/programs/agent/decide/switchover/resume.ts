@@ -12,7 +12,8 @@ const RESUME_POLL_MS = 50;
 export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
 
 /**
- * Resumes writes after a manually requested switchover has paused them, even if the agent has restarted since.
+ * Resumes the writes that `cdkrs switchover` paused, once the switchover has finished or was aborted. This also works
+ * if the agent has restarted in between.
  *
  * An aborted switchover may already have promoted a replica, whose agent could still announce that promotion. The old
  * master therefore stays fenced until the Sentinels have confirmed it as master in a newer epoch. From then on, the

@@ -20,8 +20,8 @@ export type SwitchoverState = Pick<Memory, 'switchover' | 'switchoverPhase' | 'd
 
 /**
  * Runs a switchover that was requested with `cdkrs switchover`. It takes the same steps as the switchover before a pod
- * stops. Because the old master keeps running here, any problem aborts the switchover instead of causing a Sentinel
- * failover. `decideResume` then resumes writes.
+ * stops. Unlike that one, it does not fall back to a Sentinel failover. Any problem aborts it, because the old master
+ * can keep running. `decideResume` then resumes writes.
  *
  * | Condition | Action |
  * |---|---|
