@@ -127,8 +127,8 @@ function withoutReplicas({ replicas: _, ...service }: ProxyServiceOptions): Serv
 }
 
 /**
- * The maximum number of proxy pods. Each proxy runs two concurrent health checks against every agent, and an agent
- * accepts only a few hundred connections.
+ * The maximum number of proxy pods. Each proxy runs up to three health checks at a time against every agent, and an
+ * agent accepts 128 connections.
  */
 const MAX_PROXIES = 20;
 
