@@ -11,7 +11,7 @@ export const client: Command = {
   usage: 'FILE|NAME|MANIFESTS|- [--cluster] [--format FORMAT] [--prefix PREFIX] [--user NAME]',
   notes: [
     'NAME is a topology in charts/. The output never contains a password, only the name of its Secret.',
-    "Formats: env prints environment variables. values prints Helm values for the application's pod, under the keys that most charts use. sidecar is for applications without Sentinel support: it prints the values for a proxy container that routes 127.0.0.1:6379 to the master.",
+    "--format env prints environment variables. --format values prints Helm values for the application's pod, under common keys. --format sidecar prints Helm values that add a proxy from 127.0.0.1:6379 to the master, for applications without Sentinel support.",
     MANIFESTS_NOTE,
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

@@ -13,7 +13,7 @@ export const exportPrograms: Command = {
   summary: 'Writes the in-pod programs and a Dockerfile, for a custom image',
   usage: '[-o FOLDER]',
   notes: [
-    'Build and push the image, and set images.programs to it. The pods then run no code from ConfigMaps. Build a new image for each version of this project.',
+    'Build an image from FOLDER, push it, and set images.programs to it. The pods then run no code from ConfigMaps. Build a new image for each version of this project.',
   ],
   operands: { kind: 'none', min: 0, max: 0 },
   options: [
@@ -42,7 +42,7 @@ export const verifyPrograms: Command = {
   usage: 'TOPOLOGY',
   notes: [
     'Compares the SHA-256 of each program and script with this release. Reads the ConfigMaps that pods and workloads mount, and the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
-    'It does not check images or commands. Use diff --cluster for these.',
+    'To check the containers' images and commands, use diff --cluster instead.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: IN_CLUSTER,

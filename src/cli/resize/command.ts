@@ -20,7 +20,7 @@ export const resize: Command = {
     'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the PVCs, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
     'FILE is a topology file, or the folder of its manifests. NAME is a topology in charts/. Uses your kubectl (or KUBECTL) and needs permission to get, list and patch persistentvolumeclaims, and to get, list, delete and create statefulsets.',
     'The command prints the context, the namespace and the planned changes, and asks for confirmation.',
-    'All changes to PVCs are tried as a dry run first. The command is safe to repeat, and continues where it was interrupted.',
+    'PVC changes are checked first with a dry run. The command is safe to repeat, and continues where it was interrupted.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
