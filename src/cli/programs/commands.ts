@@ -42,7 +42,7 @@ export const verifyPrograms: Command = {
   usage: 'TOPOLOGY',
   notes: [
     'Compares the SHA-256 of each program and script with this release. Reads the ConfigMaps that pods and workloads mount, and the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
-    'To check the containers' images and commands, use diff --cluster instead.',
+    'To check container images and commands, use diff --cluster instead.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: IN_CLUSTER,
