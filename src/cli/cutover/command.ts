@@ -10,9 +10,9 @@ export const cutover: Command = {
   summary: "Moves the writes from a migration's source to its target, or back",
   usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE]',
   notes: [
-    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. After a failure, the cutover is either undone or completed, and you can repeat the command.",
+    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. An interrupted cutover is undone or completed, depending on how far it got. You can repeat the command.",
     "After the cutover, the mover (the migration's pod) copies new writes to the source, so that --back can roll back.",
-    'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
+    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [

@@ -9,7 +9,7 @@ export const follow: Command = {
   usage: 'FILE|NAME [--context CONTEXT] [--skip-dump] [--yes]',
   notes: [
     "For topologies with 'standbyOf'. A site may have writes that the other site lacks, for example after a forced promotion of the other site. Such writes are never discarded automatically, only by this command. It first writes a dump of the data to a server's volume, and prints the path.",
-    'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods, and to create pods/exec.',
+    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods, and to create pods/exec.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [...IN_CLUSTER, { name: '--skip-dump', meaning: 'do not keep a dump of the data that is replaced' }, YES],

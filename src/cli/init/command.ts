@@ -8,7 +8,7 @@ export const init: Command = {
   summary: 'Creates a topology file with comments',
   usage: '[NAME|FILE] [--force]',
   notes: [
-    'NAME becomes NAME.yaml, in charts/ if there is such a folder; the default name is topology. FILE is a path, or - for standard output. Optional settings are included as comments.',
+    'Writes NAME.yaml, in charts/ if that folder exists. The default is topology.yaml. FILE is a path, or - for standard output. Optional settings are included as comments.',
   ],
   operands: { kind: 'file', min: 0, max: 1 },
   options: [{ name: '--force', meaning: 'overwrite the file if it exists' }],

@@ -10,7 +10,7 @@ export const promote: Command = {
     "For topologies with 'standbyOf'. --context and --namespace name the site to promote.",
     'A planned switch demotes the active site, promotes the standby once it has every write, and makes the demoted site the standby. If it is interrupted, repeat the command.',
     'Use --force if the active site is gone. The command prints how many seconds of writes may be missing. If the old active site comes back, it stops accepting writes as soon as it can connect to the promoted site.',
-    'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods, and to create pods/exec.',
+    'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods, and to create pods/exec.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [

@@ -7,8 +7,8 @@ export const simulate: Command = {
   summary: 'Shows what a topology does when something breaks, in virtual time',
   usage: 'FILE|MANIFESTS|PROFILE [--cluster] [--fault NAME]… [--compare FILE|PROFILE,…]',
   notes: [
-    'Runs the real agent logic against models of the servers, Sentinels, network and disks (docs/simulation.md). PROFILE is strict, durable, default or cache, and stands for three servers with that profile. FILE may also be the name of a topology in charts/.',
-    'Each fault is injected once per seed while clients write. The table shows the longest time without an acknowledged write, lost and refused writes, and the recovery time, next to measurements from a real cluster. Without --fault, the most common faults are run.',
+    'Runs the real agent logic against models of the servers, Sentinels, network and disks (docs/simulation.md). A PROFILE (strict, durable, default or cache) simulates three servers with that profile. FILE may also be the name of a topology in charts/.',
+    'Each fault is injected once per seed while clients write. The table shows the longest write outage, the numbers of lost and refused writes, and the recovery time, next to measurements from a real cluster. Without --fault, the most common faults are run.',
     'The same seed always gives the same run, and --explain prints its events.',
     MANIFESTS_NOTE,
     "With --cluster, the first topology's settings are read from the cluster. The faults are still only simulated.",

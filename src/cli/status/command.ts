@@ -8,7 +8,7 @@ export const status: Command = {
   summary: 'Shows the state of a running topology, its problems, and how to fix them',
   usage: 'FILE|NAME|-A [-n NAMESPACE] [--context CONTEXT] [--watch] [--timeout TIME]',
   notes: [
-    'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause is listed first. It changes nothing, and uses your kubectl (or the program in KUBECTL).',
+    'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause of a problem is listed first. Changes nothing. Uses your kubectl (or KUBECTL).',
     'Exit status: 0 healthy, 1 unhealthy or degraded (backups or the standby are failing), 2 unknown. A topology that is receiving data from a restore or a migration is read-only, and counts as healthy unless loading has failed.',
   ],
   operands: { kind: 'topology', min: 0, max: 1 },

@@ -9,7 +9,7 @@ export const verify: Command = {
   summary: 'Runs the verification Job in the cluster, and shows the result',
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--keep] [--timeout TIME]',
   notes: [
-    'First checks that every object of the topology exists. With FILE, it then runs the Job that synth would write. With NAME, it runs a copy of the newest Job in the cluster. The Job is deleted when it finishes, or on Ctrl-C. Uses your kubectl (or KUBECTL).',
+    "First checks that every object of the topology exists. With FILE, it then runs the verification Job that synth would write. With NAME, it runs a copy of the topology's newest verification Job. The Job is deleted when it finishes, or on Ctrl-C. Uses your kubectl (or KUBECTL).",
     'Exit status: 0 healthy, 1 unhealthy, 2 unknown.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
