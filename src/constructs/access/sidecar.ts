@@ -25,7 +25,7 @@ export interface SidecarSettings extends ClientSettings {
   readonly pod: PodOptions;
 }
 
-/** Options for the proxy in an application's pod. */
+/** Options for the HAProxy sidecar in an application's pod. */
 export interface SidecarOptions {
   /** The port on 127.0.0.1 that routes to the master. @default 6379 */
   readonly port?: number;

@@ -150,12 +150,18 @@ export class Auth {
     return new Auth({ kind: 'secret', name, key: props.key ?? 'password' }, props);
   }
 
-  /** Creates an `ExternalSecret`, from which External Secrets Operator creates the Secret `<name>-auth`. */
+  /**
+   * Creates an `ExternalSecret`, from which External Secrets Operator creates the Secret `<name>-auth`.
+   * @param props Password options.
+   */
   static externalSecret({ sentinels, users, defaultUser, ...props }: ExternalSecretOptions): Auth {
     return new Auth({ kind: 'external', ...props }, { sentinels, users, defaultUser });
   }
 
-  /** Creates a Job that generates the Secret `<name>-auth` in the cluster. An existing Secret is never changed. */
+  /**
+   * Creates a Job that generates the Secret `<name>-auth` in the cluster. An existing Secret is never changed.
+   * @param props Password options.
+   */
   static generated({ sentinels, users, defaultUser, ...props }: GeneratedSecretOptions = {}): Auth {
     return new Auth({ kind: 'generated', ...props }, { sentinels, users, defaultUser });
   }

@@ -35,7 +35,7 @@ export interface ApplicationUser {
   readonly secret?: UserSecret;
 }
 
-/** The location of a user's password. A cdk8s-plus `ISecret` also works. */
+/** The Secret with a user's password. Also accepts a cdk8s-plus `ISecret`. */
 export interface UserSecret {
   /** The name of the Secret that holds the user's password. @default - the topology's Secret */
   readonly name?: string;
@@ -47,9 +47,9 @@ export interface UserSecret {
 }
 
 /**
- * The state of the Redis `default` user if there are ACL users: disabled (`closed`), enabled (`open`), or enabled and
- * used by the topology's own components (`used`). To add users to a running topology, roll out `used`, then `open`,
- * then `closed`.
+ * The state of the Redis `default` user if there are ACL users. `closed` disables it, and `open` enables it. With
+ * `used`, the topology's own components also log in as `default`. To add users to a running topology, roll out `used`,
+ * then `open`, then `closed`.
  * @useDeclaredType
  */
 export type DefaultUser = (typeof DEFAULT_USERS)[number];

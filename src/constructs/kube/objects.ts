@@ -110,7 +110,7 @@ export interface VolumeClaim extends PlainManifest<k8s.KubePersistentVolumeClaim
   readonly kind: 'PersistentVolumeClaim';
 }
 
-/** A Kubernetes label selector. An object must meet all of its conditions, so an empty selector matches everything. */
+/** A Kubernetes label selector. All conditions must match. An empty selector matches everything. */
 export interface LabelSelector {
   /** The labels that an object must have. @default - none */
   readonly matchLabels?: Labels;

@@ -6,7 +6,7 @@ export enum Spread {
   PREFERRED = 'preferred',
 }
 
-/** The spreading of pods across nodes and across zones. */
+/** Options for spreading pods across nodes and zones. */
 export interface SpreadOptions {
   /**
    * Whether pods of the same kind, such as servers, must run on different nodes, or whether that is only preferred.

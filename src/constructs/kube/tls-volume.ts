@@ -10,7 +10,7 @@ export interface TlsSecret {
   readonly keys: TlsSecretKeys;
 }
 
-/** The keys of a TLS Secret. The defaults match cert-manager. */
+/** The file names in a TLS Secret. The defaults match cert-manager. */
 export interface TlsKeys {
   /** The key in the Secret that holds the certificate and any intermediate CAs. @default tls.crt */
   readonly certificate?: string;

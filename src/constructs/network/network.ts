@@ -75,7 +75,7 @@ export class Network {
     return new Network('clients', props);
   }
 
-  /** Allows all clients. The egress of the topology's pods and the access to their metrics stay restricted. */
+  /** Allows all clients. The NetworkPolicies still restrict the pods' egress and metrics scraping. */
   static open(props: OpenNetworkOptions = {}): Network {
     return new Network('open', props);
   }

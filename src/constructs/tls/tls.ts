@@ -19,7 +19,7 @@ export type TlsTransition = (typeof TLS_TRANSITIONS)[number];
 
 export const TLS_TRANSITIONS = ['accept', 'prefer'] as const;
 
-/** Options for every certificate source. */
+/** Options that all `Tls` methods accept. */
 export interface TlsOptions {
   /**
    * Whether clients must present a certificate from a trusted CA (mutual TLS).
@@ -93,8 +93,9 @@ export class Tls {
   }
 
   /**
-   * Creates a `Certificate` with all DNS names of the topology. cert-manager issues it into the Secret `<name>-tls` and
-   * renews it.
+   * Creates a cert-manager `Certificate` for all DNS names of the topology. The certificate is stored in the Secret
+   * `<name>-tls` and renewed automatically.
+   * @param props Certificate options.
    */
   static certManager({ clients, transition, ...props }: CertManagerOptions): Tls {
     return new Tls({ kind: 'cert-manager', ...props }, { clients, transition });

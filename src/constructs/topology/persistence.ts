@@ -82,13 +82,16 @@ export interface PersistenceOptions extends VolumeOptions {
 export class Persistence {
   /**
    * No volumes. A restarted server does a full sync from the master, and all data is lost if all servers restart at
-   * once. The strict and durable profiles require volumes.
+   * once. The `strict` and `durable` profiles require volumes.
    */
   static none(): Persistence {
     return new Persistence({}, false);
   }
 
-  /** Logs every write to an append-only file, on one volume per server. */
+  /**
+   * Logs every write to an append-only file, on one volume per server.
+   * @param props Storage options.
+   */
   static appendOnly({ fsync, ...volume }: AppendOnlyOptions & VolumeOptions = {}): Persistence {
     return new Persistence({ ...volume, appendOnly: { fsync } }, true);
   }

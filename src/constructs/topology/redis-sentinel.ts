@@ -169,15 +169,15 @@ export class RedisSentinel extends Construct {
    * Connects an application to the topology.
    *
    * The container gets the environment variables `REDIS_SENTINELS`, `REDIS_MASTER_NAME` and `REDIS_PASSWORD_FILE`, and
-   * mounts the password. A workload's pods also get the client labels. If you pass only a container, add `clientLabels`
-   * to its pod yourself.
+   * mounts the password. A workload's pods also get `clientLabels`, which the NetworkPolicy requires. If you pass only
+   * a container, add these labels to its pod yourself.
    *
    * If the workload's egress is already restricted, also call its `connections.allowTo()`. Otherwise do not, because
    * that blocks all other egress, including DNS.
    *
    * @param target A workload or a container from cdk8s-plus.
-   * @throws `Error` if the container or the user does not exist, if the container already uses the prefix, or if the
-   * workload is in another namespace and `options` names no copy of the Secrets.
+   * @throws `Error` if the container or the ACL user does not exist, or if the container is already bound with the same
+   * `prefix`. A workload in another namespace also needs `secret` for a password, and `caSecret` for TLS.
    *
    * @example
    * cache.bind(deployment, { prefix: 'CACHE', sidecar: true });
@@ -202,11 +202,11 @@ export class RedisSentinel extends Construct {
   }
 
   /**
-   * Moves the ConfigMaps with the minified programs into another chart, so that cdk8s writes them to a file of their
-   * own. Apply both files. Several topologies can share the chart. If you use `addVerification()`, call it first,
-   * because it adds a program.
+   * Moves the ConfigMaps with the pods' minified code into another chart, so that cdk8s writes them to a separate file.
+   * Apply both files. Several topologies can share the chart. If you use `addVerification()`, call it first, so that
+   * the Job's code is moved too.
    *
-   * @throws `Error` if that chart has a namespace and the topology has none.
+   * @throws `Error` if `chart` has a namespace and the topology has none.
    *
    * @example
    * cache.moveProgramsTo(new Chart(app, 'programs'));
@@ -228,8 +228,8 @@ export class RedisSentinel extends Construct {
 
   /**
    * Lets cdk8s-plus create a NetworkPolicy for the topology's pods. Do not call it directly.
-   * @throws `Error` if the topology uses `Network.none()`. The NetworkPolicy from cdk8s-plus would then be the pods'
-   * only policy, and would block replication.
+   * @throws `Error` if the topology uses `Network.none()`. Without the topology's own NetworkPolicies, a policy that
+   * allows only one client would block replication.
    */
   toPodSelector(): PeerSelector {
     if (this.settings.network.mode === 'none') {

@@ -2,8 +2,7 @@
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
 
 /**
- * The way in which a GitOps tool runs the verification Job again. Without a hook, the Job runs only when its spec
- * changes.
+ * Makes Argo CD or Flux rerun the verification Job. Without a hook, the Job runs only when its spec changes.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { verification: { hook: VerificationHook.argoPostSync() } });

@@ -50,7 +50,7 @@ export interface BindOptions {
   readonly sidecar?: SidecarOptions;
 }
 
-/** Options for the proxy in an application's pod. */
+/** Options for the HAProxy sidecar in an application's pod. */
 export interface SidecarOptions {
   /**
    * The port on 127.0.0.1 that routes to the master.

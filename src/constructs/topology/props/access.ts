@@ -16,7 +16,7 @@ export interface ProxyServiceOptions extends ServiceOptions {
   readonly replicas?: number;
 }
 
-/** Settings of the Service in front of all Sentinels. It is always a ClusterIP Service. */
+/** Options for the Sentinels' Service. Its type is always ClusterIP. */
 export interface SentinelServiceOptions {
   /** Additional annotations for this Service only. @default - none */
   readonly annotations?: Labels;

@@ -36,7 +36,7 @@ export interface PasswordReference extends SecretKeyOptions {
   readonly name: string;
 }
 
-/** The certificates in a Secret. */
+/** A Secret with TLS certificates. */
 export interface CertificateReference {
   /** The name of the Secret that holds the certificates. */
   readonly name: string;
@@ -44,7 +44,7 @@ export interface CertificateReference {
   readonly keys?: CertificateKeys;
 }
 
-/** The keys of the TLS files in a Secret. */
+/** The names of the TLS files in a Secret. */
 export interface CertificateKeys {
   /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
   readonly ca?: string;

@@ -17,7 +17,7 @@ export interface ExporterOptions {
   readonly sentinels?: boolean;
 }
 
-/** Options for Prometheus and Grafana. The agents always serve their own metrics. */
+/** Options for Prometheus and Grafana. The agents serve metrics even without these options. */
 export interface MetricsOptions {
   /**
    * Runs redis_exporter in each server and Sentinel pod.
