@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Connection, encode } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { server } from '../backup/servers.js';
@@ -204,5 +204,17 @@ describe('the relay', () => {
     expect(await master.ask('EXISTS', 'key')).toBe(0);
     // No switchover follows, so the relay resumes by itself.
     expect(await write).toMatchObject({ reply: 'OK' });
+  });
+
+  it('serves reads as soon as the drained master has become a replica', async () => {
+    const [{ master, relay, connection, client }, newMaster] = await Promise.all([relayedMaster(), server()]);
+    await connection.ready;
+    await newMaster.ask('SET', 'key', 'new');
+    // The timer that would end the suspension never fires.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    await relay.drain().finally(() => vi.useRealTimers());
+    await master.ask('REPLICAOF', host, String(newMaster.endpoint.port));
+    await until(async () => expect(await master.ask('INFO', 'replication')).toContain('master_link_status:up'));
+    expect(await client('read').send(['GET', 'key'])).toMatchObject({ reply: 'new' });
   });
 });
