@@ -213,8 +213,7 @@ describe('the relay', () => {
     // The timer that would end the suspension never fires.
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     await relay.drain().finally(() => vi.useRealTimers());
-    await master.ask('REPLICAOF', host, String(newMaster.endpoint.port));
-    await until(async () => expect(await master.ask('INFO', 'replication')).toContain('master_link_status:up'));
-    expect(await client('read').send(['GET', 'key'])).toMatchObject({ reply: 'new' });
+    await master.ask('REPLICAOF', host, String(newMaster.port));
+    await until(async () => expect(await client('read').send(['GET', 'key'])).toMatchObject({ reply: 'new' }));
   });
 });
