@@ -71,7 +71,7 @@ function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Gen
   if (!Number.isInteger(limit) || limit < min || limit > max) {
     yield {
       path: [...path, 'limit'],
-      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s. Choose a value in this range, or remove it to use ${DRILL_LIMIT_SECONDS[drill.mode]} s. A topology needs several seconds to recover, and a longer drill would write too many keys.`,
+      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s. Choose a value in this range, or remove it to use ${DRILL_LIMIT_SECONDS[drill.mode]} s. A shorter limit leaves too little time to recover, and with a longer one the drill would write too many keys.`,
     };
   }
   if (!Number.isInteger(drill.writers) || drill.writers < 1 || drill.writers > DRILL_WRITERS.max) {
@@ -84,7 +84,7 @@ function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Gen
     yield {
       path,
       message:
-        "'drill' must not be 'observe' together with 'hook'. Use 'switchover', or remove 'hook'. Otherwise, each deployment would wait for a failover that never happens, and then fail.",
+        "'drill' must not be 'observe' if 'hook' is set. Use 'switchover', or remove 'hook'. Otherwise, each deployment would wait for a failover that never happens, and then fail.",
     };
   }
 }

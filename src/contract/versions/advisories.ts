@@ -127,7 +127,7 @@ export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
     vulnerabilities: [
       {
         ids: ['CVE-2026-111497', 'CVE-2026-105482', 'CVE-2026-106069'],
-        effect: 'let a server bypass TLS host name verification, or allow code execution',
+        effect: 'allow code execution, or let a server bypass TLS host name verification',
         fixedIn: ['22.23.4', '24.22.1', '26.12.1'],
       },
     ],

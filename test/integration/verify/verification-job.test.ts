@@ -183,7 +183,7 @@ describe('the verification Job', () => {
     [{ drill: Drill.observe({ limit: Duration.millis(10_500) }) }, 'got 10.5 s. .*, or remove it to use 300 s'],
     [{ drill: Drill.switchover({ writers: 0 }) }, "'writers' must be a whole number from 1 to 8, got 0. Remove it"],
     [{ drill: Drill.observe({ writers: 2.5 }) }, 'got 2.5'],
-    [{ drill: Drill.observe(), hook }, "'drill' must not be 'observe' together with 'hook'"],
+    [{ drill: Drill.observe(), hook }, "'drill' must not be 'observe' if 'hook' is set"],
   ])('rejects an invalid drill (%#)', (props, message) => {
     expect(() => synth(props)).toThrow(new RegExp(message));
   });

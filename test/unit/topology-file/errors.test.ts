@@ -95,7 +95,7 @@ test.each([
     'verification: { drill: { switchover: { writer: 2 } } }',
     "1:40: 'verification.drill.switchover.writer' is unknown here; did you mean 'writers'?",
   ],
-  ['verification: { hook: argo, drill: observe }', "1:36: 'drill' must not be 'observe' together with 'hook'"],
+  ['verification: { hook: argo, drill: observe }', "1:36: 'drill' must not be 'observe' if 'hook' is set"],
   [
     'network: { clients: { namespaces: shop } }',
     "1:35: 'network.clients.namespaces' must be a list such as [shop], got 'shop'",

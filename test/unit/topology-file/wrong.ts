@@ -285,7 +285,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'engine: { redis: latest }',
     by: 'rules',
     message:
-      "1:9: 'engine' must have a version number such as 7.2.0, got 'latest'. Set the number, and use 'digest' to pin an exact image. The version determines which features are used.",
+      "1:9: 'engine' must have a version number such as 7.2.0, got 'latest'. Set a version number. To pin an exact image, also set 'digest'. The version determines which features are used.",
   },
   {
     topology: 'engine: { redis: "8.2.2", image: "x/redis:8" }',
@@ -475,13 +475,13 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 95%',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'maxmemory: 10Mi',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. Otherwise, the replication backlog and client buffers would leave too little room for data.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. With a lower value, the replication backlog and client buffers would leave too little room for data.",
   },
   {
     topology: 'maxmemory: 0',
@@ -498,7 +498,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 2Gi',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'redisConfig: { maxmemory: 1gb }',
@@ -570,13 +570,13 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: `engine: valkey\nmodules: [redisjson]`,
     by: 'rules',
-    message: `2:10: 'modules' must not be set with valkey ${VALKEY_VERSION} (docker.io/valkey/valkey:${VALKEY_VERSION}), got redisjson. Use Redis 8.0 or newer, or load your own modules with 'podTemplate'. Other images do not include these modules.`,
+    message: `2:10: 'modules' must not be set with valkey ${VALKEY_VERSION} (docker.io/valkey/valkey:${VALKEY_VERSION}), got redisjson. Use Redis 8.0 or newer, or load your own modules with 'podTemplate'. Older Redis images and Valkey images do not include these modules.`,
   },
   {
     topology: `engine: { redis: "7.4" }\nmodules: [redisjson]`,
     by: 'rules',
     message:
-      "2:10: 'modules' must not be set with redis 7.4 (docker.io/library/redis:7.4), got redisjson. Use Redis 8.0 or newer, or load your own modules with 'podTemplate'. Other images do not include these modules.",
+      "2:10: 'modules' must not be set with redis 7.4 (docker.io/library/redis:7.4), got redisjson. Use Redis 8.0 or newer, or load your own modules with 'podTemplate'. Older Redis images and Valkey images do not include these modules.",
   },
   {
     topology: 'persistence: { snapshots: { save: ["900"] } }',
@@ -609,7 +609,7 @@ export const WRONG: readonly Wrong[] = [
     topology: `profile: strict\nquorum: 2`,
     by: 'rules',
     message:
-      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it; the agents still fail over with a majority. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.",
+      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it. Failovers still need only a majority, because the agents run them. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.",
   },
   {
     topology: `profile: strict\npersistence: { snapshots: {} }`,
@@ -666,7 +666,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'pod: { terminationGracePeriod: 10s }',
     by: 'rules',
     message:
-      "1:32: 'terminationGracePeriod' must be whole seconds from 45 to 3600 s, got 10 s. Remove it to use 60s. After the switchover, a server needs up to 35 s to wait for its replicas and write to disk.",
+      "1:32: 'terminationGracePeriod' must be whole seconds from 45 to 3600 s, got 10 s. Remove it to use 60s. A terminating master first does a switchover, and then needs up to 35 s to wait for its replicas and write to disk.",
   },
   {
     topology: 'pod: { labels: { app.kubernetes.io/name: x } }',
@@ -802,7 +802,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'metrics: { monitor: { interval: 10m } }',
     by: 'rules',
     message:
-      "1:33: 'interval' must be whole seconds from 1 to 120 s, got 600 s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, and a scrape can fail.",
+      "1:33: 'interval' must be whole seconds from 1 to 120 s, got 600 s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, which must leave time for one failed scrape.",
   },
   {
     topology: 'metrics: { monitor: { interval: 1500ms } }',

@@ -173,7 +173,7 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       // marked the master as down. TILT mode delays that marking, and so does the stall that caused it. Of the 10 ×
       // downAfter, 6 are allowed for TILT mode, and 4 for the stall.
       max: 6 * downAfter,
-      why: "After a TILT period of more than 6 × 'downAfter', a Sentinel may never find an eligible replica.",
+      why: "If TILT mode lasts more than 6 × 'downAfter', Sentinel may consider all replicas too outdated to promote.",
     },
     {
       path: ['pollPeriods', 'ping'],
@@ -187,7 +187,7 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       value: settings.pollPeriods.ask,
       min: 500,
       max: 1000,
-      why: 'A reply from another Sentinel is only valid for 5 periods.',
+      why: 'A reply from another Sentinel expires after 5 times this period.',
     },
     {
       path: ['pollPeriods', 'info'],

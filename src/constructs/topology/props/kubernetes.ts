@@ -118,7 +118,7 @@ const networkPort = kubernetesType<NetworkPort>(
   ({ port, endPort }) =>
     endPort !== undefined &&
     !(typeof port === 'number' && port <= endPort && endPort <= MAX_PORT) &&
-    `must have a numeric port, and an endPort from that port to ${MAX_PORT}`,
+    `must be a valid port range: a numeric port, and an endPort from that port to ${MAX_PORT}`,
 );
 
 export const egressRule = kubernetesType<NetworkEgressRule>(
@@ -136,7 +136,9 @@ const TUNNEL_RULE = '{ ports: [{ protocol: TCP, port: 15008 }] }';
 function checkRestricts(rule: object): string | false {
   const lists: unknown[][] = Object.values(rule).filter((list) => list !== undefined);
   const allowsAll = lists.length === 0 || lists.some((list) => list.length === 0);
-  return allowsAll && `must list peers, ports or both, and have no empty list, such as ${TUNNEL_RULE}`;
+  return (
+    allowsAll && `must list peers, ports or both, such as ${TUNNEL_RULE}. An empty rule or list would allow everything`
+  );
 }
 
 export const extraEgressRule = checked(egressRule, checkRestricts);

@@ -115,7 +115,7 @@ export function* metricsRules({
 }: MetricsSettings & NamingSettings & { readonly standbyOf?: unknown }): Generator<Violation> {
   if (rules?.shared && standbyOf !== undefined) {
     const message =
-      "'metrics.rules.shared' cannot be combined with 'standbyOf', which needs other alerts. Remove 'shared'.";
+      "'metrics.rules.shared' cannot be combined with 'standbyOf'. Remove 'shared'. A topology with 'standbyOf' needs different alerts than the shared rules provide.";
     yield { path: ['metrics', 'rules', 'shared'], message };
   }
   if (rules?.shared && namespace === undefined) {
@@ -128,7 +128,7 @@ export function* metricsRules({
     if (!Number.isInteger(interval) || interval < 1 || interval > MAX_INTERVAL) {
       yield {
         path: ['metrics', 'monitor', 'interval'],
-        message: `'interval' must be whole seconds from 1 to ${MAX_INTERVAL} s, got ${interval} s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, and a scrape can fail.`,
+        message: `'interval' must be whole seconds from 1 to ${MAX_INTERVAL} s, got ${interval} s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, which must leave time for one failed scrape.`,
       };
     }
   }

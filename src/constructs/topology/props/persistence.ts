@@ -128,7 +128,7 @@ export function* persistenceRules(
     // thirds of the memory, so the volume needs twice the memory.
     const why =
       settings.fsync === 'none'
-        ? "A new snapshot is written next to the old one, which needs up to twice 'memory'."
+        ? "While a snapshot is written, the old and the new file together need up to twice 'memory'."
         : "A rewrite of the append-only file needs up to twice 'memory'.";
     yield* atLeast(['persistence', 'size'], settings.storage.size, 2 * bytes(settings.memory), why);
   }

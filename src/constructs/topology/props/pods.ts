@@ -116,7 +116,7 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
   if (!Number.isInteger(grace) || grace < MIN_GRACE_S || grace > MAX_GRACE_S) {
     yield {
       path: ['pod', 'terminationGracePeriod'],
-      message: `'terminationGracePeriod' must be whole seconds from ${MIN_GRACE_S} to ${MAX_GRACE_S} s, got ${grace} s. Remove it to use ${GRACE_SECONDS}s. After the switchover, a server needs up to 35 s to wait for its replicas and write to disk.`,
+      message: `'terminationGracePeriod' must be whole seconds from ${MIN_GRACE_S} to ${MAX_GRACE_S} s, got ${grace} s. Remove it to use ${GRACE_SECONDS}s. A terminating master first does a switchover, and then needs up to 35 s to wait for its replicas and write to disk.`,
     };
   }
   for (const name of ['priorityClassName', 'runtimeClassName', 'schedulerName', 'serviceAccountName'] as const) {

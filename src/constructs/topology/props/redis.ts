@@ -160,7 +160,7 @@ function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSetting
   if (since && !supports(directive, engine.kind, engine.version)) {
     yield {
       path: ['maxmemoryPolicy'],
-      message: `'maxmemoryPolicy' must be supported by ${engine.kind} ${engine.version}, got ${maxmemoryPolicy}. Use ${maxmemoryPolicy.replace('lrm', 'lru')}, or ${since.engine} ${since.version} or newer.`,
+      message: `'maxmemoryPolicy' must be supported by ${engine.kind} ${engine.version}, got ${maxmemoryPolicy}. Use ${maxmemoryPolicy.replace('lrm', 'lru')}, or switch to ${since.engine} ${since.version} or newer.`,
     };
   }
 }
@@ -177,8 +177,8 @@ function* budgetRules(settings: RedisSettings & ResourceSettings, props: RedisPr
   const mebibytes = (amount: number) => `${Math.floor(amount / 2 ** 20)}Mi`;
   const why =
     maxmemory > max
-      ? `Otherwise, a full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
-      : 'Otherwise, the replication backlog and client buffers would leave too little room for data.';
+      ? `With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
+      : 'With a lower value, the replication backlog and client buffers would leave too little room for data.';
   yield {
     path: ['maxmemory'],
     message: `'maxmemory' must be ${mebibytes(min + 2 ** 20 - 1)} to ${mebibytes(max)} with ${sizeText(bytes(memory))} of memory, got ${props.maxmemory} (${mebibytes(maxmemory)}). Remove it to use the default. ${why}`,
@@ -245,7 +245,7 @@ function* moduleRules({ modules, engine, images }: RedisSettings & EngineSetting
   if (engine.kind !== MODULES_SINCE.engine || !engine.isAtLeast(MODULES_SINCE.version)) {
     yield {
       path: ['modules'],
-      message: `'modules' must not be set with ${engine.kind} ${engine.version} (${images.engine}), got ${modules.join(', ')}. Use Redis ${MODULES_SINCE.version} or newer, or load your own modules with 'podTemplate'. Other images do not include these modules.`,
+      message: `'modules' must not be set with ${engine.kind} ${engine.version} (${images.engine}), got ${modules.join(', ')}. Use Redis ${MODULES_SINCE.version} or newer, or load your own modules with 'podTemplate'. Older Redis images and Valkey images do not include these modules.`,
     };
   }
   if (new Set(modules).size < modules.length) {

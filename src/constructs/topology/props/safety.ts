@@ -112,7 +112,7 @@ export function* strictRules(
   if (!settings.hasSeparateSentinels && settings.quorum < settings.sentinels) {
     yield {
       path: ['quorum'],
-      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it; the agents still fail over with a majority. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.`,
+      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it. Failovers still need only a majority, because the agents run them. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.`,
     };
   }
   if (!settings.storage) {
@@ -140,7 +140,7 @@ export function* strictRules(
   } else if (milliseconds(maxLag) + 1000 > milliseconds(downAfter)) {
     yield {
       path: ['writeSafety', 'maxLag'],
-      message: `'maxLag' must be at least 1 s shorter than 'downAfter' in the ${name} profile, got ${seconds(maxLag)} s with 'downAfter' ${seconds(downAfter)} s. Set 'maxLag' to ${Math.max(1, Math.floor(seconds(downAfter)) - 1)}s${seconds(downAfter) < 2 ? " and 'downAfter' to at least 2s" : ''}. A hung master must be killed before a new master is elected.`,
+      message: `'maxLag' must be at least 1 s shorter than 'downAfter' in the ${name} profile, got ${seconds(maxLag)} s with 'downAfter' ${seconds(downAfter)} s. Set 'maxLag' to ${Math.max(1, Math.floor(seconds(downAfter)) - 1)}s${seconds(downAfter) < 2 ? " and 'downAfter' to at least 2s" : ''}. This leaves time to kill a hung master before a new one is elected.`,
     };
   }
 }
@@ -153,6 +153,6 @@ export function* durableRules({ profile, tls }: ProfileSettings & TlsSettings): 
   if (!profile.values.holdsReplies || !tls?.transition) return;
   yield {
     path: ['tls', 'transition'],
-    message: `'transition' cannot be used with the durable profile, got '${tls.transition}'. Turn TLS on or off with 'profile: strict', and switch to durable afterwards.`,
+    message: `'transition' cannot be used with the durable profile, got '${tls.transition}'. Set 'profile: strict', finish the TLS transition, and then set 'profile: durable'.`,
   };
 }

@@ -84,7 +84,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     yield {
       path: ['auth', 'externalSecret', 'property'],
       message:
-        "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. The same entry holds each user's password under the user's name.",
+        "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. Each user's password is read from the same entry of the secret store, from the field named like the user's Secret key (by default, the user's name).",
     };
   }
   for (const [index, user] of users.entries()) yield* singleUserRules(user, ['auth', 'users', index]);
@@ -139,14 +139,14 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
   } else if (prop === 'keys' && allowsWritingMark(pattern)) {
     yield {
       path,
-      message: `The key pattern '${pattern}' matches ${MARK_KEY}, which controls failovers. Use a narrower pattern, or "*", from which that key is excluded automatically.`,
+      message: `The key pattern '${pattern}' matches ${MARK_KEY}, which controls failovers. Use a narrower pattern, or "*". With "*", that key is excluded automatically.`,
     };
   } else if (prop === 'channels' && pattern !== '*') {
     const channel = controlChannelMatching(pattern);
     if (channel === undefined) return;
     yield {
       path,
-      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*", for which PUBLISH to that channel is denied automatically.`,
+      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*". With "*", PUBLISH to that channel is denied automatically.`,
     };
   }
 }

@@ -118,7 +118,9 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
   const persistent = read.oneOf('PERSISTENT', ['yes', 'snapshots', 'no']);
   const requireOwnHost = (name: string, hosts: readonly string[]) => {
     if (hosts.length === 0 || ordinal < hosts.length) return;
-    read.problems.push(`${name} must name a host for ordinal ${ordinal}, got ${hosts.length}: ${hosts.join(' ')}`);
+    read.problems.push(
+      `${name} must name a host for ordinal ${ordinal}, got ${hosts.length} host(s): ${hosts.join(' ')}`,
+    );
   };
   if (hasServer) requireOwnHost('SERVERS', servers);
   if (hasSentinel) requireOwnHost('SENTINELS', sentinels);

@@ -49,7 +49,7 @@ export function decide(observed: ObservedState, memory: Memory): Decision {
   const sentinel = round.add(
     'sentinel',
     staysStopped
-      ? idle(watched, 'stays stopped, because the other side of the partition may have a master')
+      ? idle(watched, 'the local Sentinel stays stopped, because the other side of the partition may have a master')
       : decideSentinel(withPromotedSentinel(observed), watched),
   );
   durable = sentinel.durable;

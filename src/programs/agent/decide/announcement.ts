@@ -63,7 +63,12 @@ export function decideAnnouncement(
   }
   const { since, old, number } = memory as Required<AnnouncementMemory>;
   if (now - since > ANNOUNCE_DEADLINE_MS)
-    return { memory: {}, orders: [], needs: {}, why: 'leaving the Sentinels to detect the promotion' };
+    return {
+      memory: {},
+      orders: [],
+      needs: {},
+      why: 'too late to announce the promotion; the Sentinels will detect it on their own',
+    };
   const counted = new Map<string, { votes: number; leader: string; epoch: number }>();
   for (const { vote } of observed.sentinels.values()) {
     if (vote?.order !== number || vote.epoch <= 0 || vote.leader === '*') continue;

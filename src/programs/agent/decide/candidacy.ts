@@ -151,7 +151,9 @@ function stepCandidate(
   const found = rankCandidates(observed);
   const required = majority(plan.servers.length);
   if (found.count < required)
-    return wait(`${found.count} of ${plan.servers.length} servers are up as candidates, and ${required} are required`);
+    return wait(
+      `${found.count} of ${plan.servers.length} servers are up and are candidates for promotion, but ${required} are required`,
+    );
   if (sentinelsView.answered < majority(plan.sentinels.length))
     return wait(`only ${sentinelsView.answered} Sentinels reply`);
   const uncertain = found.exact < required || (found.position?.epoch ?? 0) < sentinelsView.epoch;

@@ -62,7 +62,7 @@ export function decideDisagreement(
   if (votes === 0 || rivals.length === 0) return none('the Sentinels agree', { sentinels: AGREEMENT_POLL_MS });
   const since = memory.since ?? now;
   const current: DisagreementMemory = { ...memory, since };
-  const conflict = `the Sentinels report ${rivals.join(' and ')} as well as ${plan.me} as master in the same epoch`;
+  const conflict = `the Sentinels report different masters in the same epoch: ${rivals.join(' and ')} and ${plan.me}`;
   const wait = (why: string, next = current): Step<DisagreementMemory> => ({
     memory: next,
     orders: [],

@@ -49,7 +49,7 @@ export function recordFirstStart(context: StartContext, memory: StartMemory): St
     return {
       ...wait(
         { ...memory, firstStartProgress: { phase: 'flush', number, since: now } },
-        'waiting for the Sentinels to write the first start to disk',
+        'waiting for the Sentinels to record on disk that the new topology has started',
       ),
       orders: [{ do: 'flush-sentinels', number }],
     };
@@ -57,7 +57,7 @@ export function recordFirstStart(context: StartContext, memory: StartMemory): St
   if (firstStartProgress.phase === 'flush' && (late || results.has(firstStartProgress.number))) {
     return wait(
       { ...memory, firstStartProgress: { phase: 'check', number: 0, since: now } },
-      'checking that the Sentinels have recorded the first start',
+      "checking that the Sentinels have recorded the topology's first start",
       0,
     );
   }
@@ -68,5 +68,9 @@ export function recordFirstStart(context: StartContext, memory: StartMemory): St
     }
     if (after.answered >= required && now - firstStartProgress.since >= 300) return announce();
   }
-  return wait(memory, `${reported.votes} Sentinels have recorded the first start, and ${required} are required`, 50);
+  return wait(
+    memory,
+    `${reported.votes} Sentinels have recorded the topology's first start, and ${required} are required`,
+    50,
+  );
 }

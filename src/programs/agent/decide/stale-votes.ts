@@ -70,15 +70,13 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS)
     return idle('the local Sentinel is restarting');
   if (!seesMasterUp) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
-  if (!others.some((flags) => flags.includes('master_down'))) return idle('the local Sentinel counts no stale vote');
+  if (!others.some((flags) => flags.includes('master_down')))
+    return idle('the local Sentinel has no stale master_down vote');
   const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
   if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
   if (now - since < STALE_VOTE_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS)
-    return idle(
-      'the local Sentinel counts a stale vote that the master is down; waiting for its turn to restart',
-      since,
-    );
+    return idle('the local Sentinel has a stale master_down vote; waiting for its turn to restart', since);
   return {
     memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],

@@ -113,7 +113,7 @@ function guard(observed: ObservedState, memory: StartMemory, nextNumber: () => n
 const EMPTY_MEMORY: StartMemory = {};
 const DENIED_MESSAGE =
   "the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:";
-const UNTRUSTED_MESSAGE = 'certificates are rejected between this pod and';
+const UNTRUSTED_MESSAGE = 'a certificate error prevents connections to';
 const OPAQUE_MESSAGES: Partial<Record<Contact, string>> = {
   denied: DENIED_MESSAGE,
   untrusted: UNTRUSTED_MESSAGE,
@@ -144,7 +144,10 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
     return wait(memory, `another server is master: ${seen.master}. The Sentinels do not agree on it yet ${epoch}`);
   }
   if (seen.promotable) {
-    return wait(memory, `staying down so that a replica with the data is promoted: ${seen.promotable} ${epoch}`);
+    return wait(
+      memory,
+      `staying down so that a replica that has the data, such as ${seen.promotable}, can be promoted ${epoch}`,
+    );
   }
   if (seen.opaque.length > 0) return wait(memory, describeOpaquePeers(observed, seen.opaque));
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);

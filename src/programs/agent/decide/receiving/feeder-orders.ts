@@ -70,13 +70,13 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
   const isMigration = order.order === 'migration' && (record.phase === 'active' || record.phase === 'receiving');
   if (!isMigration && !isSiteOrder(order)) {
     if (record.phase !== 'receiving')
-      return `The topology is ${record.phase}. Data can only be imported in the phase 'receiving'.`;
+      return `The topology is ${record.phase}. Data can only be imported while its phase is 'receiving'.`;
     if (!isHead(observed.plan)) return 'Only the agent of server 0 accepts this order.';
     const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
-    if (active) return `The member at ${active} is active, so it may hold live data.`;
+    if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
     const { site } = record;
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
-      return "The topology has 'standbyOf', so it only accepts data as a standby, and only from the data set that it follows.";
+      return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only if the data has the ID of the other site's data set.";
     }
   }
   if (order.id !== record.id) return 'The order is for another data set of the topology.';

@@ -132,7 +132,7 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
       event(
         'order-refused',
         { order: 'promote' },
-        'This is not server 0, or a feeder is connected and still importing data.',
+        'Either this pod is not server 0, or it is still connected to the feeder (the process that imports data).',
       ),
     ];
     return { ...wait, orders: [{ do: 'forget-promote' }], log };

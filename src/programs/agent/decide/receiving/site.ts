@@ -13,7 +13,7 @@ import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS }
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;
 const LACKS_STANDBY_OF =
-  "this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
+  "this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: none' if the other site is gone for good";
 
 /**
  * Copies the site record from another member that has a newer one, and changes this pod's phase to match. The site
@@ -72,6 +72,6 @@ export function holdStart<Memory>(observed: ObservedState, memory: Memory): Step
   if (startAllowedAt >= server.since || now - server.since >= BRIDGE_TIMEOUT_MS) return undefined;
   if (otherServers(observed).some((address) => freshInfo(observed.servers.get(address), now - REPLY_MAX_AGE_MS)))
     return undefined;
-  const why = `all servers are down, so the bridge gets ${BRIDGE_TIMEOUT_MS / 1000} s to check whether the other site was promoted`;
+  const why = `all servers are down; waiting up to ${BRIDGE_TIMEOUT_MS / 1000} s for the bridge pod to check whether the other site was promoted`;
   return { ...idle(memory, why, { servers: 200 }), again: 100 };
 }

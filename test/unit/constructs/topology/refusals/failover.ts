@@ -33,7 +33,7 @@ export const FAILOVER: readonly Refusal[] = [
     fault: "Sentinel's default TILT period with a short downAfter, which can leave no replica eligible",
     props: { failover: { tiltPeriod: s(30) } },
     path: ['failover', 'tiltPeriod'],
-    message: /1000 to 18000 ms, got 30000 ms\. .* After a TILT period/,
+    message: /1000 to 18000 ms, got 30000 ms\. .* If TILT mode lasts/,
   },
   {
     fault: 'a ping period at which some failovers find no replica',

@@ -22,7 +22,7 @@ export const MEMBERS: readonly Refusal[] = [
     props: { servers: 4 },
     path: ['servers'],
     message:
-      /^'servers' must be an odd number of at least 3, got 4\. Use 5 servers.* a majority of them must survive the loss of one pod/,
+      /^'servers' must be an odd number of at least 3, got 4\. Use 5 servers.* a majority of Sentinels must survive the loss of one pod/,
   },
   {
     fault: 'two separate Sentinels',

@@ -84,7 +84,7 @@ export const NAMES: readonly Refusal[] = [
     fault: 'a policy of a newer Redis',
     props: { maxmemoryPolicy: 'allkeys-lrm', engine: Engine.redis('8.5.9') },
     path: ['maxmemoryPolicy'],
-    message: 'got allkeys-lrm. Use allkeys-lru, or redis 8.6.0 or newer.',
+    message: 'got allkeys-lrm. Use allkeys-lru, or switch to redis 8.6.0 or newer.',
   },
   {
     fault: 'a policy of Redis with Valkey',

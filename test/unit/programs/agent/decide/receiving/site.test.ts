@@ -124,7 +124,7 @@ test('after a full outage, the master of an active site waits for the bridge, or
     data: { there: true, firstStart: false, position: { epoch: 1, offset: 1, bytes: 1 } },
   };
   const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, observed, ...scene }).start;
-  expect(reason({})).toContain('the bridge gets 30 s');
+  expect(reason({})).toContain('up to 30 s for the bridge pod');
   for (const scene of [{ startAllowedAt: NOW }, { afterMs: 30_000 }, { isSite: false, isFormerSite: true }])
     expect(reason(scene)).not.toContain('bridge');
 });
