@@ -30,8 +30,8 @@ export interface Policy {
   readonly minReplicas: number;
   readonly maxLag: number;
   /**
-   * Whether agents pause writes on an isolated master and kill a hung master, so that no single failure causes a split
-   * brain.
+   * Whether agents pause writes on an isolated master and kill a hung master before a new master is elected. A split
+   * brain is still possible if an isolated master's agent is hung or down, or if its whole node freezes and resumes.
    */
   readonly strict: boolean;
   /**
