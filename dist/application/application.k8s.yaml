@@ -866,9 +866,9 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-1b3fb37d
+                  name: application-agent-0aa01df1
               - configMap:
-                  name: application-agent-77c428ab
+                  name: application-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288

@@ -998,9 +998,9 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-1b3fb37d
+                  name: cache-agent-0aa01df1
               - configMap:
-                  name: cache-agent-77c428ab
+                  name: cache-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288

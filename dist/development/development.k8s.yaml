@@ -884,9 +884,9 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-1b3fb37d
+                  name: development-agent-0aa01df1
               - configMap:
-                  name: development-agent-77c428ab
+                  name: development-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288

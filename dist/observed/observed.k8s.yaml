@@ -988,9 +988,9 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-1b3fb37d
+                  name: observed-agent-0aa01df1
               - configMap:
-                  name: observed-agent-77c428ab
+                  name: observed-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288
@@ -1726,7 +1726,7 @@ spec:
             runbook: |-
               The topology has no master, so all writes fail.
 
-              1. Run `cdkrs status observed`. Usually a majority of the servers or Sentinels is down; restore their nodes.
+              1. Run `cdkrs status observed`. Usually, most servers or Sentinels are down. Restore their nodes.
               2. If the agents are waiting for your decision, see Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has no master
           expr: (sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -1737,7 +1737,8 @@ spec:
           annotations:
             description: More than one server has the master role (split brain). The Sentinels report only one of them. Writes to any other master are lost when it becomes a replica.
             runbook: |-
-              More than one server is a master. The extra master is isolated or has no running agent, and its writes will be lost when it rejoins.
+              More than one server is a master. The extra master is isolated or has no running agent, and loses its writes when it
+              rejoins.
 
               1. Run `cdkrs status observed` to see which master the Sentinels report.
               2. Check the other master's network and agent log.
@@ -1751,7 +1752,7 @@ spec:
           annotations:
             description: The master rejects writes with NOREPLICAS, because too few replicas have acknowledged recently. Bring the replicas back.
             runbook: |-
-              The master rejects writes because too few replicas are in sync. Clients get `NOREPLICAS`. If replicas are down, see
+              The master rejects writes with `NOREPLICAS`, because too few replicas are in sync. If replicas are down, see
               RedisSentinelServerDown and A lost node. Otherwise check their disks, CPU and network.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} refuses writes: {{ $value }} replicas are in sync, and it needs 1"
           expr: max by (namespace, topology) (redis_sentinel_agent_replicas_in_sync{topology="observed"}) < 1
@@ -1763,7 +1764,7 @@ spec:
             description: The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.
             runbook: |-
               The master has paused writes because it cannot reach enough replicas or Sentinels. If the other pods can reach each other, they elect a new
-              master within seconds. Repair the network of this pod's node, and the server rejoins automatically.
+              master within seconds. Repair this node's network. The server then rejoins automatically.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_fenced{topology="observed"}) == 1
           for: 1m30s
@@ -1773,7 +1774,7 @@ spec:
           annotations:
             description: A replica was promoted because the master crashed, hung or was isolated. The failover is complete, but you should find its cause. Switchovers and rolling updates do not trigger this alert.
             runbook: |-
-              An unplanned failover completed within the last 15 minutes. Find its cause:
+              An unplanned failover happened in the last 15 minutes. Find its cause:
 
               ```sh
               kubectl logs -l 'redis-sentinel.cdk8s.io/topology=observed,app.kubernetes.io/component in (server,sentinel)' -c agent --prefix --tail=-1 | grep -E 'failover-completed|promotion-announced|server-killed'
@@ -1791,17 +1792,16 @@ spec:
           annotations:
             description: The topology has not been promoted, so it accepts no writes. That is expected until a restore has finished or a migration is cut over.
             runbook: |-
-              The topology has been receiving data for 15 minutes. It accepts no writes, and no Sentinel runs. That is expected during a
-              large restore, and during a migration until its cutover. Run `cdkrs status observed` to see the progress.
+              The topology has been importing data for 15 minutes, so it is read-only and runs no Sentinels. That is normal during a
+              large restore, or before a migration's cutover. Run `cdkrs status observed` to see the progress.
 
-              With `persistence: none`, a topology that loses all of its pods at once starts receiving again if its file still has
-              `migrateFrom` or `restore`.
+              With `persistence: none`, losing all pods at once restarts the import if `migrateFrom` or `restore` is still set.
 
-              If the source or the backup is gone for good, promote the topology with the data that it holds:
+              If the migration's source or the backup is permanently lost, make the topology writable with its current data:
 
               1. Remove the mover's Deployment or the restore Job, and wait 30 seconds.
-              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`. If not all data was loaded, the command
-                 refuses. Add `--incomplete` to accept partial data.
+              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`.
+                 If the import is unfinished, add `--incomplete` to accept partial data.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} is still receiving data, and is read-only
           expr: max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1
           for: 15m
@@ -1811,8 +1811,8 @@ spec:
           annotations:
             description: A restore or a migration could not load all data. The topology stays read-only.
             runbook: |-
-              A restore or a migration could not load all data, so the topology stays read-only. Run `cdkrs status observed`: it shows the
-              reason, and the affected key if there is one. The log of the mover or of the restore Job has the details.
+              A restore or a migration could not load all data, so the topology stays read-only. Run `cdkrs status observed` to see
+              the reason and any affected key. For details, read the log of the restore Job or the mover (the migration's pod).
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} failed to load its data
           expr: max by (namespace, topology) (redis_sentinel_agent_load_failed{topology="observed"}) == 1
           for: 1m30s
@@ -1827,7 +1827,7 @@ spec:
               - `waiting`: see A pod is not ready.
               - `data-unreadable`: see A damaged append-only file.
               - `error`: see A full volume or A server crashes at startup.
-              - No new entries: the server may still be loading. Check the log of the `redis` container.
+              - No new entries: the server may still be loading. Check the `redis` container's log.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server that does not respond
           expr: max by (namespace, topology, pod) (redis_sentinel_agent_server_up{topology="observed"}) == 0
           for: 5m
@@ -1837,7 +1837,8 @@ spec:
           annotations:
             description: A replica has no link to its master, so it serves stale data or none, and cannot be promoted. A full sync of a large dataset takes time. Check whether the sync keeps restarting.
             runbook: |-
-              A replica has been disconnected from the master for five minutes, and cannot be promoted. Check the log of its `redis` container:
+              A replica has been disconnected from the master for five minutes, and cannot be promoted. Check its `redis` container's
+              log:
 
               - If a full sync is running, wait.
               - If full syncs repeat, writes are overflowing the replication buffer. Raise `memory`.
@@ -1853,7 +1854,8 @@ spec:
             description: The master writes more in 60 s than the replication backlog holds (16 MiB). A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
             runbook: |-
               The replication backlog holds less than a minute of writes, so a short disconnection causes a full sync. Raise
-              `replicationBacklog`. Also raise `memory`, so that the data still fits. Alternatively, overwrite large values less often.
+              `replicationBacklog`, and raise `memory` so that the data still fits.
+              Alternatively, overwrite large values less often.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} writes {{ $value | humanize1024 }}B in 60 s, more than its backlog holds
           expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 16777216
           for: 15m
@@ -1863,12 +1865,14 @@ spec:
           annotations:
             description: A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.
             runbook: |-
-              A server disconnected or rejected clients within the last 15 minutes. The alert names the limit. Raise `memory`
-              to raise all limits, or fix the client:
+              A server disconnected or rejected clients in the last 15 minutes, because it reached a limit. The alert names the
+              limit. Fix the client, or add `memory`, which raises the limits (`maxclients` only up to
+              10,000).
 
               - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
-              - `maxmemory-clients`: all client buffers together were too large. Check `tot-mem` in `CLIENT LIST`.
-              - `maxclients`: there were too many connections, which also locks out replicas and Sentinels. Use smaller pools.
+              - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
+              - `maxclients`: too many connections were open, so even replicas and Sentinels could not connect. Shrink your connection
+                pools.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has disconnected or rejected clients because of the limit {{ $labels.limit }}
           expr: sum by (namespace, topology, pod, limit) (increase(redis_sentinel_agent_server_clients_disconnected_total{topology="observed"}[15m])) > 0
           labels:
@@ -1877,12 +1881,13 @@ spec:
           annotations:
             description: A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.
             runbook: |-
-              A client changed a setting that a guarantee depends on. The agent restores such settings within
-              10 seconds. Writes during that time may not have had the profile's guarantees.
+              A client changed a setting that the profile's guarantees depend on. The agent restores
+              such settings within 10 seconds. Until then, the guarantees may not hold.
 
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
               2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
-              3. If the change is wanted, make it in the topology. Otherwise give the applications ACL users.
+              3. To keep the change, make it in the topology. To prevent it, give the applications
+                 ACL users.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
           expr: sum by (namespace, topology, pod) (increase(redis_sentinel_agent_setting_changes_total{topology="observed"}[15m])) > 0
           labels:
@@ -1891,7 +1896,8 @@ spec:
           annotations:
             description: The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.
             runbook: |-
-              The clock of this node differs from the others by more than a second. If its server becomes master, keys expire too early or too late.
+              This node's clock differs from the other nodes' by over a second. If its server becomes master, keys expire too early or
+              too late.
 
               1. If the server is the master, run `cdkrs switchover observed`.
               2. Find the node with `kubectl get pod observed-1 -o wide`.
@@ -1905,9 +1911,10 @@ spec:
           annotations:
             description: The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.
             runbook: |-
-              The memory limit of this server was lowered, so it can be OOM-killed, most likely during an AOF rewrite or a full sync.
+              This server's memory limit was lowered, so the server can be OOM-killed, most likely during an AOF rewrite or a full
+              sync.
 
-              1. Run `kubectl get verticalpodautoscalers`, and exclude the memory of the `redis` container from autoscaling.
+              1. Run `kubectl get verticalpodautoscalers`, and restrict the autoscaler to CPU.
               2. Delete the affected pods one at a time, replicas first, to restore the limit.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server with a memory limit of {{ $value | humanize1024 }}B, less than the 512 MiB it was configured for
           expr: min by (namespace, topology, pod) (redis_sentinel_agent_server_memory_limit_bytes{topology="observed"}) <= 536805376
@@ -1917,7 +1924,9 @@ spec:
         - alert: RedisSentinelVolumeFilling
           annotations:
             description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. A peak of a few minutes does not trigger this alert.
-            runbook: A volume is more than 85% full. Resize it now, because an AOF rewrite needs space for a second copy of the data.
+            runbook: |-
+              A volume is more than 85% full. Resize it now.
+              An AOF rewrite needs space for a second copy of the data.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has {{ $value | humanizePercentage }} of its volume left
           expr: min by (namespace, topology, pod) (redis_sentinel_agent_volume_available_bytes{topology="observed"}) / min by (namespace, topology, pod) (redis_sentinel_agent_volume_size_bytes{topology="observed"}) < 0.15
           for: 15m
@@ -1927,8 +1936,9 @@ spec:
           annotations:
             description: Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts waits until a majority is back.
             runbook: |-
-              A majority of the Sentinels is unreachable. Clients are served, but failover is impossible and a restarted server waits. Find the
-              missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and restore them.
+              A majority of the Sentinels is unreachable. The master still serves clients, but failover is impossible, and restarted
+              servers cannot rejoin. Find the missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and
+              restore them.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} reachable Sentinels, and needs 2 of 3
           expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
@@ -1938,8 +1948,8 @@ spec:
           annotations:
             description: A Sentinel has been unreachable for longer than a rolling update takes. The topology tolerates fewer failures until it returns.
             runbook: |-
-              A Sentinel has been down for 15 minutes, so another failure could prevent a failover. Check its pod and the log of its `sentinel`
-              container. If its node is gone, see A lost node.
+              A Sentinel has been down for 15 minutes, so another failure could prevent a failover. Check its pod and its `sentinel`
+              container's log. If its node is gone, see A lost node.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} of 3 Sentinels reachable
           expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 3) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 15m
@@ -1951,11 +1961,12 @@ spec:
             runbook: |-
               The Sentinels have reported different masters for five minutes.
 
-              1. Run `cdkrs status observed` to find the Sentinel that differs, and check its pod's network.
-              2. Check that the master's agent is healthy. It normally repairs a disagreement within 10 s, or logs `sentinels-disagree` with the reason.
+              1. Run `cdkrs status observed` to find the Sentinel that disagrees, and check its pod's network.
+              2. Check the master's agent. It normally resolves a disagreement within 10 s, or logs `sentinels-disagree` with the
+                 reason.
               3. If two servers are masters, choose which to keep, and run `REPLICAOF` on the other. **The demoted server's recent writes are lost.**
-              4. If the Sentinel still differs, send it these commands, with the address and quorum that the other Sentinels report. The Sentinel then
-                 restarts, and its agent configures it.
+              4. If the Sentinel still disagrees, send it these commands. Use the master address and quorum that the other Sentinels
+                 report. The Sentinel restarts, and its agent reconfigures it.
 
               ```text
               SENTINEL REMOVE mymaster
@@ -1971,8 +1982,8 @@ spec:
           annotations:
             description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: {{ range query (printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}" $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}'
             runbook: |-
-              A server, Sentinel or agent has been waiting for five minutes. The alert gives the reason. See A pod is not ready and
-              Manual promotion.
+              A server, Sentinel or agent has been blocked for five minutes. The alert gives the reason. See
+              A pod is not ready and Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a process ({{ $labels.process }}) that has been waiting for {{ $value | humanizeDuration }}
           expr: max by (namespace, topology, pod, process) (redis_sentinel_agent_waiting_seconds{topology="observed"}) > 300
           labels:
@@ -1981,8 +1992,8 @@ spec:
           annotations:
             description: An agent was stalled for more than 10 % of the time. Its node is short of CPU, or is sometimes suspended. The server on that node stalls too, and failovers are delayed.
             runbook: |-
-              An agent was stalled for at least 10% of the last ten minutes, which slows failovers. The node is short of CPU or is being suspended.
-              Reduce its load, or raise `resources.agent.cpu`.
+              An agent could not run for over 10% of the last ten minutes, which slows failovers. Its node is short of CPU, or is
+              sometimes suspended. Reduce the node's load, or raise `resources.agent.cpu`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has an agent that was stalled for {{ $value | humanizePercentage }} of the time
           expr: max by (namespace, topology, pod) (rate(redis_sentinel_agent_stalled_seconds_total{topology="observed"}[5m])) > 0.1
           for: 10m
@@ -1995,8 +2006,8 @@ spec:
               Prometheus scrapes fewer agents than there are pods, so alerts for the missing pods cannot fire.
 
               1. Look for pending or restarting pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`.
-              2. Check the targets page of Prometheus. `network.metrics` must allow its namespace, and
-                 `metrics.monitor.labels` must match its selector.
+              2. Check Prometheus' targets page. `network.metrics` must allow Prometheus' namespace, and
+                 `metrics.monitor.labels` must match its `podMonitorSelector` or `serviceMonitorSelector`.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} is only partly monitored: fewer than 3 agents report"
           expr: count by (namespace, topology) (count by (namespace, topology, pod) (redis_sentinel_agent_build_info{topology="observed"})) < 3 or absent(redis_sentinel_agent_build_info{topology="observed"})
           for: 15m
@@ -2008,8 +2019,8 @@ spec:
           annotations:
             description: A server uses more than 90 % of maxmemory. At the limit it rejects writes with OOM, because maxmemoryPolicy is noeviction.
             runbook: |-
-              A server uses more than 90% of its memory for data. At `maxmemory`, writes fail. Raise `memory`, set TTLs, or
-              allow eviction with `maxmemoryPolicy` if the data can be lost.
+              A server uses over 90% of `maxmemory`. At 100%, writes fail. Raise `memory`, set TTLs, or
+              allow eviction with `maxmemoryPolicy` if losing keys is acceptable.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} uses {{ $value | humanizePercentage }} of maxmemory
           expr: max by (namespace, topology, pod) (redis_memory_used_bytes{topology="observed", endpoint="redis"}) / (max by (namespace, topology, pod) (redis_memory_max_bytes{topology="observed", endpoint="redis"}) > 0) > 0.9
           for: 10m
@@ -2019,8 +2030,8 @@ spec:
           annotations:
             description: A server cannot write or rewrite its append-only file (AOF). If writing fails, a master rejects writes with MISCONF. If rewriting fails, the file keeps growing.
             runbook: |-
-              A server cannot write or rewrite its append-only file. A master that cannot write this file rejects writes with `MISCONF`. Check the log of the
-              `redis` container for a full volume, a disk error or a failed fork.
+              A server cannot write or rewrite its append-only file. If appending fails on the master, clients get `MISCONF` errors.
+              Check the `redis` container's log for a full volume, a disk error or a failed fork.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} cannot write or rewrite its append-only file
           expr: min by (namespace, topology, pod) (redis_aof_last_write_status{topology="observed", endpoint="redis"}) == 0 or min by (namespace, topology, pod) (redis_aof_last_bgrewrite_status{topology="observed", endpoint="redis"}) == 0
           for: 2m
@@ -2030,8 +2041,8 @@ spec:
           annotations:
             description: The exporter of at least one server is down or cannot reach its server. The memory and persistence alerts cannot fire for that server.
             runbook: |-
-              An exporter is not reporting, so the alerts about memory and persistence cannot fire. Clients are unaffected. Check the pod's `exporter`
-              container, and whether `RedisSentinelServerDown` is also firing.
+              A server's metrics are missing, so its memory and persistence alerts cannot fire. If `RedisSentinelServerDown` is
+              firing, resolve that first. Otherwise check the pod's `exporter` container. Exporter failures do not affect clients.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} has servers without metrics: fewer than 3 exporters report"
           expr: count by (namespace, topology) (max by (namespace, topology, pod) (redis_up{topology="observed", endpoint="redis"}) == 1) < 3 or absent(redis_up{topology="observed", endpoint="redis"})
           for: 15m
@@ -2043,8 +2054,8 @@ spec:
           annotations:
             description: No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise, it closes client connections.
             runbook: |-
-              No agent is reporting a master to this proxy. If `RedisSentinelNoMaster` is firing, resolve that first. Otherwise check whether the master's
-              agent is restarting, and whether the proxy can resolve the pods' Services and reach port 8379.
+              This HAProxy pod cannot find the master. If `RedisSentinelNoMaster` is firing, resolve that first. Otherwise check that
+              the master's agent is running. The proxy must resolve each pod's Service, and reach its agent on port 8379.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a proxy without a master
           expr: (max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="master"}) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m

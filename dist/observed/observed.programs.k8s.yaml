@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-1b3fb37d
+  name: observed-agent-0aa01df1
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 3d8c7dd4, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 887d2a38, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -38,25 +38,25 @@ data:
     void 0&&n-d>=1e4||c&&(o?.isOutdated||o?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
     memory:{outdatedSince:d,restartedAt:a}}}function Pp({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
     ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}function He(t,e,n){return t-n<=Math.min(250,e*.25)}var j=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
-    this.period}startIfDue(e){return He(this.due,this.period,e)?(this.doneAt=e,!0):!1}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var xp={};function h(t,e=xp,n=""){return{name:t,fields:e,text:n}}function pi({name:t,fields:e,text:n}){let r=t;for(let[o,s]of Object.entries(e))s!==void 0&&(r+=
-    ` ${o}=${s}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var Io=require("node:fs"),Ye=require("node:path"),wi=require("node:timers/promises");var Me=require("node:fs"),$t=require("node:fs/promises"),mi=require("node:path"),Eo=384;function $(t,e){let n=`${t}.new`;(0,Me.writeFileSync)(n,e,{mode:Eo}),(0,Me.renameSync)(
+    this.period}startIfDue(e){return He(this.due,this.period,e)?(this.doneAt=e,!0):!1}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Ip={};function h(t,e=Ip,n=""){return{name:t,fields:e,text:n}}function pi({name:t,fields:e,text:n}){let r=t;for(let[o,s]of Object.entries(e))s!==void 0&&(r+=
+    ` ${o}=${s}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var xo=require("node:fs"),Ye=require("node:path"),wi=require("node:timers/promises");var Me=require("node:fs"),$t=require("node:fs/promises"),mi=require("node:path"),Eo=384;function $(t,e){let n=`${t}.new`;(0,Me.writeFileSync)(n,e,{mode:Eo}),(0,Me.renameSync)(
     n,t)}async function Ge(t,e){let n=`${t}.new`,r=await(0,$t.open)(n,"w",Eo);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,$t.rename)(n,t),
     await Ut((0,mi.dirname)(t))}async function Ut(t){let e=await(0,$t.open)(t,"r");try{await e.sync()}finally{await e.close()}}function T(t){try{return(0,Me.readFileSync)(
-    t,"utf8")}catch{return}}function H(t){(0,Me.rmSync)(t,{force:!0})}function ee(t,e){(0,Me.writeFileSync)(t,e,{mode:Eo})}var hi=require("node:dns/promises"),_e=require("node:fs"),wn=require("node:net"),Ro=require("node:path"),yi=require("node:timers/promises");var Ip="hosts",Tp=500;async function gi(t){let{settings:e,resolve:n=Po,everyMs:r=Tp}=t,o=xo(e);if(o)return o;let s=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    t,"utf8")}catch{return}}function H(t){(0,Me.rmSync)(t,{force:!0})}function ee(t,e){(0,Me.writeFileSync)(t,e,{mode:Eo})}var hi=require("node:dns/promises"),_e=require("node:fs"),wn=require("node:net"),Ro=require("node:path"),yi=require("node:timers/promises");var xp="hosts",Tp=500;async function gi(t){let{settings:e,resolve:n=Po,everyMs:r=Tp}=t,o=Io(e);if(o)return o;let s=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,yi.setTimeout)(r);await Promise.race([Promise.
     all(s.map(d)),u]);let p=s.filter(m=>!i.has(m));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check that the Service exists, that DNS wo\
     rks, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Oo(e,l),l}function Oo(t,{
     servers:e,sentinels:n}){$(vi(t),`${e.join(" ")}
     ${n.join(" ")}
     `)}async function Po(t){return(0,wn.isIP)(t)!==0?t:(await(0,hi.lookup)(t)).address}function Si({servers:t,sentinels:e,runDir:n},r){let s=[...new Map([...fi(t,r.
-    servers),...fi(e,r.sentinels)])].filter(([a])=>(0,wn.isIP)(a)===0).map(([a,d])=>`${d} ${fe(a)}`),i=(0,Ro.join)(n,Ip);(0,_e.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    servers),...fi(e,r.sentinels)])].filter(([a])=>(0,wn.isIP)(a)===0).map(([a,d])=>`${d} ${fe(a)}`),i=(0,Ro.join)(n,xp);(0,_e.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
     (0,_e.rmdirSync)(i),(0,_e.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...s].join(`
     `)}
-    `,{mode:420})}function fi(t,e){return t.map((n,r)=>[n,e[r]])}function fe(t){return t.replace(/\.$/,"")}function xo(t){try{let[e=[],n=[]]=(0,_e.readFileSync)(vi(
+    `,{mode:420})}function fi(t,e){return t.map((n,r)=>[n,e[r]])}function fe(t){return t.replace(/\.$/,"")}function Io(t){try{let[e=[],n=[]]=(0,_e.readFileSync)(vi(
     t),"utf8").split(`
     `).map(o=>o.split(" ").filter(s=>(0,wn.isIP)(s)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function vi({runDir:t}){return(0,Ro.join)(t,"located")}var _p=5e3,To="former-addresses.json",_o="sentinel.outdated";function bn(t){return JSON.parse(T((0,Ye.join)(t,To))??"{}")}function bi(t){return(0,Io.existsSync)(
-    (0,Ye.join)(t,To))}function Ai(t){return(0,Io.existsSync)((0,Ye.join)(t,_o))}function Mi(t){H((0,Ye.join)(t,_o))}async function Ei(t,e){let{settings:n,resolve:r=Po,
+    function vi({runDir:t}){return(0,Ro.join)(t,"located")}var _p=5e3,To="former-addresses.json",_o="sentinel.outdated";function bn(t){return JSON.parse(T((0,Ye.join)(t,To))??"{}")}function bi(t){return(0,xo.existsSync)(
+    (0,Ye.join)(t,To))}function Ai(t){return(0,xo.existsSync)((0,Ye.join)(t,_o))}function Mi(t){H((0,Ye.join)(t,_o))}async function Ei(t,e){let{settings:n,resolve:r=Po,
     everyMs:o=_p}=t,s=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,s[u]])),d=Object.keys(bn(n.runDir)),c;for(;;){
     await(0,wi.setTimeout)(o);let l={};for(let p of Object.keys(a)){let m=await r(p).catch(()=>{});m!==void 0&&(l[p]=m)}let u=li({current:a,resolved:l,former:d,now:performance.
     now()},c);if(c=u.pending,!!u.adopt)return kp(n,a,u.adopt),u.adopt}}function kp(t,e,n){let{runDir:r}=t,o={...e,...n},s=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
@@ -76,9 +76,9 @@ data:
     return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),Cp)})}var Uo=require("node:fs/promises"),Ke=require("node:path");function Oi(t,e){let n=Ri(t),r=Ri(e);for(let o=0;o<3;o++){let s=(n[o]??0)-(r[o]??0);if(s!==0)return s>0}return!0}function Pi(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
     function Ri(t){return t.split("-",1).join().split(".").map(Number)}var Lp={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function Dp(t){return Lp[t]}function jp(t,e,n){let r=Dp(t);return!r||r.engine===e&&Oi(n,r.version)}function xi(t,e,n){let r=t.split(`
+    function Dp(t){return Lp[t]}function jp(t,e,n){let r=Dp(t);return!r||r.engine===e&&Oi(n,r.version)}function Ii(t,e,n){let r=t.split(`
     `),o=s=>[s,s.split(" ",1).join()].every(i=>jp(i,e,n));return r.filter(o).join(`
-    `)}var ki=require("node:crypto"),ko=require("node:fs"),No=require("node:path");var Ii=require("node:crypto"),Vt=["agent","replication","sentinel","exporter","mover","gateway"];function We(t,e){return(0,Ii.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function W(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ti({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let o=`\
+    `)}var ki=require("node:crypto"),ko=require("node:fs"),No=require("node:path");var xi=require("node:crypto"),Vt=["agent","replication","sentinel","exporter","mover","gateway"];function We(t,e){return(0,xi.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function W(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ti({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let o=`\
     requirepass ${W(t)}`;return e!==void 0?[o,r(W(`>${t}`),W(`>${e}`))]:n.length===0?[o]:[o,r(W(`>${t}`))]}var Ni={server:"users.acl",sentinel:"sentinel-users.acl"};function L({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:We(
     n,e)}}function at(t,e){return{user:L(t,"agent","").user,get used(){return L(t,"agent",e.used).password},get accepted(){return L(t,"agent",e.accepted).password}}}
     var Mn=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
@@ -100,10 +100,10 @@ data:
     void 0&&s-e.killedAt<Vp)return u([],"the server was killed");let m=c?"script-timeout":"long-script-and-down-after-not-raised";return{...u([{do:"end-server"}],"a\
      script has run for too long",[h("server-killed",{busyMs:Math.round(a),reason:m})]),memory:{...l,killedAt:s}}}let p=a>=ji?"all":a>=Up?"own":void 0;return p===void 0||
     e.leftTo===p?u([],"a long script is running; the Sentinels' down-after is raised"):{...u([{do:"set-down-after",ms:o.downAfter,of:p}],"a script has run for too l\
-    ong",[h("busy-timeout",{restoredOn:p==="own"?"local-sentinel":"all-sentinels",busyMs:Math.round(a)})]),memory:{...l,leftTo:p}}}var Zi=require("node:path");var Ui="relay.json",Lo="/drain";var te=require("node:fs"),Qi=require("node:net"),dt=require("node:path"),Ji=require("node:tls");var Bp="/etc/redis-sentinel/auth",iw=`${Bp}/password`,Hp="/etc/redis-sentinel/sentinel-auth",aw=`${Hp}/password`;var Do="/etc/redis-sentinel/program",dw=`${Do}/backup.cjs`,cw=`${Do}/mover.cjs`,lw=`${Do}/bridge.cjs`;var Vi="certificate",Gp="/run/redis-sentinel-exporter",uw=`${Gp}/passwords.json`;var qe=require("node:crypto"),Yi=require("node:fs"),Wi=require("node:net"),xn=require("node:path"),D={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Yp="Create the S\
+    ong",[h("busy-timeout",{restoredOn:p==="own"?"local-sentinel":"all-sentinels",busyMs:Math.round(a)})]),memory:{...l,leftTo:p}}}var Zi=require("node:path");var Ui="relay.json",Lo="/drain";var te=require("node:fs"),Qi=require("node:net"),dt=require("node:path"),Ji=require("node:tls");var Bp="/etc/redis-sentinel/auth",iw=`${Bp}/password`,Hp="/etc/redis-sentinel/sentinel-auth",aw=`${Hp}/password`;var Do="/etc/redis-sentinel/program",dw=`${Do}/backup.cjs`,cw=`${Do}/mover.cjs`,lw=`${Do}/bridge.cjs`;var Vi="certificate",Gp="/run/redis-sentinel-exporter",uw=`${Gp}/passwords.json`;var qe=require("node:crypto"),Yi=require("node:fs"),Wi=require("node:net"),In=require("node:path"),D={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Yp="Create the S\
     ecret, or add the missing key to it",Wp="1.3.6.1.5.5.7.3.1",qp="1.3.6.1.5.5.7.3.2";function Ne(t,e){let n={};for(let[i,a]of Object.entries(D))try{n[i]=(0,Yi.readFileSync)(
-    (0,xn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,xn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,xn.join)(t,a)} is missing. ${Yp}`}}let{cert:r="",key:o="",ca:s=""}=n;try{return{value:Kp({cert:r,key:o,ca:s},e)}}catch(i){return{fault:i.message}}}function Kp(t,{
+    (0,In.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,In.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
+    fault:`${(0,In.join)(t,a)} is missing. ${Yp}`}}let{cert:r="",key:o="",ca:s=""}=n;try{return{value:Kp({cert:r,key:o,ca:s},e)}}catch(i){return{fault:i.message}}}function Kp(t,{
     host:e,asClient:n,now:r}){let o=Bi(t.cert,D.cert),s=Bi(t.ca,D.ca),[i]=o;if(!i.checkPrivateKey(Xp(t.key)))throw new Error(`${D.key} does not match the certificat\
     e in ${D.cert}. Use the key that the certificate was issued for`);let a=Qp(o,s);for(let c of a)Jp(c,r);zp(i,e),Zp(i,n);let d=(0,qe.createHash)("sha256").update(
     Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function Bi(t,e){let n=t.match(
@@ -129,7 +129,7 @@ data:
     .new`;(0,te.rmSync)(a,{recursive:!0,force:!0}),(0,te.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:o}))(0,te.writeFileSync)((0,dt.join)(
     a,D[d]),c,{mode:384});try{(0,te.renameSync)(a,i)}catch(d){if((0,te.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return $(
     (0,dt.join)(this.settings.runDir,Vi),(0,dt.basename)(i)),s}removeAllExcept(...e){for(let n of(0,te.readdirSync)(this.settings.runDir)){let[,r]=em.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,dt.join)(this.settings.runDir,`tls.${e}`)}};function In(t){return/\/tls\.([0-9a-f]{16})\//.
+    void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,dt.join)(this.settings.runDir,`tls.${e}`)}};function xn(t){return/\/tls\.([0-9a-f]{16})\//.
     exec(t)?.[1]}function Tn(t,e){return Ee(t)?{servers:t.servers.map(fe),sentinels:t.sentinels.map(fe)}:e}function zi(t,e){let n=(r,o)=>r.map((s,i)=>[fe(s),o[i]]);
     return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function Ce(t,{clients:e}){return{host:Bt(t),asClient:e!=="none",now:Date.now()}}function Bt({
     hasServer:t,servers:e,sentinels:n,ordinal:r}){return fe((t?e:n)[r])}function Ee({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function _n({tls:t,bind:e,local:n}){return t?.transition?n:e}function kn({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Nn(t,e,n){
@@ -161,7 +161,7 @@ data:
     void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var Fn=class{constructor(e,n,r,o,s){this.context=e;this.redis=n;this.sentinel=r;this.volume=o;this.serverStarted=s}context;redis;sentinel;volume;serverStarted;async startServer({
     master:e,position:n,setAside:r}){let o=this.redis.waitingRun;if(!o)return;let{settings:s,plan:i,passwords:a,accounts:d,tlsStore:c,log:l}=this.context;r&&l(h("da\
     ta-moved-aside",{files:await this.volume.setAside(),reason:"unreadable"}));let u=await(0,Uo.readFile)((0,Ke.join)(s.configDir,"redis.conf"),"utf8"),p=Pn(s.runDir);
-    H(p);let m=na({common:xi(u,s.engine,Pi(o.version)??""),busyReplyMs:Fi(i),bind:ea(s),port:s.redisPort,dir:(0,Ke.join)(s.dataDir,"redis"),pidFile:p,me:s.tls?Bt(s):
+    H(p);let m=na({common:Ii(u,s.engine,Pi(o.version)??""),busyReplyMs:Fi(i),bind:ea(s),port:s.redisPort,dir:(0,Ke.join)(s.dataDir,"redis"),pidFile:p,me:s.tls?Bt(s):
     i.me,authLines:d.lines("server",a,ta(s)),login:L(s,"replication",a.used),tls:c?.config,master:e,...e===i.me&&{masterPort:Dn},position:n});$((0,Ke.join)(s.runDir,
     "redis.conf"),m),this.serverStarted({token:o.token,aside:r===!0}),this.redis.order("start",o.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.
     redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.
@@ -232,7 +232,7 @@ data:
     this.send(e,n,r-1);return}n(o.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:o,setup:s,onPush:i}=this.props,a=this.usesSecondPassword&&
     r.accepted!==void 0?r.accepted:r.used,d=Yt.open({...o?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:bm},{setup:typeof s=="function"?s():s,limits:Re,
     onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=
-    this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var Pa=require("node:fs/promises"),xa=require("node:path");var Wt="redis-sentinel:agent:mark",wa="agent:confirm",qt="agent:lease";var lt={epoch:0,offset:0,bytes:1},De={epoch:0,offset:0,bytes:0};function ba(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Kt({epoch:t,
+    this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var Pa=require("node:fs/promises"),Ia=require("node:path");var Wt="redis-sentinel:agent:mark",wa="agent:confirm",qt="agent:lease";var lt={epoch:0,offset:0,bytes:1},De={epoch:0,offset:0,bytes:0};function ba(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Kt({epoch:t,
     offset:e,bytes:n}){return`${t}/${e}/${n}`}function q({data:t}){return t.there&&t.fault===void 0}function Xt({offset:t}){return t>1}function Un(t){let{data:e,plan:n}=t;
     return q(t)?e.outdated&&n.whenAbandoned==="promote-if-certain"?lt:e.position:De}var Aa=Buffer.from(`*3\r
     $3\r
@@ -242,8 +242,8 @@ data:
     `),Am=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Mm=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),[Ma,Ea,Em,Rm,Om]=[42,36,35,13,48],Ho=2**20,Ra=256;function Ia({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
-    Wt,r],["DEL",Wt],["EXEC"]]}async function Ta(t,e,n){let r=new Go(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,xa.join)(t,i))}catch{return lt}let{
+    `),[Ma,Ea,Em,Rm,Om]=[42,36,35,13,48],Ho=2**20,Ra=256;function xa({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
+    Wt,r],["DEL",Wt],["EXEC"]]}async function Ta(t,e,n){let r=new Go(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,Ia.join)(t,i))}catch{return lt}let{
     mark:o,bytes:s}=r;return o?{epoch:o.epoch,offset:o.offset,bytes:s}:lt}var Go=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
     let n=await(0,Pa.open)(e,"r");try{let{size:r}=await n.stat(),o=Buffer.alloc(Ho);this.argumentsLeft=0;for(let s=0;s<r;){let{bytesRead:i}=await n.read(o,0,Ho,s);if(i===
     0)return;s+=this.scanChunk(o.subarray(0,i),s,r)}}finally{await n.close()}}scanChunk(e,n,r){let o=e.length<Ho?e.length:e.length-Ra,s=0;for(;s<o;){let i=e[s];if(this.
@@ -257,16 +257,16 @@ data:
     (a??=p.master,d||=p.master!==a)}if(d)return{answered:r,epoch:o,votes:0,failoverInProgress:s};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:R(u,e);p?.epoch===
     o&&p.master===a&&c++}return{answered:r,epoch:o,votes:c,failoverInProgress:s,master:a}}function R(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}var Pm=250;function ut({
     pingPendingMs:t=0},e=Pm){return t>e}function Qt(t,e){for(let n of t.sentinels.values())if(R(n,e)?.elected)return!0;return!1}function w(t,e){return t?.info&&t.infoAt>=
-    e&&t.contact!=="refused"?t.info:void 0}var xm=2e3;function Xe(t){return t.linkUp&&t.heardMs<xm}function G(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=
+    e&&t.contact!=="refused"?t.info:void 0}var Im=2e3;function Xe(t){return t.linkUp&&t.heardMs<Im}function G(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=
     n?!0:t.contact==="silent":!1}function z(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function P(t){return t.servers.get(t.plan.
     me)}function pt({role:t,master:e},n){return t==="replica"&&e===n}function ne(t){return P(t)?.infoAt??Number.NEGATIVE_INFINITY}function M(t){return t.server.state===
-    "running"?w(P(t),t.server.since):void 0}function Vn(t){return P(t)?.contact==="refused"}function x(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var _a=1e3,ka=1e3;function Na(t,e){if(e<_a)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<_a&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ca(t,e){
+    "running"?w(P(t),t.server.since):void 0}function Vn(t){return P(t)?.contact==="refused"}function I(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var _a=1e3,ka=1e3;function Na(t,e){if(e<_a)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<_a&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ca(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
     e.rewriting&&(t.role==="master"||Xe(t)&&Xe(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let o=e.replicas[r],s=n.lagMs<=ka==o.lagMs<=ka;return n.
     address===o.address&&n.online===o.online&&s})}function La(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&ut(t)===ut(e)&&t.downAfter===e.downAfter&&
-    t.hasLinkedReplica===e.hasLinkedReplica}var Im={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Da(t,e,n){
-    let r=Be(t),o=s=>{let i=Number(r.get(Im[s])??0),a=n?.[s],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":o("maxme\
+    t.hasLinkedReplica===e.hasLinkedReplica}var xm={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Da(t,e,n){
+    let r=Be(t),o=s=>{let i=Number(r.get(xm[s])??0),a=n?.[s],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":o("maxme\
     mory-clients"),"client-output-buffer-limit":o("client-output-buffer-limit"),maxclients:o("maxclients")}}var mt=class{link;constructor(e,n){this.link=new ye({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
     link.connectedSince}ask(e,n,r){let o=e.commands(),s=[];for(let[i,a]of o.entries()){let d=i===o.length-1,c=l=>{d?r(Tm(l,u=>e.take(u,n,s))):l.kind==="reply"&&s.push(
     l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Tm(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
@@ -313,7 +313,7 @@ data:
     Dn:this.context.settings.redisPort,s=n===void 0?["NO","ONE"]:[n,String(o)];this.send(e,["REPLICAOF",...s],r)}send(e,n,r){let o=this.servers.link(e);if(!o){this.
     results.set(r,"refused");return}o.ask(n,s=>{this.expire(e),this.results.set(r,Gn(s)),this.context.changed()},Yn)}probe(e,n){let{endpointOf:r,settings:o}=this.context,
     {host:s}=r?.(e,o.sentinelPort)??{host:e};Ya(s,o.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.
-    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of $a(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},Yn)},Yn)}mark(e,n=!0){for(let r of Ia(
+    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of $a(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},Yn)},Yn)}mark(e,n=!0){for(let r of xa(
     e))this.markLink.ask(r,({kind:o})=>{o==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},Yn)}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.
     failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(h("error",{},`volume: ${e}: ${n.message}`))}};var qa=150,Xa=1e3,Ka=5,Cm=1e3,Lm=200,Dm=1e3,Jt=200,jm=2;function re(t,e,n=0){let{now:r,realNow:o}=t;return{phase:"views",old:e,epoch:Math.max(jm,n+1),attempt:1,
     since:r,number:0,stalledMs:o-r}}function ht({now:t,realNow:e,plan:n},{stalledMs:r}){return e-t-r>Math.min(Dm,n.downAfter/2)}function ge(t,e,n){return e.phase===
@@ -373,10 +373,10 @@ data:
     o,s)}}async handle(e,n){let{settings:r,clock:o}=this.context,s=!(0,zn.existsSync)((0,Qn.join)(r.runDir,Xm))&&await n();this.changes.set(e.setting,{...e,isRestored:s,
     seenAt:o.now()}),this.host.log(h(s?"setting-restored":"setting-not-restored",e))}};function Xn(t,e){return new Promise(n=>t.ask(e,n,qm))}var rd=1e4,Qm=3e4,Jm=3e4,zm=6e4;function od(t,e){let{now:n,ordinal:r,seesMasterUp:o,others:s}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
     why:l});if(i!==void 0&&n-i<zm)return a("the local Sentinel is restarting");if(!o)return a("the local Sentinel does not reply, considers the master down, or is i\
-    n a failover");if(!s.some(l=>l.includes("master_down")))return a("the local Sentinel counts no stale vote");if(!s.every(l=>l.every(u=>u==="sentinel"||u==="maste\
-    r_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Qm+r*Jm?a("the local Sentinel counts a stale vote that the master is \
-    down; waiting for its turn to restart",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[h("sentinel-killed",{reason:"stale-votes"})],why:"the local Sen\
-    tinel is restarting"}}var er=class{constructor(e,n=od){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new j(rd);tick(e){return this.schedule.startIfDue(
+    n a failover");if(!s.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!s.every(l=>l.every(u=>u==="sentinel"||u===
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Qm+r*Jm?a("the local Sentinel has a stale master_down vote; wai\
+    ting for its turn to restart",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[h("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is \
+    restarting"}}var er=class{constructor(e,n=od){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new j(rd);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(o=>{let s={now:e.now(),ordinal:n.indexOf(
     r),...o},{memory:i,orders:a,log:d=[],why:c}=this.decide(s,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
     killSentinel()})}};var sd=1e3,tr=class{constructor(e,n,r,o){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=o}context;sentinels;isSentinelRunning;killSentinel;driver=new er(
@@ -496,32 +496,32 @@ data:
     does not reply`};let s=e.chosen===t.plan.me?{own:100}:{servers:100};return Je(e,`promoting ${e.chosen}`,s)}function vt({plan:t},e,n,r){let o=t.servers.filter(s=>s!==
     e);return[{do:"announce",master:e,epoch:n,number:r},...o.map(s=>({do:"follow",server:s,master:e}))]}function Se(t,e,n){return{chosen:e,epoch:n,since:t.now,announcedAt:t.
     now}}function ve(t,e,n){let{now:r,plan:o}=t,{chosen:s,epoch:i,since:a,announcedAt:d}=e,c=A(t,a);return c.epoch>=i&&c.votes>=b(o.sentinels.length)||r-a>=wf?{orders:[]}:
-    r-d<vf?{promoted:e,orders:[]}:{promoted:{...e,announcedAt:r},orders:[{do:"announce",master:s,epoch:i,number:n()}]}}var xd=15e3,Rf=2e3,Of=150;function zo(t,e,n){let{now:r,plan:o}=t,{chosen:s,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),c=t.isProxied?r+Of:void 0,l=vt(t,s,i,
-    n()),u=c===void 0?xf(l,o.me):l.filter(p=>!Jo(p,o.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,demoteAt:c,promoted:Se(t,s,i)},orders:[...u,{do:"\
-    drop-clients"}],needs:{sentinels:0,servers:0},why:"announcing the new master",again:20}}function Id(t,e,n){let{since:r,demoteAt:o,chosen:s}=e;if(o!==void 0){let a="\
+    r-d<vf?{promoted:e,orders:[]}:{promoted:{...e,announcedAt:r},orders:[{do:"announce",master:s,epoch:i,number:n()}]}}var Id=15e3,Rf=2e3,Of=150;function zo(t,e,n){let{now:r,plan:o}=t,{chosen:s,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),c=t.isProxied?r+Of:void 0,l=vt(t,s,i,
+    n()),u=c===void 0?If(l,o.me):l.filter(p=>!Jo(p,o.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,demoteAt:c,promoted:Se(t,s,i)},orders:[...u,{do:"\
+    drop-clients"}],needs:{sentinels:0,servers:0},why:"announcing the new master",again:20}}function xd(t,e,n){let{since:r,demoteAt:o,chosen:s}=e;if(o!==void 0){let a="\
     waiting for the proxies to detect the new master";if(t.now<o)return{memory:e,orders:[],needs:{},why:a,again:o-t.now};let d={do:"follow",server:t.plan.me,master:s};
     return{memory:{...e,demoteAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"replicating from the new master",again:20}}let i=_d(t,r);
-    if(i)return Z(e,"switchover complete",[h("switchover-completed",{to:i,epoch:e.epoch,writesPausedMs:e.lastMs})]);if(t.now-r<xd){let a=e.promoted&&ve(t,e.promoted,
+    if(i)return Z(e,"switchover complete",[h("switchover-completed",{to:i,epoch:e.epoch,writesPausedMs:e.lastMs})]);if(t.now-r<Id){let a=e.promoted&&ve(t,e.promoted,
     n);return{memory:{...e,promoted:a?.promoted},orders:a?.orders??[],needs:{sentinels:50,servers:50},why:"waiting for the Sentinels to report the new master",again:20}}
     return Z(e,"the Sentinels do not agree",[h("switchover-unconfirmed",{reason:`sentinels-do-not-report-${e.chosen}`},", although it is the new master. Writes to t\
     his server stay paused")])}function ur(t,e,n,r){return{memory:{...e,phase:"by-sentinel",chosen:n,since:t.now},orders:[],needs:{sentinels:0,servers:0},why:"query\
     ing the Sentinels for the master",log:[h("sentinel-failover-requested",{reason:r})],again:20}}function Td(t,e,n){let{now:r,plan:o}=t,{since:s}=e,i=_d(t,s);if(i){
     let u=Math.round(t.realNow-e.pausedAt),p=Z({lastMs:u},"switchover complete",[h("switchover-completed",{to:i,by:"sentinel",writesPausedMs:u})]);return{...p,orders:[
-    {do:"follow",server:o.me,master:i},{do:"drop-clients"},...p.orders]}}if(r-s>=xd)return Z(e,"the Sentinels did not agree",[h("switchover-failed",{reason:"sentine\
+    {do:"follow",server:o.me,master:i},{do:"drop-clients"},...p.orders]}}if(r-s>=Id)return Z(e,"the Sentinels did not agree",[h("switchover-failed",{reason:"sentine\
     ls-disagree"},"; writes stay paused, and the shutdown waits for the replicas")]);let a=A(t,s);if(Pf(t,e,a))return zo(t,e,n);let{askedFailoverAt:d}=e,l=(d===void 0||
     r-d>=Rf)&&a.master===o.me;return{memory:l?{...e,askedFailoverAt:r}:e,orders:l?[{do:"ask-failover"}]:[],needs:{sentinels:100,servers:100},why:"waiting for a Sent\
     inel to complete the failover",again:100}}function Pf(t,e,n){let{chosen:r,epoch:o,since:s,pausedUntil:i}=e,{plan:a}=t;if(o===void 0||t.realNow>=i||n.answered<b(
-    a.sentinels.length)||n.epoch>=o||n.failoverInProgress)return!1;let d=c=>w(t.servers.get(c),s)?.role;return d(r)==="master"&&x(t).every(c=>c===r||d(c)!=="master")}
+    a.sentinels.length)||n.epoch>=o||n.failoverInProgress)return!1;let d=c=>w(t.servers.get(c),s)?.role;return d(r)==="master"&&I(t).every(c=>c===r||d(c)!=="master")}
     function _d(t,e){let n=A(t,e);if(!(n.votes<b(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return w(t.servers.get(n.master),e)?.role==="master"?n.master:
     void 0}function Z({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,log:n}}function Jo(t,e){return t.do==="fo\
-    llow"&&t.server===e}function xf(t,e){let[n,...r]=t.filter(s=>!Jo(s,e)),o=t.filter(s=>Jo(s,e));return[...n?[n]:[],...o,...r]}var kd=5e3,If=150,Nd=500,Zo=2e3,Cd=1e4,Tf=3e3;function pr(t,e,n){if(t.stopRequestedAt===void 0){let{phase:r,lastMs:o}=e;return{memory:r===void 0?e:{lastMs:o},orders:[],
+    llow"&&t.server===e}function If(t,e){let[n,...r]=t.filter(s=>!Jo(s,e)),o=t.filter(s=>Jo(s,e));return[...n?[n]:[],...o,...r]}var kd=5e3,xf=150,Nd=500,Zo=2e3,Cd=1e4,Tf=3e3;function pr(t,e,n){if(t.stopRequestedAt===void 0){let{phase:r,lastMs:o}=e;return{memory:r===void 0?e:{lastMs:o},orders:[],
     needs:{},why:"no switchover was requested"}}return es(t,e,n)}function es(t,e,n){let{now:r}=t;if(e.phase==="over")return{memory:e,orders:[],needs:{},why:"the pod\
      may stop"};let o=e.phase===void 0?{phase:"begin",since:r,lastMs:e.lastMs}:e;if(!ts(o)&&o.phase!=="by-sentinel"&&Vn(t))return Z(o,"the server has exited",o.phase===
     "begin"?[]:[h("switchover-interrupted",{reason:"server-exited"})]);switch(o.phase){case"begin":return _f(t,o);case"elect":return Nf(t,o,n);case"pause":return Cf(
-    t,o);case"catch-up":return Lf(t,o,n);case"promote":return Df(t,o,n);case"agree":return Id(t,o,n);case"by-sentinel":return Td(t,o,n)}}function we({phase:t}){return t!==
+    t,o);case"catch-up":return Lf(t,o,n);case"promote":return Df(t,o,n);case"agree":return xd(t,o,n);case"by-sentinel":return Td(t,o,n)}}function we({phase:t}){return t!==
     void 0&&t!=="begin"}function ts({phase:t}){return t==="promote"||t==="agree"}function _f(t,e){let{now:n,plan:r}=t,{since:o}=e,s=w(P(t),o),i={own:20,servers:20,sentinels:0};
     if(!s)return n-o<Zo?{memory:e,orders:[],needs:i,why:"querying the local server",again:50}:Z(e,"the server does not reply",[h("switchover-skipped",{reason:"serve\
-    r-unresponsive"},"; stopping without a switchover")]);if(s.role!=="master")return Z(e,"not master");let a=[];for(let d of x(t)){let c=t.servers.get(d),l=w(c,o);
+    r-unresponsive"},"; stopping without a switchover")]);if(s.role!=="master")return Z(e,"not master");let a=[];for(let d of I(t)){let c=t.servers.get(d),l=w(c,o);
     if(l)Ld(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!kf(c,n,o)&&n-o<Zo)return{memory:e,orders:[],needs:i,why:`querying ${d}`,again:50}}return a.length===0?
     Z(e,"no replica to promote",[h("no-eligible-replica",{},": no replica is connected and eligible for promotion; stopping without a switchover")]):ns(t,e,a)}function ns(t,{
     lastMs:e},n){let{now:r,plan:o}=t;return{memory:{lastMs:e,phase:"elect",since:r,candidates:n,election:re(t,o.me)},orders:[],needs:{sentinels:0},why:"electing",log:[
@@ -534,7 +534,7 @@ data:
     needs:{},why:"pausing writes",again:20}:Z(e,"writes cannot be paused",[h("switchover-skipped",{reason:n==="refused"?"pause-refused":"pause-unconfirmed"},"; stop\
     ping without a switchover")])}function Lf(t,e,n){let{now:r}=t,{since:o,candidates:s,epoch:i}=e,a=w(P(t),o),d=r-o,c={memory:e,orders:[],needs:{own:0,servers:0},why:"\
     waiting for a replica to catch up",again:10};if(!a)return d<kd?c:Z(e,"the server does not reply",[h("switchover-failed",{reason:"server-unresponsive"})]);let l=s.
-    filter(m=>{let f=w(t.servers.get(m),o);return f!==void 0&&Ld(f,t.plan.me)&&f.offset>=a.offset}),u=l.includes(s[0])||d>=If?l[0]:void 0;if(!u){if(d<kd)return c;let m=[
+    filter(m=>{let f=w(t.servers.get(m),o);return f!==void 0&&Ld(f,t.plan.me)&&f.offset>=a.offset}),u=l.includes(s[0])||d>=xf?l[0]:void 0;if(!u){if(d<kd)return c;let m=[
     h("switchover-failed",{reason:"no-replica-caught-up"},"; writes stay paused, and the shutdown waits for the replicas")];return Z(e,"no replica caught up",m)}if(t.
     realNow>=e.pausedUntil-Tf)return Z(e,"the write pause is about to expire",[h("switchover-failed",{reason:"pause-expiring"})]);if(i===void 0||ht(t,e.election))return ur(
     t,e,u,"not-elected");let p=n();return{memory:{...e,phase:"promote",chosen:u,epoch:i,number:p,since:r},orders:[{do:"follow",server:u,number:p}],needs:{},why:`pro\
@@ -543,17 +543,17 @@ data:
     -not-promoted")}var jf=500,Ff=3e3;function Dd(t,e,n,r,o){let{plan:s,now:i}=t;if(M(t)?.role!=="master"||r)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};if(e.
     since===void 0){if(n===void 0)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};let f=o();return{memory:{since:i,old:n,number:f},orders:[{do:"\
     ask-given-votes",old:n,number:f}],needs:{allReplicas:0},why:"promoted; querying the Sentinels' votes",again:50}}let{since:a,old:d,number:c}=e;if(i-a>Ff)return{memory:{},
-    orders:[],needs:{},why:"leaving the Sentinels to detect the promotion"};let l=new Map;for(let{vote:f}of t.sentinels.values()){if(f?.order!==c||f.epoch<=0||f.leader===
-    "*")continue;let y=`${f.leader} ${f.epoch}`,S=l.get(y)??{votes:0,leader:f.leader,epoch:f.epoch};S.votes++,l.set(y,S)}let u=[...l.values()].find(({votes:f})=>f>=
-    b(s.sentinels.length));if(!u)return{memory:e,orders:[],needs:{},why:"no majority has voted yet",again:100};let p=s.sentinelIds.indexOf(u.leader),m=p<0?void 0:t.
-    sentinels.get(s.sentinels[p]??"");return m?m.replicasAt<a?{memory:e,orders:[],needs:{allReplicas:0},why:"querying the elected Sentinel",again:50}:(m.replicas?.get(
-    s.me)??"").includes("promoted")?{memory:{},orders:vt(t,s.me,u.epoch,o()),needs:{sentinels:100},why:"announced the promotion",log:[h("promotion-announced",{epoch:u.
-    epoch,elected:`${p}`,oldMaster:d})]}:{memory:e,orders:[],needs:{allReplicas:100},why:"the elected Sentinel is promoting another replica",again:100}:$f(t,e,u.epoch,
-    o)}function $f(t,e,n,r){let{plan:o,now:s}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=m=>({memory:e,orders:[],needs:d,why:m,again:100}),l=A(t,i);if(l.epoch>=
-    n)return{memory:{},orders:[],needs:{},why:"the promotion has already been announced"};if(s-i<jf||l.answered<b(o.sentinels.length))return c("promoted by an agent");
-    let u=t.servers.get(a);if(w(u,i)?.role==="master")return c("the old master is still up");let p=G(u,s)||u?.contact==="refused"&&u.askedAt>=i;return!w(u,i)&&!p?c(
-    `querying ${a}`):{memory:{},orders:vt(t,o.me,n,r()),needs:{sentinels:100},why:"announced this server's promotion to the Sentinels, because the agent that promot\
-    ed it did not",log:[h("promotion-announced",{epoch:n,elected:"agent",oldMaster:a})]}}var jd=500;function Fd(t,e,{phase:n},r){let{now:o}=t,{state:s,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||s!==
+    orders:[],needs:{},why:"too late to announce the promotion; the Sentinels will detect it on their own"};let l=new Map;for(let{vote:f}of t.sentinels.values()){if(f?.
+    order!==c||f.epoch<=0||f.leader==="*")continue;let y=`${f.leader} ${f.epoch}`,S=l.get(y)??{votes:0,leader:f.leader,epoch:f.epoch};S.votes++,l.set(y,S)}let u=[...l.
+    values()].find(({votes:f})=>f>=b(s.sentinels.length));if(!u)return{memory:e,orders:[],needs:{},why:"no majority has voted yet",again:100};let p=s.sentinelIds.indexOf(
+    u.leader),m=p<0?void 0:t.sentinels.get(s.sentinels[p]??"");return m?m.replicasAt<a?{memory:e,orders:[],needs:{allReplicas:0},why:"querying the elected Sentinel",
+    again:50}:(m.replicas?.get(s.me)??"").includes("promoted")?{memory:{},orders:vt(t,s.me,u.epoch,o()),needs:{sentinels:100},why:"announced the promotion",log:[h("\
+    promotion-announced",{epoch:u.epoch,elected:`${p}`,oldMaster:d})]}:{memory:e,orders:[],needs:{allReplicas:100},why:"the elected Sentinel is promoting another re\
+    plica",again:100}:$f(t,e,u.epoch,o)}function $f(t,e,n,r){let{plan:o,now:s}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=m=>({memory:e,orders:[],needs:d,why:m,
+    again:100}),l=A(t,i);if(l.epoch>=n)return{memory:{},orders:[],needs:{},why:"the promotion has already been announced"};if(s-i<jf||l.answered<b(o.sentinels.length))
+    return c("promoted by an agent");let u=t.servers.get(a);if(w(u,i)?.role==="master")return c("the old master is still up");let p=G(u,s)||u?.contact==="refused"&&
+    u.askedAt>=i;return!w(u,i)&&!p?c(`querying ${a}`):{memory:{},orders:vt(t,o.me,n,r()),needs:{sentinels:100},why:"announced this server's promotion to the Sentine\
+    ls, because the agent that promoted it did not",log:[h("promotion-announced",{epoch:n,elected:"agent",oldMaster:a})]}}var jd=500;function Fd(t,e,{phase:n},r){let{now:o}=t,{state:s,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||s!==
     "running"||P(t)?.info?.role!=="master")return{memory:e.closedAt===void 0&&e.stopping===a?e:{stopping:a},orders:[],needs:{},why:"writes are not paused"};let c=e.
     closedAt??o,l=c+jd-o;return l>0?{memory:{closedAt:c,stopping:a},orders:[],needs:{},why:"writes are paused",again:l}:{memory:{closedAt:o,stopping:a},orders:[{do:"\
     free-sentinels"}],needs:{},why:"writes are paused",again:jd}}function tn(t={}){return{durable:{seenAsMaster:!1,linked:!1,fenced:!1,patient:!1,...t},numbers:0,start:{},maintenance:{},cutOff:{},fence:{},lease:{},nodeLoss:{},
@@ -564,7 +564,7 @@ data:
     at},orders:[],needs:{cpu:1e3},why:"CPU usage is normal"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"CPU usage is high; the S\
     entinel may be in a busy loop"};let o=Math.min(Uf,e.everyMs*2);return{memory:{everyMs:o,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:o},
     why:"the Sentinel is in a busy loop",log:[h("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}function g(t,e,n=Vf){return{memory:t,orders:[],needs:n,why:e}}var Vf={};function ce({orders:t,needs:e,why:n,log:r,again:o},s){return{memory:s,orders:t,needs:e,why:n,
-    log:r,again:o}}function Ze(t,e){let n,r,o=[],s=[],i=[];for(let a of x(t)){let d=t.servers.get(a),c=w(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&G(d,t.now)?
+    log:r,again:o}}function Ze(t,e){let n,r,o=[],s=[],i=[];for(let a of I(t)){let d=t.servers.get(a),c=w(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&G(d,t.now)?
     s.push(a):!d||d.askedAt<e?i.push(a):z(d)?o.push(a):d.contact!=="refused"&&i.push(a)}return{master:n,promotable:r,opaque:o,silent:s,unknown:i}}var os=1e3,Vd=1e3,Hf=1e3,Gf=3e3;function Bd(t,e,n,r){let{now:o,plan:s}=t;if(e.failover)return rn(t,e,e.failover,"master-down",r);let i=M(t);if(e.promoted&&i)return ss(
     t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:nn,orders:[],needs:{},why:"not a replica that is eligible for promotion"};if(Xe(i)&&!n)return{
     memory:nn,orders:[],needs:{},why:"the master is reachable"};let a={sentinels:200,own:500},d=pt(i,s.me)?A(t,o-os).master:i.master;if(d===void 0)return{memory:nn,
@@ -598,28 +598,28 @@ data:
     ading data from disk");let m=Ze(t,Math.max(t.server.since,s-on));if(m.master)return p(`${m.master} is master`);if(l&&l.master!==o.me&&!Qf(t.servers.get(l.master),
     l.since))return p(`querying ${l.master}, which the Sentinels report as master`);if(m.unknown.length>0)return p(`querying ${m.unknown.join(" ")}`);if(t.promoteOrdered)
     return Gd(t,e,u,l?.master??n.master,n,r,"manual-promotion");let f=Jf(t),y=b(o.servers.length);if(f.count<y)return p(`${f.count} of ${o.servers.length} servers a\
-    re up as candidates, and ${y} are required`);if(c.answered<b(o.sentinels.length))return p(`only ${c.answered} Sentinels reply`);let S=f.exact<y||(f.position?.epoch??
-    0)<c.epoch;return o.whenAbandoned==="promote-if-certain"&&S?p(`it is unknown which server has every confirmed write (${f.exact} of ${o.servers.length} servers h\
-    ave an exact position, and ${y} are required; the newest is from epoch ${f.position?.epoch??0}, and the Sentinels are in epoch ${c.epoch}). Bring the last maste\
-    r back, or accept data loss and run promote (see the runbook)`):s-d<Wf?p("waiting for more candidates to start"):f.best!==o.me?p(`${f.best} is the most up-to-da\
-    te candidate`):Gd(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Gd(t,e,n,r,o,s,i){let a=ze(t,r,t.plan.me,o.offset),d=rn(t,n,a,i,s),c=e.durable.candidate?.
-    position,l=h("candidate-chosen",{reason:i,position:c&&Kt(c),loss:"writes-only-on-unavailable-servers"});return{...d,memory:{candidacy:d.memory,durable:e.durable},
-    log:[l,...d.log??[]]}}function Xf({reported:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Qf(t,e){return t!==void 0&&(t.contact==="an\
-    swered"?t.infoAt:t.askedAt)>=e}function Jf(t){let e=0,n=0,r,o;for(let s of t.plan.servers){let i=t.servers.get(s);if(!i?.position||i.positionAt<t.now-on||i.contact===
-    "refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!o||ba(a,o)>0)&&(r=s,o=a)}return{count:e,exact:n,best:r,position:o}}var zf=1e3,Wd=1e4,Zf=2e3,eh=6e5,qd=500;function Kd(t,e){let{now:n,plan:r}=t,o=M(t);if(o?.role!=="master"||r.minReplicas===0)return g(th,"not a master that needs\
-     replicas to accept writes");let s=r.downAfter+zf;if(o.replicas.filter(({online:f,lagMs:y})=>f&&y<s).length>=r.minReplicas)return g(is(e,!0),"enough replicas ar\
-    e connected");if(!e.hadReplicas)return g(e,"no replica has connected yet");let a={own:1e3,sentinels:qd};if(r.sentinels.filter(f=>!G(t.sentinels.get(f),n)).length>=
-    b(r.sentinels.length))return g(is(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-c>=eh;if(!u&&
-    n-c>=Wd)return g(is(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],m=n-l>=Zf;return m&&
-    p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:m?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecting clients to th\
-    e other side of the partition",log:u?[h("clients-redirected",{seconds:Wd/1e3,reason:"master-isolated"})]:void 0,again:qd}}var th={};function is(t,e=t.hadReplicas){
-    return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var nh=500,rh=1e3;function Xd(t,e,n,r){let{now:o,plan:s}=t;if(!Vn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
+    re up and are candidates for promotion, but ${y} are required`);if(c.answered<b(o.sentinels.length))return p(`only ${c.answered} Sentinels reply`);let S=f.exact<
+    y||(f.position?.epoch??0)<c.epoch;return o.whenAbandoned==="promote-if-certain"&&S?p(`it is unknown which server has every confirmed write (${f.exact} of ${o.servers.
+    length} servers have an exact position, and ${y} are required; the newest is from epoch ${f.position?.epoch??0}, and the Sentinels are in epoch ${c.epoch}). Bri\
+    ng the last master back, or accept data loss and run promote (see the runbook)`):s-d<Wf?p("waiting for more candidates to start"):f.best!==o.me?p(`${f.best} is \
+    the most up-to-date candidate`):Gd(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Gd(t,e,n,r,o,s,i){let a=ze(t,r,t.plan.me,o.offset),d=rn(t,n,a,i,s),
+    c=e.durable.candidate?.position,l=h("candidate-chosen",{reason:i,position:c&&Kt(c),loss:"writes-only-on-unavailable-servers"});return{...d,memory:{candidacy:d.memory,
+    durable:e.durable},log:[l,...d.log??[]]}}function Xf({reported:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Qf(t,e){return t!==void 0&&
+    (t.contact==="answered"?t.infoAt:t.askedAt)>=e}function Jf(t){let e=0,n=0,r,o;for(let s of t.plan.servers){let i=t.servers.get(s);if(!i?.position||i.positionAt<
+    t.now-on||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!o||ba(a,o)>0)&&(r=s,o=a)}return{count:e,exact:n,best:r,position:o}}var zf=1e3,Wd=1e4,Zf=2e3,eh=6e5,qd=500;function Kd(t,e){let{now:n,plan:r}=t,o=M(t);if(o?.role!=="master"||r.minReplicas===0)return g(th,"this server is not a ma\
+    ster, or it accepts writes without replicas");let s=r.downAfter+zf;if(o.replicas.filter(({online:f,lagMs:y})=>f&&y<s).length>=r.minReplicas)return g(is(e,!0),"e\
+    nough replicas are connected");if(!e.hadReplicas)return g(e,"no replica has connected yet");let a={own:1e3,sentinels:qd};if(r.sentinels.filter(f=>!G(t.sentinels.
+    get(f),n)).length>=b(r.sentinels.length))return g(is(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===
+    void 0||n-c>=eh;if(!u&&n-c>=Wd)return g(is(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentine\
+    l"}]:[],m=n-l>=Zf;return m&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:m?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolate\
+    d: redirecting clients to the other side of the partition",log:u?[h("clients-redirected",{seconds:Wd/1e3,reason:"master-isolated"})]:void 0,again:qd}}var th={};
+    function is(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var nh=500,rh=1e3;function Xd(t,e,n,r){let{now:o,plan:s}=t;if(!Vn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
     ver is running"};let i=e.goneAt??o,a=e.goneAt===void 0?{...e,goneAt:i}:e;if(r)return{memory:a,orders:[],needs:{},why:"a switchover is in progress"};if(a.failover)
     return as(t,a,n);if(a.promoted){let{promoted:v,orders:E}=ve(t,a.promoted,n),N=v?{sentinels:200}:{};return{memory:{...a,promoted:v},orders:E,needs:N,why:`${a.promoted.
     chosen} was promoted`,again:200}}let d=R(t.sentinels.get(s.nearest),Math.max(i,o-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"querying the\
      nearest Sentinel",again:100};if(d.master!==s.me)return{memory:{slow:[],goneAt:i,lastMs:e.lastMs},orders:[],needs:{},why:`the nearest Sentinel reports ${d.master}\
      as master`};if(o-i>s.downAfter+2e3)return{memory:a,orders:[],needs:{},why:"leaving the failover to the Sentinels and the other agents"};if(a.notBefore!==void 0&&
-    o<a.notBefore)return{memory:a,orders:[],needs:c,why:"the last election failed",again:100};let l=x(t),u=Math.max(i,o-rh),p=v=>w(t.servers.get(v),u),m=l.find(v=>p(
+    o<a.notBefore)return{memory:a,orders:[],needs:c,why:"the last election failed",again:100};let l=I(t),u=Math.max(i,o-rh),p=v=>w(t.servers.get(v),u),m=l.find(v=>p(
     v)?.role==="master"),{ordered:f}=a;if(m!==void 0&&m===f?.chosen){let v=ze(t,s.me,m,p(m)?.offset??0,{after:f.epoch});return as(t,{...a,failover:v},n)}if(m!==void 0)
     return{memory:a,orders:[],needs:{...c,servers:200},why:`${m} is already master`,again:200};let y=St(t,{among:l,since:i,linked:!1,slow:a.slow});if(y.kind==="wait")
     return{memory:{...a,slow:y.slow},orders:[],needs:{...c,servers:20,replicas:500},why:y.why,again:20};if(y.kind==="none")return{memory:a,orders:[],needs:{...c,servers:200},
@@ -644,15 +644,15 @@ data:
     demote":"follow",{newMaster:i,epoch:a})]}}var ds=5e3,cs=1e3,uh=ds+1e3,ph=1e4;function Zd(t,e,n,r){let{now:o,plan:s}=t,i=(S,v={})=>({memory:zd,orders:[],needs:v,why:S});if(M(t)?.role!=="master")return i(
     "not master");if(!n)return i("a failover or switchover is in progress");if(e.announced){let{promoted:S,orders:v}=ve(t,e.announced,r);return{memory:S?{announced:S}:
     zd,orders:v,needs:{sentinels:S?200:ds},why:"re-elected",again:200}}let a=mh(t),d=[...a.keys()].filter(S=>S!==s.me),c=a.get(s.me)??0;if(c===0||d.length===0)return i(
-    "the Sentinels agree",{sentinels:ds});let l=e.since??o,u={...e,since:l},p=`the Sentinels report ${d.join(" and ")} as well as ${s.me} as master in the same epoc\
-    h`,m=(S,v=u)=>({memory:v,orders:[],needs:{sentinels:cs,servers:cs},why:S});if(e.election===void 0){if(o-l<ph)return m(p);let S=fh(t,c>=b(s.sentinels.length)?[]:
+    "the Sentinels agree",{sentinels:ds});let l=e.since??o,u={...e,since:l},p=`the Sentinels report different masters in the same epoch: ${d.join(" and ")} and ${s.
+    me}`,m=(S,v=u)=>({memory:v,orders:[],needs:{sentinels:cs,servers:cs},why:S});if(e.election===void 0){if(o-l<ph)return m(p);let S=fh(t,c>=b(s.sentinels.length)?[]:
     d);if(S!==void 0){let v=`${s.me},${d.join(",")}`,E=`${v} ${S}`;return{...m(`${S} may also be master`,{...u,logged:E}),log:e.logged===E?[]:[h("sentinels-disagree",
     {reported:v,reason:`${S}-may-be-master`})]}}}let f=ge(t,e.election??{...re(t,s.me),isRepair:!0},r);if(f.outcome==="pending"){let{election:S,orders:v,needs:E,why:N}=f;
     return{memory:{...u,election:S},orders:v,needs:E,why:N,again:50}}if(f.outcome==="lost")return m(f.why,{...u,election:void 0,since:o});let{epoch:y}=f;return{memory:{
     announced:Se(t,s.me,y)},orders:[{do:"announce",master:s.me,epoch:y,number:r()}],needs:{sentinels:100},why:"re-elected",log:[h("disagreement-resolved",{epoch:y,reported:`${s.
     me},${d.join(",")}`})]}}var zd={};function mh(t){let e=-1,n=new Map;for(let r of t.sentinels.values()){let o=R(r,t.now-uh);if(o){if(o.failoverInProgress)return new Map;
     o.epoch<e||(o.epoch>e&&n.clear(),e=o.epoch,n.set(o.master,(n.get(o.master)??0)+1))}}return n}function fh(t,e){let{plan:n,now:r,servers:o}=t,s=i=>w(o.get(i),r-2*
-    cs);return x(t).find(i=>s(i)?.role==="master")??e.find(i=>s(i)?.master!==n.me)}var Oe=250,ls=250,us=1500,hh=500,ec=6e3,yh=1e3,ps=1e3,gh=700,tc=5e3;function nc(t,e,n){let{plan:r,now:o}=t,{fence:s,durable:i}=e;if(!i.fenced&&(!(r.strict||r.detectNodeLoss)||
+    cs);return I(t).find(i=>s(i)?.role==="master")??e.find(i=>s(i)?.master!==n.me)}var Oe=250,ls=250,us=1500,hh=500,ec=6e3,yh=1e3,ps=1e3,gh=700,tc=5e3;function nc(t,e,n){let{plan:r,now:o}=t,{fence:s,durable:i}=e;if(!i.fenced&&(!(r.strict||r.detectNodeLoss)||
     r.minReplicas===0))return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=M(t);if(!a)return{memory:mr(e),orders:[],needs:{},why:"no ser\
     ver"};if(a.role!=="master")return i.fenced?sc(e,"no longer master"):{memory:mr(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?ic(e):mr(e),
     orders:[],needs:{},why:"a switchover is in progress"};if(i.fenced)return wh(t,e,a);let d=vh(t,a);if(d.replicas>=r.minReplicas)return Sh(t,e);let{sentinelsRepliedAt:c}=s,
@@ -679,12 +679,12 @@ data:
     durable:{...t,fenced:!1}}}var ac=2500,Eh=1e3,Rh=32,ms={sentinels:200,servers:200};function dc(t,e,n,r){let{now:o,plan:s}=t,i=M(t);if(i?.role!=="master")return g(Oh,"not master");let a=Ph(
     t,e,i),{master:d,votes:c}=A(t,o-ac),{newReplicas:l}=a;if(d===void 0||s.servers.includes(d)||l?.includes(d)||!n){let p=a.wasReported||d===s.me&&c>=b(s.sentinels.
     length);return g({wasReported:p,newReplicas:l},"no repair is needed")}if(!a.wasReported)return g(a,`${d} may have been promoted before this agent started`);if(a.
-    since===void 0){let p=[h("foreign-master",{master:d})];return{...g({...a,since:o},`${d} is not a member`,{servers:0}),log:p,again:50}}let u=a.election?void 0:xh(
-    t,a.since,a.notBefore);return u!==void 0?{...g(a,u,ms),again:200}:Ih(t,a,d,r)}var Oh={};function Ph({plan:t},e,n){let{newReplicas:r}=e;for(let{address:o}of n.replicas)
-    t.servers.includes(o)||r?.includes(o)||(r=[...r??[],o].slice(-Rh));return r===e.newReplicas?e:{...e,newReplicas:r}}function xh(t,e,n=e){let{now:r,plan:o}=t;if(r<
-    n)return"waiting for the result of the last election";let s=Math.max(e,r-ac);if(Ze(t,s).unknown.length>0)return"asking the other servers for their master";let i=x(
+    since===void 0){let p=[h("foreign-master",{master:d})];return{...g({...a,since:o},`${d} is not a member`,{servers:0}),log:p,again:50}}let u=a.election?void 0:Ih(
+    t,a.since,a.notBefore);return u!==void 0?{...g(a,u,ms),again:200}:xh(t,a,d,r)}var Oh={};function Ph({plan:t},e,n){let{newReplicas:r}=e;for(let{address:o}of n.replicas)
+    t.servers.includes(o)||r?.includes(o)||(r=[...r??[],o].slice(-Rh));return r===e.newReplicas?e:{...e,newReplicas:r}}function Ih(t,e,n=e){let{now:r,plan:o}=t;if(r<
+    n)return"waiting for the result of the last election";let s=Math.max(e,r-ac);if(Ze(t,s).unknown.length>0)return"asking the other servers for their master";let i=I(
     t).flatMap(d=>w(t.servers.get(d),s)??[]);return i.some(({master:d})=>d!==o.me)?"at least one other server is not a replica of this server":i.filter(({linkUp:d})=>d).
-    length+1<b(o.servers.length)?"too few servers replicate from this server":void 0}function Ih(t,e,n,r){let{now:o,plan:s}=t,i=ge(t,e.election??{...re(t,s.me),isRepair:!0},
+    length+1<b(o.servers.length)?"too few servers replicate from this server":void 0}function xh(t,e,n,r){let{now:o,plan:s}=t,i=ge(t,e.election??{...re(t,s.me),isRepair:!0},
     r);if(i.outcome==="pending"){let{election:d,orders:c,needs:l,why:u}=i;return{memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,
     notBefore:o+Eh};return i.outcome==="lost"?g(a,i.why,ms):{memory:a,orders:[{do:"announce",master:s.me,epoch:i.epoch,number:r()}],needs:ms,why:`replaced ${n} in t\
     he Sentinels`,log:[h("foreign-master-replaced",{master:n,epoch:i.epoch})]}}var yr=6e4,Th=500,_h=5e3,fs=50,kh=20;function gr(t,e,n){let{plan:r,now:o}=t,s=P(t);if(t.server.state!=="running"||!s||s.contact==="refused")return{memory:e,orders:[],
@@ -712,7 +712,7 @@ data:
     e.load,At([n,e])];return _({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:o},"joining-server-0")}function hs(t){return g(void 0,t,K)}function _(t,e){return{
     memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:K,why:e,log:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var jh=5e3,Fh=6e4;function pc(t,e){let{incarnation:n,now:r}=t,o=M(t),s=n?.record;if(!n||s?.phase!=="active"||!o)return g(Mt,"no active server");if(n.isSaving)return g(
     e,"writing the ID of the data set to the volume");let i=c=>n.peers.get(c)?.record.id;if(o.role==="master"){if(s.id!==void 0)return g(Mt,"the master has an ID fo\
-    r its data set");let c=e.askingSince??r,l=x(t).map(i).find(Boolean),u=x(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<jh?g({askingSince:c},"asking",K):{..._({...s,
+    r its data set");let c=e.askingSince??r,l=I(t).map(i).find(Boolean),u=I(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<jh?g({askingSince:c},"asking",K):{..._({...s,
     id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:Mt}}if(!o.linkUp)return g(Mt,"no link to a master");let{checked:a}=e;if(a?.master===o.master&&r-a.at<Fh)return g(
     e,"the ID of the data set is current");let d=i(o.master);return d===void 0?g(Mt,"querying the master",K):d!==s.id?{..._({...s,id:d,migration:void 0},"id-from-ma\
     ster"),memory:Mt}:g({checked:{master:o.master,at:r}},"the ID of the data set is current")}var Mt={};var vr=100,Et=1e3,mc=200,$h=50,Uh=1e4,Vh=2,Bh=.7,gs=2500;function wr(t,e,n){let r=M(t);return r?r.role==="master"?Hh(t,e,r,n):Yh(t,e,r):{memory:{maintenance:e.maintenance.
@@ -740,7 +740,7 @@ data:
     r));if(!(i||a)||r.priority===0)return g({cutOff:Ar,durable:n},"the master is unreachable");let d=e.isolatedSince??o;return o-d<ws?{...g({cutOff:{isolatedSince:d},
     durable:n},i?"no other member replies":"the master replies, but the replication link is down"),again:Pe}:Ss(t,0,Ar,{...n,cutOff:!0},"isolated")}function Xh(t,{cutOff:e,
     durable:n},r){let{now:o,plan:s}=t,{orderedAt:i}=e,a=i===void 0||ne(t)-i>=Pe,d=(f,y)=>r.priority>0&&a?Ss(t,0,{reconnectedSince:y},n,"isolated"):{...g({cutOff:{orderedAt:i,
-    reconnectedSince:y},durable:n},f),again:Pe};if(vs(t,"sentinels")<b(s.sentinels.length))return d("isolated");let c=x(t).map(f=>w(t.servers.get(f),o-ws));if(c.some(
+    reconnectedSince:y},durable:n},f),again:Pe};if(vs(t,"sentinels")<b(s.sentinels.length))return d("isolated");let c=I(t).map(f=>w(t.servers.get(f),o-ws));if(c.some(
     f=>f&&(f.role==="master"||f.offset>r.offset)))return d("was isolated, and another server is more up to date");if(s.strict&&yc(t,r))return d("its master is runni\
     ng, but a certificate error prevents a connection");let u=e.reconnectedSince??o,p=c.filter(f=>f!==void 0).length+1>=b(s.servers.length);if(!p&&o-u<qh)return d("\
     was isolated, and is waiting for servers that may be more up to date",u);let m=p?"most-up-to-date":"no-better-replica-reachable";return a?r.priority>0?g(br(n),m):
@@ -805,31 +805,32 @@ data:
     y=>R(t.sentinels.get(y),u)??[]);if(p.some(y=>y.master!==o.me||y.subjectivelyDown||y.failoverInProgress))return d({do:"end-server"},"failover-during-promotion");
     if(!l||l.loading||ne(t)<u)return a("the server is not available");let m=e.load===void 0||r||by(t,l),f=e.site!==void 0&&!Xt(l)&&Pc(t,l);return!m||f||Ae(t,l)?d({do:"\
     end-server"},"loaded-data-missing"):p.length<b(o.sentinels.length)?a("a majority of the Sentinels must start"):d({do:"follow",server:o.me},"promoting")}function by(t,e){
-    if(t.incarnation.record?.site){if(Pc(t,e))return!1;if(Xt(e))return!0}return q(t)&&!t.data.outdated}function Pc(t,e){return x(t).flatMap(r=>t.servers.get(r)?.info??
-    []).some(({priority:r,offset:o})=>r>0&&o>e.offset)}function Ps(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[x(t),je(t.plan)].some(n=>n.
-    filter(e).length+1>=b(n.length+1))}function xc(t,e){let{plan:n,incarnation:r,now:o}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return g(void 0,"not ordered");
-    let s=w(P(t),o-Rc),i={...g(void 0,"promoting",{own:20}),again:20};if(!Q(n)||s?.linkUp||s?.syncing){let c=[h("order-refused",{order:"promote"},"This is not serve\
-    r 0, or a feeder is connected and still importing data.")];return{...i,orders:[{do:"forget-promote"}],log:c}}if(t.server.state==="running"&&(!s||s.loading))return i;
-    if(Ae(t,s))return{...i,orders:[{do:"follow",server:n.me,master:n.me}]};let{site:a}=e;if(!a)return _({...e,phase:"promoting"},"manual-promotion");let d={version:a.
-    version+1,role:"active",term:a.term+1,pair:a.pair};return _(Os(e,{...d,isForced:!0}),"manual-promotion")}function Or(t){let{sentinelState:e,incarnation:n,plan:r}=t;
-    if(!n?.record?.hasReceived)return t;let o=vy*((n.record.site?.term??1)-1);if(e.configEpoch>o)return t;let s=o+Sy;return{...t,sentinelState:{...e,master:se(r),configEpoch:s}}}var Ts=5e3,Ay=1e4,My=500;function Ic(t,e){let{now:n,sentinelState:r}=t,{startedAt:o,adoptingSince:s=n}=e.sentinel;return o!==void 0&&o>=t.sentinel.since&&n-o<Ts?
+    if(t.incarnation.record?.site){if(Pc(t,e))return!1;if(Xt(e))return!0}return q(t)&&!t.data.outdated}function Pc(t,e){return I(t).flatMap(r=>t.servers.get(r)?.info??
+    []).some(({priority:r,offset:o})=>r>0&&o>e.offset)}function Ps(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[I(t),je(t.plan)].some(n=>n.
+    filter(e).length+1>=b(n.length+1))}function Ic(t,e){let{plan:n,incarnation:r,now:o}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return g(void 0,"not ordered");
+    let s=w(P(t),o-Rc),i={...g(void 0,"promoting",{own:20}),again:20};if(!Q(n)||s?.linkUp||s?.syncing){let c=[h("order-refused",{order:"promote"},"Either this pod i\
+    s not server 0, or it is still connected to the feeder (the process that imports data).")];return{...i,orders:[{do:"forget-promote"}],log:c}}if(t.server.state===
+    "running"&&(!s||s.loading))return i;if(Ae(t,s))return{...i,orders:[{do:"follow",server:n.me,master:n.me}]};let{site:a}=e;if(!a)return _({...e,phase:"promoting"},
+    "manual-promotion");let d={version:a.version+1,role:"active",term:a.term+1,pair:a.pair};return _(Os(e,{...d,isForced:!0}),"manual-promotion")}function Or(t){let{
+    sentinelState:e,incarnation:n,plan:r}=t;if(!n?.record?.hasReceived)return t;let o=vy*((n.record.site?.term??1)-1);if(e.configEpoch>o)return t;let s=o+Sy;return{
+    ...t,sentinelState:{...e,master:se(r),configEpoch:s}}}var Ts=5e3,Ay=1e4,My=500;function xc(t,e){let{now:n,sentinelState:r}=t,{startedAt:o,adoptingSince:s=n}=e.sentinel;return o!==void 0&&o>=t.sentinel.since&&n-o<Ts?
     {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?Tc(t,e,r.master,r,[h("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    Ey(t,Pr(e,{adoptingSince:s,startedAt:void 0}),s)}function Ey(t,e,n){let{now:r,plan:o}=t,{heldUntil:s}=e.sentinel,i=s!==void 0&&r<s,a=Math.max(n,r-2e3),d=xy(t,i?
-    a:s??n);if(d.asking!==void 0)return i?xs(e):Is(e,`querying ${d.asking}`,{sentinels:200});let c=A(t,i?a:s??a,o.nearest),l=c.answered===0?Oy(d):void 0;if(l!==void 0)
-    return Is(e,l,{sentinels:500});let u=Ry(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,m=p||d.someUnreached;if(m&&i)return xs(Pr(e,{adopted:u,seesDown:p}));
-    if(m&&s===void 0){let f=Math.min(o.failoverTimeout,Ay)+1e3;return{...xs(Pr(e,{adopted:u,seesDown:p,heldUntil:r+f})),log:[h("sentinel-start-delayed",{seconds:f/1e3,
-    reason:"vote-record-may-be-lost"})]}}return Py(t,Pr(e,Iy),u,c.answered)}function Ry(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:
+    Ey(t,Pr(e,{adoptingSince:s,startedAt:void 0}),s)}function Ey(t,e,n){let{now:r,plan:o}=t,{heldUntil:s}=e.sentinel,i=s!==void 0&&r<s,a=Math.max(n,r-2e3),d=Iy(t,i?
+    a:s??n);if(d.asking!==void 0)return i?Is(e):xs(e,`querying ${d.asking}`,{sentinels:200});let c=A(t,i?a:s??a,o.nearest),l=c.answered===0?Oy(d):void 0;if(l!==void 0)
+    return xs(e,l,{sentinels:500});let u=Ry(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,m=p||d.someUnreached;if(m&&i)return Is(Pr(e,{adopted:u,seesDown:p}));
+    if(m&&s===void 0){let f=Math.min(o.failoverTimeout,Ay)+1e3;return{...Is(Pr(e,{adopted:u,seesDown:p,heldUntil:r+f})),log:[h("sentinel-start-delayed",{seconds:f/1e3,
+    reason:"vote-record-may-be-lost"})]}}return Py(t,Pr(e,xy),u,c.answered)}function Ry(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:
     t}function Oy({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept each other\
     's certificates":void 0}function Py(t,e,n,r){let{sentinelState:o,plan:s}=t,i=n?.epoch??o.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,o.leaderEpoch),currentEpoch:Math.
     max(i,o.currentEpoch)},d=n?[h("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return Tc(t,e,n?.master??s.servers[0],a,d)}function Pr(t,e){
-    return{...t,sentinel:{...t.sentinel,...e}}}function Is(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function xs(t){return Is(t,"delaying the start,\
-     because this Sentinel may have lost the record of a vote",{sentinels:My})}function xy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
+    return{...t,sentinel:{...t.sentinel,...e}}}function xs(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Is(t){return xs(t,"delaying the start,\
+     because this Sentinel may have lost the record of a vote",{sentinels:My})}function Iy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
     plan.sentinels){if(r===t.plan.nearest)continue;let o=t.sentinels.get(r),s=R(o,e);if(s)n.seesDown||=s.subjectivelyDown||s.objectivelyDown||s.failoverInProgress;else if(G(
     o,t.now))n.someUnreached=!0;else if(z(o)&&(o?.askedAt??-1/0)>=e)n.someUnreached=!0,o?.contact==="untrusted"?n.untrusted++:n.denied++;else if(o?.contact!=="refus\
-    ed"||o.askedAt<e)return{...n,asking:r}}return n}var Iy={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Tc(t,e,n,r,o){let s=t.sentinelState.
+    ed"||o.askedAt<e)return{...n,asking:r}}return n}var xy={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Tc(t,e,n,r,o){let s=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,s),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
     durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:s,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
-    log:[...o,h("start-sentinel",{master:n,epoch:s})],again:100}}var Ty=6e4,_s=1e4,_y=2,ky=3e3;function xr(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Ic(t,e):Cy(t,e):{memory:e,orders:[],needs:{},why:"\
+    log:[...o,h("start-sentinel",{master:n,epoch:s})],again:100}}var Ty=6e4,_s=1e4,_y=2,ky=3e3;function Ir(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?xc(t,e):Cy(t,e):{memory:e,orders:[],needs:{},why:"\
     no Sentinel in this pod"}}function Ny(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<Ts?{memory:e,orders:[],needs:{nearest:1e3},why:"the local\
      Sentinel was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel han\
     gs",log:[h("sentinel-killed",{limitMs:yr,reason:"unresponsive"})]}}function Cy(t,e){let{now:n,plan:r,sentinel:o,sentinelState:s}=t,i=t.sentinels.get(r.nearest),
@@ -853,82 +854,83 @@ data:
     m=[{do:"announce",master:s.me,epoch:1,number:p}];return r.epoch===0&&m.unshift({do:"set-fact",fact:"first-start",holds:!0}),{...k({...e,firstStartProgress:{phase:"\
     announce",number:p,since:i}},"registering this server with the Sentinels as the first master"),orders:m}};if(!d)return r.epoch===1&&r.votes>=c?Fe(t,e,{reason:"f\
     irst-start"}):l();let u=i-d.since>3e3;if(d.phase==="announce"&&(u||a.has(d.number))){let p=o();return{...k({...e,firstStartProgress:{phase:"flush",number:p,since:i}},
-    "waiting for the Sentinels to write the first start to disk"),orders:[{do:"flush-sentinels",number:p}]}}if(d.phase==="flush"&&(u||a.has(d.number)))return k({...e,
-    firstStartProgress:{phase:"check",number:0,since:i}},"checking that the Sentinels have recorded the first start",0);if(d.phase==="check"){let p=A(n,d.since);if(p.
-    epoch===1&&p.master===s.me&&p.votes>=c)return Fe(t,e,{reason:"first-start"});if(p.answered>=c&&i-d.since>=300)return l()}return k(e,`${r.votes} Sentinels have r\
-    ecorded the first start, and ${c} are required`,50)}var Nc=5e3,Uy=2e4,Vy=5e3;function Cc(t,e,n){let r=By(t,e.start,n);return ce(r,{start:r.memory,durable:ks(e.durable,r.orders)})}function ks(t,e){for(let n of e){
+    "waiting for the Sentinels to record on disk that the new topology has started"),orders:[{do:"flush-sentinels",number:p}]}}if(d.phase==="flush"&&(u||a.has(d.number)))
+    return k({...e,firstStartProgress:{phase:"check",number:0,since:i}},"checking that the Sentinels have recorded the topology's first start",0);if(d.phase==="chec\
+    k"){let p=A(n,d.since);if(p.epoch===1&&p.master===s.me&&p.votes>=c)return Fe(t,e,{reason:"first-start"});if(p.answered>=c&&i-d.since>=300)return l()}return k(e,
+    `${r.votes} Sentinels have recorded the topology's first start, and ${c} are required`,50)}var Nc=5e3,Uy=2e4,Vy=5e3;function Cc(t,e,n){let r=By(t,e.start,n);return ce(r,{start:r.memory,durable:ks(e.durable,r.orders)})}function ks(t,e){for(let n of e){
     if(n.do!=="start-server")continue;let{position:r}=n;return{...t,seenAsMaster:!1,linked:!1,fenced:!1,candidate:r&&{position:r}}}return t}function By(t,e,n){let{server:r,
     now:o,plan:s}=t;if(r.state!=="waiting")return{memory:Hy,orders:[],needs:{},why:`server ${r.state}`};let{startedAt:i}=e;if(i!==void 0&&i>=r.since&&o-i<Vy)return{
     memory:e,orders:[],needs:{},why:"start requested",again:100};let a=Math.max(r.since,o-As),d=A(t,a),c=b(s.sentinels.length),l={observed:t,memory:e,reported:d,peers:Ze(
     t,a),since:a,nextNumber:n};if(d.answered<c){let u=s.sentinels.filter(f=>t.sentinels.get(f)?.contact==="denied"),p=s.sentinels.filter(f=>t.sentinels.get(f)?.contact===
     "untrusted"),m=(u.length>0?`; ${Lc} ${u.join(" ")}`:"")+(p.length>0?`; ${Dc} ${p.join(" ")}`:"");return k({...e,abandonedSince:void 0},`${d.answered} of ${s.sentinels.
     length} Sentinels reply, and ${c} are required${m}`)}return d.master?d.master===s.me?Yy(l):qy(l,d.master):k(e,`the Sentinels report two masters in epoch ${d.epoch}`)}
-    var Hy={},Lc="the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:",Dc="certificates \
-    are rejected between this pod and",Gy={denied:Lc,untrusted:Dc,busy:"these servers are up, but too busy to report their role:"};function jc(t,e){let n=t.servers.
-    get(e[0])?.contact??"busy";return`${Gy[n]} ${e.join(" ")}`}function Yy(t){let{observed:e,reported:n,peers:r}=t,{data:o,plan:s,now:i}=e,a=q(e)&&!o.outdated,d=r.silent.
+    var Hy={},Lc="the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:",Dc="a certificate\
+     error prevents connections to",Gy={denied:Lc,untrusted:Dc,busy:"these servers are up, but too busy to report their role:"};function jc(t,e){let n=t.servers.get(
+    e[0])?.contact??"busy";return`${Gy[n]} ${e.join(" ")}`}function Yy(t){let{observed:e,reported:n,peers:r}=t,{data:o,plan:s,now:i}=e,a=q(e)&&!o.outdated,d=r.silent.
     length>0?t.memory.silentSince??i:void 0,c=!r.master&&!r.promotable&&!a,{emptySince:l,firstStartProgress:u,startedAt:p}=t.memory,m={silentSince:d,emptySince:c?l:
     void 0,abandonedSince:void 0,firstStartProgress:u,startedAt:p},f=`(epoch ${n.epoch})`;if(r.master)return k(m,`another server is master: ${r.master}. The Sentine\
-    ls do not agree on it yet ${f}`);if(r.promotable)return k(m,`staying down so that a replica with the data is promoted: ${r.promotable} ${f}`);if(r.opaque.length>
-    0)return k(m,jc(e,r.opaque));if(r.unknown.length>0)return k(m,`querying ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<Nc){let S=`waiting up to ${Nc/1e3} s`;return k(
-    m,`no reply from ${r.silent.join(" ")}, which may be eligible for promotion; ${S}`)}if(o.there&&o.foreign)return k(m,`${o.fault}`);if(a)return Fe(t,m,{reason:"n\
-    o-other-server-eligible"});if(!q(e)&&_c(t))return kc(t,m);if(e.promoteOrdered)return Fe(t,m,{reason:"manual-promotion",loss:"writes-only-on-other-servers"});let y=m.
-    emptySince??i;if(q(e))return Wy(t,{...m,emptySince:y},i-y);if(s.whenEmpty==="start"){let S=s.whenEmptyAfter;return i-y>=S?Fe(t,m,{reason:"no-server-has-data",afterMs:S}):
-    k({...m,emptySince:y},`this master has lost its data, and no other server has any. It starts empty after ${S/1e3} s`)}return k({...m,emptySince:y},`this master \
-    has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ${s.whenAbandonedAfter/1e3} s. If all servers hav\
-    e lost their data, run promote (see the runbook)`)}function Wy(t,e,n){let{plan:r}=t.observed,o="this master's data file is older than its last full sync",s=`A m\
-    ajority of the other servers can elect a new master after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned==="promote-if-certain")return k(e,`${o}. ${s}. If th\
-    ey do not, run promote (see the runbook)`);let i=r.whenAbandonedAfter+Uy;return n>=i?Fe(t,e,{reason:"no-other-master-elected",afterMs:i,loss:"writes-since-last-\
-    full-sync"}):k(e,`${o}. ${s}. Otherwise this server starts from that file after ${i/1e3} s`)}function qy(t,e){let{observed:n,reported:r,peers:o,since:s}=t,{data:i,
-    plan:a,now:d}=n,{abandonedSince:c,firstStartProgress:l,startedAt:u}=t.memory,p={silentSince:void 0,emptySince:void 0,abandonedSince:c,firstStartProgress:l,startedAt:u};
-    if(i.there&&i.foreign)return k(p,`${i.fault}`);if(w(n.servers.get(e),s)?.role==="master"){let y=[];return q(n)||y.push({do:"set-fact",fact:"incomplete",holds:!0}),
-    y.push({do:"set-fact",fact:"first-start",holds:!1}),n.promoteOrdered&&y.push({do:"forget-promote"}),y.push({do:"start-server",as:"replica",master:e,setAside:i.fault!==
-    void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starting as a replica of ${e}`,log:[h("start-replica",{master:e,epoch:r.epoch,...Rt(i.fault)})]}}if(o.master||
-    o.promotable)return k({...p,abandonedSince:void 0},`${e} does not reply as master: a failover is in progress (epoch ${r.epoch})`);if(o.opaque.length>0&&!n.promoteOrdered)
-    return k({...p,abandonedSince:void 0},jc(n,o.opaque));if(o.unknown.length>0)return k(p,`querying ${o.unknown.join(" ")}`);let m=p.abandonedSince??d,f=a.whenAbandonedAfter;
-    return n.promoteOrdered?Ms(t,e,{reason:"manual-promotion"}):d-m>=f?Ms(t,e,{reason:"master-unavailable",afterMs:f}):k({...p,abandonedSince:m},`the last master ${e}\
-     is not back, and no replica is eligible for promotion. The most up-to-date server can be promoted after ${f/1e3} s`)}var Ky=4e3,Uc="Server 0 has no link to the feeder (the process that imports data).";function Ns(t,e,n){let{pending:r,record:o,isSaving:s}=t.incarnation;if(!r||!o)
+    ls do not agree on it yet ${f}`);if(r.promotable)return k(m,`staying down so that a replica that has the data, such as ${r.promotable}, can be promoted ${f}`);if(r.
+    opaque.length>0)return k(m,jc(e,r.opaque));if(r.unknown.length>0)return k(m,`querying ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<Nc){let S=`waiting up to ${Nc/
+    1e3} s`;return k(m,`no reply from ${r.silent.join(" ")}, which may be eligible for promotion; ${S}`)}if(o.there&&o.foreign)return k(m,`${o.fault}`);if(a)return Fe(
+    t,m,{reason:"no-other-server-eligible"});if(!q(e)&&_c(t))return kc(t,m);if(e.promoteOrdered)return Fe(t,m,{reason:"manual-promotion",loss:"writes-only-on-other-\
+    servers"});let y=m.emptySince??i;if(q(e))return Wy(t,{...m,emptySince:y},i-y);if(s.whenEmpty==="start"){let S=s.whenEmptyAfter;return i-y>=S?Fe(t,m,{reason:"no-\
+    server-has-data",afterMs:S}):k({...m,emptySince:y},`this master has lost its data, and no other server has any. It starts empty after ${S/1e3} s`)}return k({...m,
+    emptySince:y},`this master has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ${s.whenAbandonedAfter/
+    1e3} s. If all servers have lost their data, run promote (see the runbook)`)}function Wy(t,e,n){let{plan:r}=t.observed,o="this master's data file is older than \
+    its last full sync",s=`A majority of the other servers can elect a new master after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned==="promote-if-certain")return k(
+    e,`${o}. ${s}. If they do not, run promote (see the runbook)`);let i=r.whenAbandonedAfter+Uy;return n>=i?Fe(t,e,{reason:"no-other-master-elected",afterMs:i,loss:"\
+    writes-since-last-full-sync"}):k(e,`${o}. ${s}. Otherwise this server starts from that file after ${i/1e3} s`)}function qy(t,e){let{observed:n,reported:r,peers:o,
+    since:s}=t,{data:i,plan:a,now:d}=n,{abandonedSince:c,firstStartProgress:l,startedAt:u}=t.memory,p={silentSince:void 0,emptySince:void 0,abandonedSince:c,firstStartProgress:l,
+    startedAt:u};if(i.there&&i.foreign)return k(p,`${i.fault}`);if(w(n.servers.get(e),s)?.role==="master"){let y=[];return q(n)||y.push({do:"set-fact",fact:"incompl\
+    ete",holds:!0}),y.push({do:"set-fact",fact:"first-start",holds:!1}),n.promoteOrdered&&y.push({do:"forget-promote"}),y.push({do:"start-server",as:"replica",master:e,
+    setAside:i.fault!==void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starting as a replica of ${e}`,log:[h("start-replica",{master:e,epoch:r.epoch,...Rt(i.fault)})]}}
+    if(o.master||o.promotable)return k({...p,abandonedSince:void 0},`${e} does not reply as master: a failover is in progress (epoch ${r.epoch})`);if(o.opaque.length>
+    0&&!n.promoteOrdered)return k({...p,abandonedSince:void 0},jc(n,o.opaque));if(o.unknown.length>0)return k(p,`querying ${o.unknown.join(" ")}`);let m=p.abandonedSince??
+    d,f=a.whenAbandonedAfter;return n.promoteOrdered?Ms(t,e,{reason:"manual-promotion"}):d-m>=f?Ms(t,e,{reason:"master-unavailable",afterMs:f}):k({...p,abandonedSince:m},
+    `the last master ${e} is not back, and no replica is eligible for promotion. The most up-to-date server can be promoted after ${f/1e3} s`)}var Ky=4e3,Uc="Server 0 has no link to the feeder (the process that imports data).";function Ns(t,e,n){let{pending:r,record:o,isSaving:s}=t.incarnation;if(!r||!o)
     return g({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Ky;if(s)return g(e,"writing to the volume");if(i.order==="promote"&&i.id===o.id&&o.promotedOffset===
     i.offset)return o.phase==="active"||d?C(i):{...g({},"promoting"),again:100};let c=Xy(t,o,r);if(c)return C(i,c);let l=Qy({observed:t,record:o,memory:e,receivedAt:a,
     nextNumber:n},i);return d&&l.orders[0]?.do!=="reply-to-feeder"?C(i,"The order timed out."):l}function Xy(t,e,n){let{order:r,hasCurrentNonce:o}=n;if(!(r.order===
-    "migration"&&(e.phase==="active"||e.phase==="receiving"))&&!Es(r)){if(e.phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported in the \
-    phase 'receiving'.`;if(!Q(t.plan))return"Only the agent of server 0 accepts this order.";let[i]=[...t.incarnation.peers].find(([,d])=>be(d.record))??[];if(i)return`\
-    The member at ${i} is active, so it may hold live data.`;let{site:a}=e;if(a&&!(r.order==="attach"&&a.role==="standby"&&r.source===a.follows))return"The topology\
-     has 'standbyOf', so it only accepts data as a standby, and only from the data set that it follows."}return r.id!==e.id?"The order is for another data set of th\
-    e topology.":o?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function Qy(t,e){if(Es(e))return Mc(t,e);switch(e.order){case"\
-    attach":return Jy(t,e);case"record":return zy(t,e);case"promote":return Zy(t,e);case"migration":return JSON.stringify(e.record)===JSON.stringify(t.record.migration)?
-    C(e):{..._({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Jy(t,e){let{record:n}=t;if(n.site)return Fc(t,e);let{source:r,discard:o}=e,
-    {load:s}=n;if(s?.state==="complete"&&!o){if(s.source!==r)return C(e,`The topology holds a complete copy of ${s.source}. Replacing it needs an explicit order to \
-    discard it.`)}else if(s?.state!=="loading"||s.source!==r)return Vc(n,{source:r,state:"loading"});return Fc(t,e)}function Fc(t,e){let{observed:n,memory:r}=t,{host:o,
-    port:s}=e;if(!r.command){let d=w(P(n),t.receivedAt);return!d||d.loading?Pt(t,e,"Server 0 is not running, or is loading its files."):Ot(t,c=>({do:"follow-feeder",
-    host:o,port:s,number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?C(e,"Server 0 did not accept REPLICAOF."):i==="done"&&Ae(n,w(P(n),
-    r.command.sentAt))?C(e):$e(r,"attaching")}function zy(t,e){let{observed:n,record:r,receivedAt:o}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))return C(e);
-    if(e.load.state==="complete"&&r.load?.state!=="complete"){let s=w(P(n),o);if(!s||!Cs(s))return Pt(t,e,Uc)}return Vc(r,e.load)}function Zy(t,e){let{observed:n,record:r,
-    memory:o,receivedAt:s}=t,{me:i}=n.plan;if(r.load?.state!=="complete")return C(e,"The load is not complete.");if(!o.command){let c=w(P(n),s),l=c&&Cs(c)?$c(n,c,e.
-    offset,s):Uc;return l?Pt(t,e,l):Ot(t,u=>({do:"follow",server:i,master:i,number:u}))}let a=w(P(n),o.command.sentAt);if(!a||Ae(n,a))return $e(o,"detaching from th\
-    e feeder");let d=$c(n,a,e.offset,s);return d?C(e,d):{..._({...r,phase:"promoting",promotedOffset:e.offset},"feeder-request"),memory:o}}function $c(t,e,n,r){let{
-    plan:o}=t;if(e.loading||e.offset<n)return`Server 0 has not reached offset ${n}.`;for(let s of x(t)){let i=w(t.servers.get(s),r);if(!e.replicas.some(d=>d.address===
-    s&&d.online)||!i||!Cs(i)||i.offset<n||i.priority<=0)return`Server ${o.servers.indexOf(s)} is not in sync at offset ${n}.`}}function Cs({linkUp:t,syncing:e,loading:n}){
-    return t&&!e&&!n}function Vc(t,e){let n=[h("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],
-    needs:{},why:"saving",log:n}}var Bc=3e4,eg=1500,tg="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if t\
-    he other site is gone for good";function Hc(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,o=g(void 0,"no newer site record",r?K:void 0);if(!e||e.phase==="n\
-    ew"||n)return o;let s=ng(t,e),i=At([e,...s]);if(!i||i===e.site)return o;let a=`site-${i.role}`;if(i.role==="active"===be(e))return{..._({...e,site:i},a),log:[]};
+    "migration"&&(e.phase==="active"||e.phase==="receiving"))&&!Es(r)){if(e.phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while i\
+    ts phase is 'receiving'.`;if(!Q(t.plan))return"Only the agent of server 0 accepts this order.";let[i]=[...t.incarnation.peers].find(([,d])=>be(d.record))??[];if(i)
+    return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(a&&!(r.order==="attach"&&a.role==="standby"&&r.source===
+    a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only if the data has the ID of the other site's data set."}
+    return r.id!==e.id?"The order is for another data set of the topology.":o?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function Qy(t,e){
+    if(Es(e))return Mc(t,e);switch(e.order){case"attach":return Jy(t,e);case"record":return zy(t,e);case"promote":return Zy(t,e);case"migration":return JSON.stringify(
+    e.record)===JSON.stringify(t.record.migration)?C(e):{..._({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Jy(t,e){let{record:n}=t;if(n.
+    site)return Fc(t,e);let{source:r,discard:o}=e,{load:s}=n;if(s?.state==="complete"&&!o){if(s.source!==r)return C(e,`The topology holds a complete copy of ${s.source}\
+    . Replacing it needs an explicit order to discard it.`)}else if(s?.state!=="loading"||s.source!==r)return Vc(n,{source:r,state:"loading"});return Fc(t,e)}function Fc(t,e){
+    let{observed:n,memory:r}=t,{host:o,port:s}=e;if(!r.command){let d=w(P(n),t.receivedAt);return!d||d.loading?Pt(t,e,"Server 0 is not running, or is loading its fi\
+    les."):Ot(t,c=>({do:"follow-feeder",host:o,port:s,number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?C(e,"Server 0 did not accept R\
+    EPLICAOF."):i==="done"&&Ae(n,w(P(n),r.command.sentAt))?C(e):$e(r,"attaching")}function zy(t,e){let{observed:n,record:r,receivedAt:o}=t;if(JSON.stringify(e.load)===
+    JSON.stringify(r.load))return C(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let s=w(P(n),o);if(!s||!Cs(s))return Pt(t,e,Uc)}return Vc(r,e.load)}
+    function Zy(t,e){let{observed:n,record:r,memory:o,receivedAt:s}=t,{me:i}=n.plan;if(r.load?.state!=="complete")return C(e,"The load is not complete.");if(!o.command){
+    let c=w(P(n),s),l=c&&Cs(c)?$c(n,c,e.offset,s):Uc;return l?Pt(t,e,l):Ot(t,u=>({do:"follow",server:i,master:i,number:u}))}let a=w(P(n),o.command.sentAt);if(!a||Ae(
+    n,a))return $e(o,"detaching from the feeder");let d=$c(n,a,e.offset,s);return d?C(e,d):{..._({...r,phase:"promoting",promotedOffset:e.offset},"feeder-request"),
+    memory:o}}function $c(t,e,n,r){let{plan:o}=t;if(e.loading||e.offset<n)return`Server 0 has not reached offset ${n}.`;for(let s of I(t)){let i=w(t.servers.get(s),
+    r);if(!e.replicas.some(d=>d.address===s&&d.online)||!i||!Cs(i)||i.offset<n||i.priority<=0)return`Server ${o.servers.indexOf(s)} is not in sync at offset ${n}.`}}
+    function Cs({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Vc(t,e){let n=[h("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[
+    {do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",log:n}}var Bc=3e4,eg=1500,tg="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
+    one' if the other site is gone for good";function Hc(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,o=g(void 0,"no newer site record",r?K:void 0);if(!e||e.phase===
+    "new"||n)return o;let s=ng(t,e),i=At([e,...s]);if(!i||i===e.site)return o;let a=`site-${i.role}`;if(i.role==="active"===be(e))return{..._({...e,site:i},a),log:[]};
     if(i.role!=="active")return r?_(Rs(e,i),a):o;let{load:d}=s.find(c=>c.site===i)??{};return _({...e,phase:Q(t.plan)?"promoting":"active",load:d,site:i},a)}function ng({
     incarnation:t},{id:e,site:n}){return[...t.peers.values()].map(({record:o})=>o).filter(o=>o.id===e||n?.pair!==void 0&&o.site?.pair===n.pair)}function Gc(t){let{record:e,
     peers:n}=t.incarnation,r=At([e,...[...n.values()].map(i=>i.record)]);if(!r)return t;let o=i=>r.role==="active"||!be(i),s=new Map([...n].filter(([,i])=>o(i.record)));
     return{...t,incarnation:{...t.incarnation,peers:s}}}function Yc(t,e){let{incarnation:n,server:r,now:o}=t;if(!n?.record?.site||n.isFormerSite||r.state!=="waiting")
-    return;if(!n.isSite)return{...g(e,tg),again:1e3};let{startAllowedAt:s=Number.NEGATIVE_INFINITY}=n;if(s>=r.since||o-r.since>=Bc||x(t).some(a=>w(t.servers.get(a),
-    o-eg)))return;let i=`all servers are down, so the bridge gets ${Bc/1e3} s to check whether the other site was promoted`;return{...g(e,i,{servers:200}),again:100}}function Wc(t,e,n){if(!t.incarnation)return;let{record:r,pending:o,isSite:s}=t.incarnation,i=r?.phase==="active";if(i&&!s&&!o)return;let a=Gc(t),d=()=>n.hasOrdered(
+    return;if(!n.isSite)return{...g(e,tg),again:1e3};let{startAllowedAt:s=Number.NEGATIVE_INFINITY}=n;if(s>=r.since||o-r.since>=Bc||I(t).some(a=>w(t.servers.get(a),
+    o-eg)))return;let i=`all servers are down; waiting up to ${Bc/1e3} s for the bridge pod to check whether the other site was promoted`;return{...g(e,i,{servers:200}),
+    again:100}}function Wc(t,e,n){if(!t.incarnation)return;let{record:r,pending:o,isSite:s}=t.incarnation,i=r?.phase==="active";if(i&&!s&&!o)return;let a=Gc(t),d=()=>n.hasOrdered(
     "save-incarnation")?og(a):a;if((s||r?.site)&&n.add("site",Hc(a)),i){n.add("feeder-order",Ns(d(),{},n.nextNumber));return}let c=r?.site&&r.phase==="receiving"&&!e.
     isReceiving?rg(e):e;r?.phase!=="promoting"&&n.add("phase",lc(d()));let l=n.add("feeder-order",Ns(d(),c.feederOrder,n.nextNumber));if((r===void 0||r.phase==="new")&&
-    !ys(a))return;if(r?.phase==="receiving")n.add("manual-promotion",xc(d(),r)),c=sg(a,c,n);else if(r?.phase==="promoting"){let m=n.add("promotion",Oc(d(),r,c.promotion,
-    c.durable.linked));if(c={...c,promotion:m},Ps(a)){let f={sentinel:c.sentinel,durable:c.durable};c={...c,...n.add("sentinel",xr(Or(a),f))}}}a.plan.hasServer&&(c=
+    !ys(a))return;if(r?.phase==="receiving")n.add("manual-promotion",Ic(d(),r)),c=sg(a,c,n);else if(r?.phase==="promoting"){let m=n.add("promotion",Oc(d(),r,c.promotion,
+    c.durable.linked));if(c={...c,promotion:m},Ps(a)){let f={sentinel:c.sentinel,durable:c.durable};c={...c,...n.add("sentinel",Ir(Or(a),f))}}}a.plan.hasServer&&(c=
     ig(a,c,n));let p=n.logWaiting(a.now,c.waiting,ag(a,n));return n.finish({...c,feederOrder:l,waiting:p,numbers:n.numbers,isReceiving:!0})}function rg({durable:t,maintenance:e,
     lease:n}){return{...tn({seenAsMaster:t.seenAsMaster,linked:t.linked}),maintenance:e,lease:n}}function og(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
     function sg(t,e,n){if(t.sentinel.state==="running"&&n.add("sentinel",{...g(void 0,"no Sentinel runs while receiving"),orders:[{do:"end-sentinel"}]}),!t.plan.hasServer)
     return e;let r=Ac(t,e.chain),o=n.add("chain",r),{lease:s}=n.add("lease",Mr(t,e.lease,e.fence,!1,n.nextNumber));return{...e,chain:o,lease:s,durable:ks(e.durable,
     r.orders)}}function ig(t,e,n){let r=n.add("maintenance",wr(t,{maintenance:e.maintenance,durable:e.durable},!1)),o=t.incarnation?.record?.phase==="promoting",s=n.
     add("hang",gr(t,e.hang,o)),i=n.add("planned-stop",pr(t,e.switchoverPhase,n.nextNumber));return{...e,...r,hang:s,switchoverPhase:i}}function ag({incarnation:{record:t},
-    server:e},n){return t?.phase==="promoting"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var dg=1e3,cg=1e3,qc=3e4,lg=8,Ir=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ug();names=[];reasons=[];again=dg;nextNumber=()=>(this.numbers++,
+    server:e},n){return t?.phase==="promoting"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var dg=1e3,cg=1e3,qc=3e4,lg=8,xr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=ug();names=[];reasons=[];again=dg;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let o of n.orders)this.orders.push(o);if(n.log)for(let o of n.log)this.log.push(o);let{needs:r}=n;for(let o in r){let s=o,i=r[s],a=this.
     needs[s];i!==void 0&&(a===void 0||i<a)&&(this.needs[s]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
@@ -957,13 +959,13 @@ data:
     ed-back",{epoch:p})]};let{promoted:f,orders:y}=ve(t,d,r);return{...c({announced:f},"announcing this server"),orders:y}}if(o<a)return c(e.resume,"waiting for ano\
     ther election");let l=ge(t,i??re(t,s.me,n),r);return l.outcome==="lost"?c({notBefore:o+mg},l.why):l.outcome==="pending"?{...c({election:l.election},l.why),orders:l.
     orders,needs:l.needs}:{...c({announced:Se(t,s.me,l.epoch)},"announcing this server"),orders:[{do:"announce",master:s.me,epoch:l.epoch,number:r()}]}}function zc({
-    durable:t}){return{resume:{},durable:{...t,switchoverEpoch:void 0}}}var yg=3e3,Zc=100;function el(t,e,n){let{now:r,plan:o}=t,{since:s}=n,i=(v,E=n)=>r-s<yg?{outcome:"waiting",preflight:E,reason:v}:xt(v);if(t.realNow-e.madeAt>5e3)
-    return xt("the request has expired");let a=e.to===void 0?void 0:o.servers[e.to];if(e.to!==void 0&&a===void 0)return xt(`there is no server ${e.to}`);if(a===o.me)
-    return xt(`server ${e.to} cannot switch over to itself`);let d=P(t),c=w(d,s);if(!d||!c)return i("the master does not reply");if(c.role!=="master")return xt("thi\
+    durable:t}){return{resume:{},durable:{...t,switchoverEpoch:void 0}}}var yg=3e3,Zc=100;function el(t,e,n){let{now:r,plan:o}=t,{since:s}=n,i=(v,E=n)=>r-s<yg?{outcome:"waiting",preflight:E,reason:v}:It(v);if(t.realNow-e.madeAt>5e3)
+    return It("the request has expired");let a=e.to===void 0?void 0:o.servers[e.to];if(e.to!==void 0&&a===void 0)return It(`there is no server ${e.to}`);if(a===o.me)
+    return It(`server ${e.to} cannot switch over to itself`);let d=P(t),c=w(d,s);if(!d||!c)return i("the master does not reply");if(c.role!=="master")return It("thi\
     s server is no longer the master");let l=A(t,s);if(l.answered<b(o.sentinels.length))return i("too few Sentinels reply to form a majority");if(l.master!==o.me||l.
-    epoch!==e.epoch||l.failoverInProgress)return xt("a failover or another switchover has started since the request was made");let{checkpoint:u}=n,m=u!==void 0&&r-u.
-    at<=Zc?u:{offset:c.offset,at:d.infoAt},f=a===void 0?x(t):[a],y=f.map(v=>gg(t,v,s,m.offset)),S=f.filter((v,E)=>y[E]===void 0);return S.length>0?{outcome:"passed",
-    candidates:S}:i(y.join(", and "),{since:s,checkpoint:m})}function xt(t){return{outcome:"refused",reason:t}}function gg({plan:t,servers:e},n,r,o){let s=`server ${t.
+    epoch!==e.epoch||l.failoverInProgress)return It("a failover or another switchover has started since the request was made");let{checkpoint:u}=n,m=u!==void 0&&r-u.
+    at<=Zc?u:{offset:c.offset,at:d.infoAt},f=a===void 0?I(t):[a],y=f.map(v=>gg(t,v,s,m.offset)),S=f.filter((v,E)=>y[E]===void 0);return S.length>0?{outcome:"passed",
+    candidates:S}:i(y.join(", and "),{since:s,checkpoint:m})}function It(t){return{outcome:"refused",reason:t}}function gg({plan:t,servers:e},n,r,o){let s=`server ${t.
     servers.indexOf(n)}`,i=w(e.get(n),r);return i?i.syncing||i.loading?`${s} is loading data`:i.master!==t.me||!i.linkUp?`${s} is not replicating from the master`:i.
     priority<=0?`${s} has replica-priority 0`:i.offset<o?`${s} is more than ${Zc} ms behind the master`:void 0:`${s} does not reply`}var tl=1e3,Sg=4;function rl(t,e,n){let{switchover:r}=e,{request:o,preflight:s,results:i}=r,a=t.switchover;if(a&&a.id!==o?.id&&!i?.some(({id:d})=>d===a.id)){let d=o?
     "another switchover is in progress":ol(t,e);if(d!==void 0)return sl(e,{id:a.id,outcome:"refused",reason:d});let c={...e,switchover:{results:i,request:a,preflight:{
@@ -979,25 +981,26 @@ data:
     return;let{servers:r,sentinels:o}=t.plan,s=A(t,n.since);if(!(s.master!==n.chosen||s.votes<=o.length/2))return{id:e,outcome:"switched",master:r.indexOf(n.chosen),
     writesPausedMs:n.lastMs??0}}function _r({switchover:t,switchoverPhase:e,durable:n},r){return sl({switchover:{results:t.results},switchoverPhase:{lastMs:e.lastMs},
     durable:n},r)}function sl(t,e){let n=[e,...t.switchover.results??[]].slice(0,Sg),r=e.outcome==="switched"?[]:[h(`switchover-${e.outcome}`,{},e.reason)];return{...g(
-    {...t,switchover:{...t.switchover,results:n}},e.outcome),log:r,again:1}}function il(t,e){let{plan:n}=t,r=new Ir(e.numbers),{nextNumber:o}=r,{durable:s}=e,i=Wc(t,e,r);if(i)return i;let a=r.add("client-redirect",Kd(t,e.clientRedirect)),
-    d={sentinel:e.sentinel,durable:s},c=a.isSentinelStopped&&t.sentinel.state==="waiting",l=r.add("sentinel",c?g(d,"stays stopped, because the other side of the par\
-    tition may have a master"):xr(Or(t),d));s=l.durable;let u=r.add("busy-loop",Ud(t,e.busyLoop));if(!n.hasServer){let bo=t.sentinel.state==="waiting"&&l.sentinel.startedAt===
-    void 0?r.reasonOf("sentinel"):void 0,Rp=r.logWaiting(t.now,e.waiting,bo);return r.finish({...e,waiting:Rp,sentinel:l.sentinel,busyLoop:u,durable:s,numbers:r.numbers})}
-    let p={switchover:e.switchover,switchoverPhase:e.switchoverPhase,durable:s},m=r.add("switchover",rl(t,p,o)),f=m.switchover.request?m.switchoverPhase:r.add("plan\
-    ned-stop",pr(t,m.switchoverPhase,o)),y={resume:e.resume,durable:m.durable},S=r.add("resume",Jc(t,y,we(f),o));s=S.durable;let v=!we(f)&&!s.fenced,E=e.maintenance.
-    role==="replica"?e.maintenance.followed:void 0,N={start:e.start,durable:s},U=r.add("start",Yc(t,N)??Cc(t,N,o)),{start:F}=U;s=U.durable;let V=r.add("maintenance",
-    wr(t,{maintenance:e.maintenance,durable:s},v));s=V.durable;let Ie=r.add("isolation",hc(t,{cutOff:e.cutOff,durable:s}));s=Ie.durable;let pe=r.add("fence",nc(t,{fence:e.
-    fence,durable:s},!we(f)));s=pe.durable;let ae=!we(f)&&!s.fenced,Ft=r.add("lease",Mr(t,e.lease,pe.fence,ae,o));Ft.mustFence&&(s={...s,fenced:!0});let hn=r.add("s\
-    tale-role",Xc(t,e.staleRole,s.fenced)),yn=r.add("node-loss",wc(t,e.nodeLoss,o)),gn=r.add("blocked-connections",Fd(t,e.held,f,s.fenced)),nt=r.add("hang",gr(t,e.hang,
-    s.seenAsMaster)),vo=r.add("busy",$i(t,e.busy,s.seenAsMaster,o)),J=V.maintenance.role==="master"?E:void 0,mp=r.add("demotion",Jd(t,e.demotion,!we(f),E)),fp=r.add(
-    "crash",Xd(t,e.crash,o,ts(f))),hp=r.add("takeover",Bd(t,e.takeover,Rr(yn),o)),wo=r.add("candidacy",Yd(t,{candidacy:e.candidacy,durable:s},o));s=wo.durable;let yp=[
-    e.takeover,e.candidacy].some(({failover:ai,promoted:bo})=>ai??bo),gp=r.add("announcement",Dd(t,e.announcement,J,yp,o)),Sp=r.add("disagreement",Zd(t,e.disagreement,
-    !we(f),o)),vp=r.add("foreign-master",dc(t,e.foreignMaster,!we(f),o)),wp=r.add("stuck-failover",Qc(t,e.stuck,s.candidate!==void 0)),bp=r.hasOrdered("save-incarna\
-    tion")?e.incarnationId:r.add("incarnation-id",pc(t,e.incarnationId)),Ap=s.candidate!==void 0||wo.candidacy.waitingSince!==void 0,Mp=bg(t,F.startedAt!==void 0,Ap,
-    r),Ep=r.logWaiting(t.now,e.waiting,Mp);return r.finish({durable:s,numbers:r.numbers,start:F,maintenance:V.maintenance,cutOff:Ie.cutOff,fence:pe.fence,lease:Ft.lease,
-    nodeLoss:yn,clientRedirect:a,staleRole:hn,hang:nt,busy:vo,demotion:mp,crash:fp,announcement:gp,disagreement:Sp,foreignMaster:vp,takeover:hp,stuck:wp,candidacy:wo.
-    candidacy,switchoverPhase:f,switchover:m.switchover,resume:S.resume,held:gn,sentinel:l.sentinel,busyLoop:u,waiting:Ep,incarnationId:bp,chain:e.chain,feederOrder:e.
-    feederOrder,promotion:e.promotion})}function bg(t,e,n,r){return t.server.state==="waiting"?e?void 0:r.reasonOf("start"):n?r.reasonOf("candidacy"):void 0}var Ag=250,kr=class{constructor(e,n,r,o){this.host=e;this.observedState=n;this.now=r;this.changed=o;let{mayReceive:s,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
+    {...t,switchover:{...t.switchover,results:n}},e.outcome),log:r,again:1}}function il(t,e){let{plan:n}=t,r=new xr(e.numbers),{nextNumber:o}=r,{durable:s}=e,i=Wc(t,e,r);if(i)return i;let a=r.add("client-redirect",Kd(t,e.clientRedirect)),
+    d={sentinel:e.sentinel,durable:s},c=a.isSentinelStopped&&t.sentinel.state==="waiting",l=r.add("sentinel",c?g(d,"the local Sentinel stays stopped, because the ot\
+    her side of the partition may have a master"):Ir(Or(t),d));s=l.durable;let u=r.add("busy-loop",Ud(t,e.busyLoop));if(!n.hasServer){let bo=t.sentinel.state==="wai\
+    ting"&&l.sentinel.startedAt===void 0?r.reasonOf("sentinel"):void 0,Rp=r.logWaiting(t.now,e.waiting,bo);return r.finish({...e,waiting:Rp,sentinel:l.sentinel,busyLoop:u,
+    durable:s,numbers:r.numbers})}let p={switchover:e.switchover,switchoverPhase:e.switchoverPhase,durable:s},m=r.add("switchover",rl(t,p,o)),f=m.switchover.request?
+    m.switchoverPhase:r.add("planned-stop",pr(t,m.switchoverPhase,o)),y={resume:e.resume,durable:m.durable},S=r.add("resume",Jc(t,y,we(f),o));s=S.durable;let v=!we(
+    f)&&!s.fenced,E=e.maintenance.role==="replica"?e.maintenance.followed:void 0,N={start:e.start,durable:s},U=r.add("start",Yc(t,N)??Cc(t,N,o)),{start:F}=U;s=U.durable;
+    let V=r.add("maintenance",wr(t,{maintenance:e.maintenance,durable:s},v));s=V.durable;let xe=r.add("isolation",hc(t,{cutOff:e.cutOff,durable:s}));s=xe.durable;let pe=r.
+    add("fence",nc(t,{fence:e.fence,durable:s},!we(f)));s=pe.durable;let ae=!we(f)&&!s.fenced,Ft=r.add("lease",Mr(t,e.lease,pe.fence,ae,o));Ft.mustFence&&(s={...s,fenced:!0});
+    let hn=r.add("stale-role",Xc(t,e.staleRole,s.fenced)),yn=r.add("node-loss",wc(t,e.nodeLoss,o)),gn=r.add("blocked-connections",Fd(t,e.held,f,s.fenced)),nt=r.add(
+    "hang",gr(t,e.hang,s.seenAsMaster)),vo=r.add("busy",$i(t,e.busy,s.seenAsMaster,o)),J=V.maintenance.role==="master"?E:void 0,mp=r.add("demotion",Jd(t,e.demotion,
+    !we(f),E)),fp=r.add("crash",Xd(t,e.crash,o,ts(f))),hp=r.add("takeover",Bd(t,e.takeover,Rr(yn),o)),wo=r.add("candidacy",Yd(t,{candidacy:e.candidacy,durable:s},o));
+    s=wo.durable;let yp=[e.takeover,e.candidacy].some(({failover:ai,promoted:bo})=>ai??bo),gp=r.add("announcement",Dd(t,e.announcement,J,yp,o)),Sp=r.add("disagreeme\
+    nt",Zd(t,e.disagreement,!we(f),o)),vp=r.add("foreign-master",dc(t,e.foreignMaster,!we(f),o)),wp=r.add("stuck-failover",Qc(t,e.stuck,s.candidate!==void 0)),bp=r.
+    hasOrdered("save-incarnation")?e.incarnationId:r.add("incarnation-id",pc(t,e.incarnationId)),Ap=s.candidate!==void 0||wo.candidacy.waitingSince!==void 0,Mp=bg(t,
+    F.startedAt!==void 0,Ap,r),Ep=r.logWaiting(t.now,e.waiting,Mp);return r.finish({durable:s,numbers:r.numbers,start:F,maintenance:V.maintenance,cutOff:xe.cutOff,fence:pe.
+    fence,lease:Ft.lease,nodeLoss:yn,clientRedirect:a,staleRole:hn,hang:nt,busy:vo,demotion:mp,crash:fp,announcement:gp,disagreement:Sp,foreignMaster:vp,takeover:hp,
+    stuck:wp,candidacy:wo.candidacy,switchoverPhase:f,switchover:m.switchover,resume:S.resume,held:gn,sentinel:l.sentinel,busyLoop:u,waiting:Ep,incarnationId:bp,chain:e.
+    chain,feederOrder:e.feederOrder,promotion:e.promotion})}function bg(t,e,n,r){return t.server.state==="waiting"?e?void 0:r.reasonOf("start"):n?r.reasonOf("candid\
+    acy"):void 0}var Ag=250,kr=class{constructor(e,n,r,o){this.host=e;this.observedState=n;this.now=r;this.changed=o;let{mayReceive:s,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
     e.randomId(),this.observed={mayReceive:s,isSite:i,isFormerSite:a,record:d,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",o={head:0,attached:Ae(n,M(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
@@ -1010,21 +1013,21 @@ data:
     !1,n.nonce=o?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Ag),o){let{phase:s,id:i,load:a,promotedOffset:d,site:c}=o;this.peers.set(e,{record:{phase:s,id:i,load:a,
     promotedOffset:d,site:c},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Nr=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>600?e:r}}};var It=5e3,Fs=200,Mg=3,Tt=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>600?e:r}}};var xt=5e3,Fs=200,Mg=3,Tt=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let o=this.polls.get(e);if(!o)return Number.POSITIVE_INFINITY;
     let s=Math.max(n,this.isConnected?this.props.minPollIntervalMs??Mg:this.reconnectDelay(r));if(!o.inFlight){let i=o.attemptAt+s;if(!He(i,n,r))return i;this.poll(
     o,r,!0)}return o.dueAt=o.attemptAt+s,o.dueAt>r?o.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,
     {seen:r,connectedOnly:o}=this.props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;
-    let s=this.connection.connectedSince;if(n!==void 0&&e-Math.max(n,s??n)>=It&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.
-    pendingSince(e),o&&s===void 0&&this.connectingSince!==void 0){let i=this.connectingSince+It;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(
-    n,s??n)+It}reconnectDelay(e){return this.props.reconnectDelay?.(e)??Fs}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.
+    let s=this.connection.connectedSince;if(n!==void 0&&e-Math.max(n,s??n)>=xt&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.
+    pendingSince(e),o&&s===void 0&&this.connectingSince!==void 0){let i=this.connectingSince+xt;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(
+    n,s??n)+xt}reconnectDelay(e){return this.props.reconnectDelay?.(e)??Fs}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.
     props.connectedOnly)return n;let r=this.connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.
-    connectingSince<It))return this.connectingSince+It}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.
+    connectingSince<xt))return this.connectingSince+xt}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.
     seen.pendingSince=this.pendingSince(n),this.connection.ask(e.query,n,o=>{e.inFlight=!1,this.close(n),o==="again"?this.poll(e,this.props.now(),r):o==="closed"&&r?
     this.poll(e,this.props.now(),!1):this.conclude(e,n,o==="closed"&&this.props.isRemote?"silent":o)})}close(e){this.open.length===1?this.open.pop():this.open.splice(
     this.open.indexOf(e),1)}conclude(e,n,r){let{seen:o,connectedOnly:s}=this.props,i=this.props.now();if(r==="silent"&&s){if(this.connectingSince!==void 0&&i-this.connectingSince<
-    It){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);o.busySince=r==="script"?o.busySince??
+    xt){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);o.busySince=r==="script"?o.busySince??
     n:void 0;let a=Eg(r),d=r!=="same"||o.contact!==a;o.contact=a,o.askedAt=n,r!=="silent"&&(o.answeredAt=i),o.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.
     changed():this.props.unchanged()}};function Eg(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var _t=Number.NEGATIVE_INFINITY;function al(){return{contact:"unknown",askedAt:_t,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:_t,position:void 0,positionAt:_t}}
     function dl(){return{contact:"unknown",askedAt:_t,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:_t,vote:void 0,replicas:void 0,replicasAt:_t}}function cl({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var Pg=15e3,Cr=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
@@ -1068,8 +1071,8 @@ data:
     this.pollAt,this.leases.lateAt),o=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));o!==this.wakesAt&&(this.wakesAt=o,n.clock.expect(o),n.
     sleep(o-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?
     this.poll(e):this.runOnce()}};var Al=require("node:crypto"),Wr=require("node:fs"),Ml=require("node:http"),El=require("node:path");var pl=require("node:events"),ml=require("node:http");function ul(t,e,n){let r=new Map;t.on("connection",o=>{if(r.set(o,o.remoteAddress),o.once("close",()=>r.delete(o)),r.size<=e)return;let s=new Map;for(let[a,d]of r)
-    n(a)||s.set(d,[...s.get(d)??[],a]);let[i=o]=[...s.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var Ig=128,Fr=5e3,Tg=15e3,_g=8192,kg=/^(::ffff:)?127\.|^::1$/;async function fl(t){let e={maxHeaderSize:_g,connectionsCheckingInterval:2*Fr},n=(0,ml.createServer)(
-    e,(r,o)=>{let[s="/",i]=(r.url??"/").split("?",2),a=Ng(t,{path:s,query:new URLSearchParams(i),request:r,response:o});a&&an(o,a)});return ul(n,Ig,r=>r.timeout===0),
+    n(a)||s.set(d,[...s.get(d)??[],a]);let[i=o]=[...s.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var xg=128,Fr=5e3,Tg=15e3,_g=8192,kg=/^(::ffff:)?127\.|^::1$/;async function fl(t){let e={maxHeaderSize:_g,connectionsCheckingInterval:2*Fr},n=(0,ml.createServer)(
+    e,(r,o)=>{let[s="/",i]=(r.url??"/").split("?",2),a=Ng(t,{path:s,query:new URLSearchParams(i),request:r,response:o});a&&an(o,a)});return ul(n,xg,r=>r.timeout===0),
     n.headersTimeout=Fr,n.requestTimeout=Fr,n.timeout=Fr,await(0,pl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function Ng({get:t,
     signedPost:e={},post:n},r){let{method:o,socket:s}=r.request;if(o==="POST"&&Object.hasOwn(e,r.path))return s.setTimeout(Tg),e[r.path]?.(r);if(o==="POST"&&n)return kg.
     test(s.remoteAddress??"")?(s.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(o!=="GET")return{status:405,body:"method not allowed"};
@@ -1080,7 +1083,6 @@ data:
     function Ur(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Vr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
     new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Cg="redis_sentinel_heartbeat",HO=`#!lua name=${Cg}
     `;var dn=/^[\w-]{1,64}$/,Lg=/^[\w.:-]{1,253}$/,Dg=/^diverged-\w{1,32}\.rdb$/,jg=["loading","complete","failed"],Fg=1e8,$g=2*8192+1024;async function Hr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>$g)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
 immutable: true
 ---
 apiVersion: v1
@@ -1093,9 +1095,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-agent-77c428ab
+  name: observed-agent-297fb0ee
 data:
   agent.cjs.part2: |
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>$g)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
     parse(n)}}function gl(t){let e=kt(t),n={id:le(e,"id",dn),nonce:le(e,"nonce")},r=Gr(e,"order",["attach","record","promote","migration","site","allow-start","keep\
     -dump"]);if(r==="site")return{...n,order:r,site:wl(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:le(e,"file",Dg)};
     if(r==="record")return{...n,order:r,load:vl(e.load)};if(r==="migration")return{...n,order:r,record:bl(e.record)};if(r==="promote")return{...n,order:r,offset:et(
@@ -1120,19 +1123,19 @@ data:
     timeoutMs:o=Number.POSITIVE_INFINITY,signal:s,onError:i}=e,a=performance.now()+o,d=new Vs(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
     a)throw l;i?.(l,c)}await d.wait(s)}}var ue=require("node:fs"),Tl=require("node:path");var ln=class{constructor(e,n,r,o,s){this.prepare=o;this.changed=s;this.pathPrefix=(0,Tl.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(T(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Il(`${this.pathPrefix}.waiting`)} ${Il(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=xl(`${this.pathPrefix}.waiting`),this.running=xl(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    exec(T(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${xl(`${this.pathPrefix}.waiting`)} ${xl(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=Il(`${this.pathPrefix}.waiting`),this.running=Il(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,ue.openSync)(`${this.pathPrefix}.orders`,ue.constants.
     O_RDWR|ue.constants.O_NONBLOCK);try{(0,ue.writeSync)(r,`${e} ${n}
     `)}finally{(0,ue.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
-    this.waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function xl(t){let[e,
+    this.waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function Il(t){let[e,
     n=""]=(T(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function Il(t){let e=(0,ue.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Cl=require("node:fs"),qr=require("node:fs/promises"),un=require("node:path");var _l=require("node:net");var kl={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Nl(t,e,n,r={}){let o=new Map,s=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    `);return e?{token:e,version:n}:void 0}function xl(t){let e=(0,ue.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Cl=require("node:fs"),qr=require("node:fs/promises"),un=require("node:path");var _l=require("node:net");var kl={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Nl(t,e,n,r={}){let o=new Map,s=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
     let l=fe(t[a][d]);o.set(l,c).set(e[a][d],c),s.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!o.has(a)));for(let[a,d]of i)o.set(a,o.get(fe(d))??a);return{
     isFormer:a=>i.has(a),canonical:a=>o.get(fe(a))??a,like:(a,d)=>a!==void 0&&(0,_l.isIP)(a)===0?s.get(d)??d:d}}function Ll(t,e,n,{canonical:r}=kl){let o=(0,un.join)(t,"sentinel"),{master:s,...i}=jn(T((0,un.join)(o,"sentinel.conf")),e);return{master:s===void 0?void 0:Bg(s,
     T(On(t)),n,r),...i,hadData:(0,Cl.existsSync)(he(t,"had-data"))}}function Bg(t,e,n,r){for(let s of(e??"").split(`
     `)){let[i,a]=s.split(" ");if(a===t)return n[Number(i)]}let o=r(t);return n.includes(o)?o:void 0}async function Dl(t){let e=(0,un.join)(t,"sentinel");for(let n of await(0,qr.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,qr.rm)((0,un.join)(e,n),{force:!0})}var I=require("node:fs/promises"),Y=require("node:path");function Bs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Hg(t)}:void 0}
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,qr.rm)((0,un.join)(e,n),{force:!0})}var x=require("node:fs/promises"),Y=require("node:path");function Bs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Hg(t)}:void 0}
     function Hg(t){let e=9;for(;t[e]===250;){let n=jl(t,e+1),r=n&&jl(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
     return`Valkey ${r.text}`;e=r.end}}function jl(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
     192];return r===void 0?void 0:{text:"",end:e+1+r}}function Fl(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
@@ -1142,28 +1145,28 @@ data:
     an empty volume so that it syncs from the master`}function Wg({magic:t,version:e},n){return t==="REDIS"?e<=Yg(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
     Gg}var qg=65536,Nt="dump.rdb",Kg=/^temp-.*\.(rdb|aof|manifest)$/,Xg=255,Qg=9,Kr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
     dir=(0,Y.join)(e,"redis")}dataDir;persistent;snapshots;dir;async ensureWritable(){await Hs(this.dir)}async inspect(e,n,r){let o=await this.removeLeftovers();if(this.
-    snapshots)return{...await this.inspectSnapshot(e,n),removed:o};let s=(0,Y.join)(this.dir,gt),i=(await(0,I.readdir)(s).catch(()=>[])).sort(),a=await Bl(s,i),d=await Ue(
+    snapshots)return{...await this.inspectSnapshot(e,n),removed:o};let s=(0,Y.join)(this.dir,gt),i=(await(0,x.readdir)(s).catch(()=>[])).sort(),a=await Bl(s,i),d=await Ue(
     he(this.dataDir,"first-start"));if(!(this.persistent&&await Hl(s,i)))return{data:{there:!1,firstStart:d,position:De},fingerprint:a,removed:o};let l=await Wo(s,i).
-    catch(()=>{}),u=await(0,I.readFile)(he(this.dataDir,"outdated"),"utf8").catch(()=>{}),p=u!==void 0&&u===(l?.base??""),f=u!==void 0&&!p||!await Ue(he(this.dataDir,
+    catch(()=>{}),u=await(0,x.readFile)(he(this.dataDir,"outdated"),"utf8").catch(()=>{}),p=u!==void 0&&u===(l?.base??""),f=u!==void 0&&!p||!await Ue(he(this.dataDir,
     "incomplete")),y=l?await Vl(s,l,e,Ul(n,a)?n:void 0):{fault:"the manifest of the append-only files is missing or unreadable"},S=f&&l&&!y?await Ta(s,l,r):De;return{
     data:{there:f,firstStart:d,position:S,...p&&{outdated:p},...y},fingerprint:a,removed:o}}async inspectSnapshot(e,n){let r=[Nt],o=await Bl(this.dir,r),s=await Ue(
     (0,Y.join)(this.dataDir,"redis.first-start"));if(!await Hl(this.dir,r))return{data:{there:!1,firstStart:s,position:De},fingerprint:o};let i=!await Ue((0,Y.join)(
     this.dataDir,"redis.incomplete")),a={manifest:Nt,base:Nt,increments:[]},d=await Vl(this.dir,a,e,Ul(n,o)?n:void 0);return{data:{there:i,firstStart:s,position:i&&
-    !d?lt:De,...d},fingerprint:o}}async setAside(){let e=this.snapshots?Nt:gt,n=(0,Y.join)(this.dir,`${e}.damaged`);return await(0,I.rm)(n,{recursive:!0,force:!0}),
-    await(0,I.rename)((0,Y.join)(this.dir,e),n),await(0,I.rm)(he(this.dataDir,"outdated"),{force:!0}),n}async restoreSetAside(){let e=(0,Y.join)(this.dir,this.snapshots?
-    Nt:gt),n=`${e}.damaged`;if(!await Ue(n))return;let r=await Ue(he(this.dataDir,"incomplete"));if(!(await Ue(e)&&!r))return await(0,I.rm)(e,{recursive:!0,force:!0}),
-    await(0,I.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,Y.join)(this.dir,gt)])for(let r of await(0,I.readdir)(n).catch(()=>[])){let o=!this.
-    persistent&&n===this.dir&&r===Nt;if(!Kg.test(r)&&!o)continue;let s=(0,Y.join)(n,r),{size:i}=await(0,I.stat)(s);await(0,I.rm)(s,{force:!0}),e.push(`${r}(${i})`)}
-    return e}};async function Hs(t){let e=(0,Y.join)(t,".room");try{await(0,I.mkdir)(t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(qg))}catch(n){let{
+    !d?lt:De,...d},fingerprint:o}}async setAside(){let e=this.snapshots?Nt:gt,n=(0,Y.join)(this.dir,`${e}.damaged`);return await(0,x.rm)(n,{recursive:!0,force:!0}),
+    await(0,x.rename)((0,Y.join)(this.dir,e),n),await(0,x.rm)(he(this.dataDir,"outdated"),{force:!0}),n}async restoreSetAside(){let e=(0,Y.join)(this.dir,this.snapshots?
+    Nt:gt),n=`${e}.damaged`;if(!await Ue(n))return;let r=await Ue(he(this.dataDir,"incomplete"));if(!(await Ue(e)&&!r))return await(0,x.rm)(e,{recursive:!0,force:!0}),
+    await(0,x.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,Y.join)(this.dir,gt)])for(let r of await(0,x.readdir)(n).catch(()=>[])){let o=!this.
+    persistent&&n===this.dir&&r===Nt;if(!Kg.test(r)&&!o)continue;let s=(0,Y.join)(n,r),{size:i}=await(0,x.stat)(s);await(0,x.rm)(s,{force:!0}),e.push(`${r}(${i})`)}
+    return e}};async function Hs(t){let e=(0,Y.join)(t,".room");try{await(0,x.mkdir)(t,{recursive:!0,mode:448}),await(0,x.writeFile)(e,Buffer.alloc(qg))}catch(n){let{
     code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check whether the volume is read-only or \
-    full, or the pod lacks fsGroup`)}finally{await(0,I.rm)(e,{force:!0}).catch(()=>{})}}function Ul(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Vl(t,e,n,r){
+    full, or the pod lacks fsGroup`)}finally{await(0,x.rm)(e,{force:!0}).catch(()=>{})}}function Ul(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Vl(t,e,n,r){
     let{base:o,increments:s,manifest:i}=e;for(let c of o===void 0?s:[o,...s])if(!await Ue((0,Y.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=o&&
     await Jg(t,o,n);if(a)return{fault:a,foreign:!0};let d=o&&await zg(t,o);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
     status}; see the log of the redis container)`}}async function Jg(t,e,n){let r=Bs(await nr((0,Y.join)(t,e),0,512)),o=Fl(n);return r&&o?$l(e,r,o):void 0}async function zg(t,e){
-    let n=(0,Y.join)(t,e),{size:r}=await(0,I.stat)(n);if(r===0)return`${e} is empty`;if(!(Bs(await nr(n,0,512))!==void 0))return;let[s]=await nr(n,Math.max(0,r-Qg),
-    1);return s===Xg?void 0:`${e} is truncated`}async function Bl(t,e){let n=[];for(let r of e){let o=await(0,I.stat)((0,Y.join)(t,r)).catch(()=>{});o&&n.push(`${r}\
-    :${o.size}:${Math.floor(o.mtimeMs)}`)}return n.join(" ")}async function Hl(t,e){for(let n of e){let r=await(0,I.stat)((0,Y.join)(t,n)).catch(()=>{});if(r&&r.size>
-    0)return!0}return!1}async function Ue(t){return(0,I.access)(t).then(()=>!0,()=>!1)}var Yl=require("node:path");var Ct=class{path;text;constructor(e){this.path=(0,Yl.join)(e,"agent.json"),this.text=T(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=(0,Y.join)(t,e),{size:r}=await(0,x.stat)(n);if(r===0)return`${e} is empty`;if(!(Bs(await nr(n,0,512))!==void 0))return;let[s]=await nr(n,Math.max(0,r-Qg),
+    1);return s===Xg?void 0:`${e} is truncated`}async function Bl(t,e){let n=[];for(let r of e){let o=await(0,x.stat)((0,Y.join)(t,r)).catch(()=>{});o&&n.push(`${r}\
+    :${o.size}:${Math.floor(o.mtimeMs)}`)}return n.join(" ")}async function Hl(t,e){for(let n of e){let r=await(0,x.stat)((0,Y.join)(t,n)).catch(()=>{});if(r&&r.size>
+    0)return!0}return!1}async function Ue(t){return(0,x.access)(t).then(()=>!0,()=>!1)}var Yl=require("node:path");var Ct=class{path;text;constructor(e){this.path=(0,Yl.join)(e,"agent.json"),this.text=T(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
     let n=JSON.stringify(e);n!==this.text&&($(this.path,n),this.text=n)}};var Zg=5e3,Wl="start",Kl=128,eS=[4,6,7,8,11].map(t=>Kl+t),Xr=class{constructor(e,n,r,o){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=o;let{
     settings:s,clock:i}=e,{runDir:a}=s,d=()=>e.changed();this.volume=new Kr(s.dataDir,s.persistent,s.snapshots),this.redis=new ln(a,"redis",i.now(),c=>this.prepareServer(
     c),d),this.sentinel=new ln(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Ct(a),this.saved=this.
@@ -1209,14 +1212,14 @@ data:
     [c,d]:[d],take:(u,p,[m])=>{let{master:f,configEpoch:y,failoverState:S,heardMs:v,pingPendingMs:E,downAfterMs:N}=me(u);if(f.host==="")return!1;let U=pe=>f.flags.includes(
     pe),F=l;if(l=U("failover_in_progress"),l&&!F)return"again";o.master=vn(m??null)?.host??f.host,o.port=f.port;let V={master:i(o.master),epoch:y,subjectivelyDown:U(
     "s_down"),objectivelyDown:U("o_down"),failoverInProgress:U("failover_in_progress"),elected:U("failover_in_progress")&&S!=="wait_start",met:f.id!=="",heardMs:v,pingPendingMs:E,
-    downAfter:N,hasLinkedReplica:n.view?.hasLinkedReplica},Ie=La(V,n.view);return n.view=V,n.viewAt=p,Ie?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",
+    downAfter:N,hasLinkedReplica:n.view?.hasLinkedReplica},xe=La(V,n.view);return n.view=V,n.viewAt=p,xe?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",
     s]],take:(u,p)=>{if(!B(u))return!1;let m=st(u).toSorted((f,y)=>Number(a(y.host))-Number(a(f.host)));return o.replicas=m.map(({host:f})=>f),n.replicas=new Map(m.
     map(({host:f,flags:y,reportedMaster:S})=>[i(f),[...y,...S?[Tr]:[]].join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:m.some(({linkUp:f})=>f)}),
     !0}},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:o}=this.context,{sentinelDebug:s}=e;
     this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...s],i=>{i.kind==="error"&&o(h("error",{},`SENTINEL DEBUG ${s.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
     let n=Be(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:o}=this.context,s=o.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:s,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&s>i.realAt&&(this.cpu={at:o.now(),percent:(this.cpuBefore.ms-i.ms)/(s-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<rs?"same":!0}};function Ys(t){let e=T((0,Zl.join)(t,"sentinel","sentinel.conf"))??"";return In(/^tls-cert-file .*$/m.exec(
+    100}),this.cpu!==void 0&&this.cpu.percent<rs?"same":!0}};function Ys(t){let e=T((0,Zl.join)(t,"sentinel","sentinel.conf"))??"";return xn(/^tls-cert-file .*$/m.exec(
     e)?.[0]??"")}function eu(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
     `))?.[1]}function pS(t){let e=Ys(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var eo=class{constructor(e){this.context=e;this.servers=new Bn(e),this.sentinels=new Zr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
@@ -1264,7 +1267,7 @@ data:
     this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],o,Xs)}askCertificates(e){let{plan:n,settings:r}=this.context,o=n.hasSentinel?n.sentinels.indexOf(n.
     nearest):-1,s=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),s,this.isOwnAccepted()]).then(([i,a,d])=>{let c=o<0?void 0:Ys(r.
     dataDir);e(i,a.map((l,u)=>u===o?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
-    r=n&&await qs(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&B(r.reply)?In(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
+    r=n&&await qs(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&B(r.reply)?xn(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
     endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let o=r(e.nearest,n.sentinelPort);return(await Le(o,["PING"],Xs,Re)).kind!=="untrusted"}async askSentinel(e){
     let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,o]=await Promise.all([qs(n,["SENTINEL","MASTER",this.context.settings.masterName]),
     qs(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:s,flags:i}=me(
@@ -1273,8 +1276,8 @@ data:
     return new Promise(n=>t.ask(e,n,Xs))}var bS=2e3,wu=5e3,AS=100,io=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:o,plan:s,clock:i,tlsStore:a,userPasswords:d,accounts:c,passwords:l,
     sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new eo(e);let{servers:m,sentinels:f}=this.transport,y=new rr(o.dataDir);this.lifecycle=new Xr(e,y,n,()=>this.
     driver.peers.isLocalConnected);let{redis:S,sentinel:v,volume:E}=this.lifecycle,N=i.now();this.fileCheck.startIfDue(N)&&this.lifecycle.poll(N);let U=this.lifecycle.
-    loadState(),{data:F,sentinelState:V}=this.lifecycle,Ie={server:S.process,sentinel:v.process,data:F,sentinelState:V,promoteOrdered:!1},pe=new Yr(e,J=>this.executor.
-    enqueueWrite("save-incarnation",J));this.driver=new jr({host:this,plan:s,transport:this.transport,observed:Ie,savedMemory:U,incarnation:pe});let{peers:ae,results:Ft}=this.
+    loadState(),{data:F,sentinelState:V}=this.lifecycle,xe={server:S.process,sentinel:v.process,data:F,sentinelState:V,promoteOrdered:!1},pe=new Yr(e,J=>this.executor.
+    enqueueWrite("save-incarnation",J));this.driver=new jr({host:this,plan:s,transport:this.transport,observed:xe,savedMemory:U,incarnation:pe});let{peers:ae,results:Ft}=this.
     driver,hn=new qn(e,f,ae.sentinels,Ft),yn=new Fn(e,S,v,E,J=>this.lifecycle.started(J));this.executor=new Wn(e,m,hn,yn,y,Ft,J=>ae.expireServer(J)),this.passwordRotations=
     Ad(e).map(J=>new dr(e,J,this.transport,ae.sentinels,hn));let gn=()=>v.process.state==="running",nt=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&
     new so(e,a,this.transport,gn,nt),this.userPasswordRotation=d&&new cr(e,d,c,this.transport),s.hasSentinel&&o.engine==="valkey"&&(this.staleVotes=new tr(e,f,gn,nt)),
@@ -1313,11 +1316,11 @@ data:
     ey",i("key")]}function Ru(t,e){return(0,co.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,mn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,co.statSync)(n,{throwIfNoEntry:!1})?.
     mtimeMs??0}))}var lo=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
-    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var xu={downAfter:Dt("DOWN_AFTER_MS",1,100),failoverTimeout:Dt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Pu("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Dt("\
+    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Iu={downAfter:Dt("DOWN_AFTER_MS",1,100),failoverTimeout:Dt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Pu("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Dt("\
     WHEN_EMPTY_AFTER",1e3),whenAbandoned:Pu("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:Dt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
     MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},maxLag:Dt("MAX_LAG",1e3),strict:Ou("FENCE"),detectNodeLoss:Ou("DETECT_NODE_LOSS"),grace:Dt("GRAC\
     E",1e3,1)};function Dt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function Ou(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function Pu(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Iu=Object.keys(xu);function Tu(t){return Object.fromEntries(Iu.map(e=>[e,xu[e].read(t)]))}function _u(t){return Object.fromEntries(Iu.map(e=>[e,t[e]]))}var Cu=require("node:net");function ku(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],o=Number(n?.[3]??e);return r!==void 0&&o>=1&&o<=65535?
+    oneOf(t,["yes","no"])==="yes"}}function Pu(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var xu=Object.keys(Iu);function Tu(t){return Object.fromEntries(xu.map(e=>[e,Iu[e].read(t)]))}function _u(t){return Object.fromEntries(xu.map(e=>[e,t[e]]))}var Cu=require("node:net");function ku(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],o=Number(n?.[3]??e);return r!==void 0&&o>=1&&o<=65535?
     {host:r,port:o}:void 0}function Nu({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var Zs=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Lu(t,e){let n=new ei(t),r=e(n);if(n.problems.
     length>0)throw new Zs(n.problems);return r}var ei=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     a single non-empty line"){return this.checked(e,o=>n.test(o),r)}oneOf(e,n){let r=o=>n.includes(o);return this.checked(e,r,n.map(o=>`'${o}'`).join(" or "))}number(e,n,r=999999999){
@@ -1327,18 +1330,18 @@ data:
     push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=s=>s.split(",").map(i=>ku(i.trim(),n)),o=this.checked(e,s=>r(s).every(Boolean),
     "addresses 'host:port', separated by commas");return r(o).filter(s=>s!==void 0)}checked(e,n,r){let o=this.environment[e];return o!==void 0&&n(o)?o:(this.problems.
     push(`${e} must be ${r}, ${o===void 0?"but is not set":`got '${o}'`}`),"")}};function zs(t){return t.split(" ").filter(e=>e!=="")}function PS(t){return(0,Cu.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Du(t){return Lu(t,xS)}function xS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),o=t.
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Du(t){return Lu(t,IS)}function IS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),o=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),s=Number(/\d+$/.exec(o)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||s<u.length||t.problems.push(`${l} must name a host for ordinal ${s}, got ${u.length}: ${u.join(
-    " ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Tu(t),namespace:t.text("NAMESPACE"),podName:o,ordinal:s,topology:t.text("TOPOLOGY"),masterName:t.text(
-    "MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.port(
-    "REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GATEWAY\
-    _PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number(
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||s<u.length||t.problems.push(`${l} must name a host for ordinal ${s}, got ${u.length} host(s\
+    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Tu(t),namespace:t.text("NAMESPACE"),podName:o,ordinal:s,topology:t.text("TOPOLOGY"),masterName:t.
+    text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
+    port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GA\
+    TEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number(
     "QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().
     split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.optional("STANDBY")===
-    "no",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:IS(
+    "no",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:xS(
     t),exporter:TS(t),tls:_S(t),users:NS(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path(
-    "DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function IS(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";
+    "DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function xS(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";
     let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function TS(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPO\
     RTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function _S(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.
     path("TLS_DIR"),clients:e,transition:kS(t)}}function kS(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PO\
@@ -1346,7 +1349,7 @@ data:
     oneOf("DEFAULT_USER",["closed","open","used"])}}function O(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ve(t,e,n){return{...O(t,e,n),type:"counter"}}function ti(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:o,help:s,samples:i})=>[`# HELP ${t}${r} ${s}`,`# TYPE ${t}${r} ${o}`,...i.map(
     ([a,d,c=""])=>`${t}${r}${c}${CS(a)} ${d}`)]).join(`
     `)}
-    `}function xe(t){return t?1:0}function CS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${LS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function LS(t){return t.
+    `}function Ie(t){return t?1:0}function CS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${LS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function LS(t){return t.
     replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var ju=5e3,DS=1e4;function Fu(t){let{observed:e,memory:n,counters:r,clock:o,certificate:s,now:i}=t,a=A(e,i-ju);return ti("redis_sentinel_agent_",[Uu(),...e.plan.
     hasServer?FS(t):[],...jS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
     O("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",a.master===void 0?0:a.votes),O("config_epoch","The n\
@@ -1359,18 +1362,18 @@ data:
     lled. This time does not count towards timeouts.",o.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",o.longestStallMs/1e3),
     Ve("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([d,c])=>[{decision:d},c])),O("certificate_expires_tim\
     estamp_seconds","Unix time at which the certificate in use expires.",s&&Date.parse(s.expires)/1e3),O("certificate_ignored","Whether the mounted certificate is i\
-    gnored because it is invalid.",s&&xe(s.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function $u(t,e){
+    gnored because it is invalid.",s&&Ie(s.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function $u(t,e){
     return ti("redis_sentinel_agent_",[Uu(),...Vu([...t].map(Bu(e)))])}function Uu(){return O("build_info","Always 1. The label holds the Node.js version of the age\
     nt.",[[{node:process.version},1]])}function jS(t){return[O("phase","The topology's phase (such as active) on this pod's volume: 1 for the current phase, 0 for t\
-    he others.",Sr.map(e=>[{phase:e},xe(t?.phase===e)])),O("load_failed","Whether the data import that the topology is waiting for has failed.",xe(t?.phase==="recei\
+    he others.",Sr.map(e=>[{phase:e},Ie(t?.phase===e)])),O("load_failed","Whether the data import that the topology is waiting for has failed.",Ie(t?.phase==="recei\
     ving"&&t.load?.state==="failed"))]}function FS({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:o,memoryLimit:s,now:i}){let a=w(P(t),i-ju);return[O("ser\
-    ver_up","Whether the server of this pod replies.",xe(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
-    master"},xe(a?.role==="master")],[{role:"replica"},xe(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
-    erved the server of this pod as master.",po(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",xe(a?.role==="replica"&&a.linkUp)),
+    ver_up","Whether the server of this pod replies.",Ie(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
+    master"},Ie(a?.role==="master")],[{role:"replica"},Ie(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
+    erved the server of this pod as master.",po(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",Ie(a?.role==="replica"&&a.linkUp)),
     O("server_offset_bytes","The replication offset of the server.",a?.offset),...$S(t,a),Ve("server_unresponsive_total","Number of times that the server was unresp\
     onsive for at least half a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/
     1e3),Ve("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
-    {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",xe(e.durable.fenced)),O("server_clock_ahead_seco\
+    {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",Ie(e.durable.fenced)),O("server_clock_ahead_seco\
     nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",po(o)),O("server_memory_limit_bytes","Memory limit of the server \
     container.",s),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function $S({
     plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,o=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),s=r.filter(({online:i,
@@ -1425,7 +1428,7 @@ data:
     this.isMeasuring=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,zu.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isMeasuring=
     !1}};function Zu(t,{servers:e,sentinels:n}){let{namespace:r,topology:o,ordinal:s,hasServer:i,hasSentinel:a}=t;return{..._u(t),ordinal:s,hasServer:i,hasSentinel:a,me:(i?
     e:n)[s],servers:e,sentinels:n,nearest:n[a?s:s%n.length],electorId:$o(r,o,"agent",s),sentinelIds:n.map((d,c)=>$o(r,o,c)),persistent:t.persistent}}var ep=require("node:fs"),ri=require("node:path");var tv=1e3;async function tp(t,e=!1){let{runDir:n,passwordsDir:r,podName:o,redisPort:s}=t,i=cn(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await nv(
-    t,e);let d=xo(t);if(!d)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let c=t.passwordFile,l=c===
+    t,e);let d=Io(t);if(!d)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let c=t.passwordFile,l=c===
     void 0?oe.none():oe.load(r,de(c));if(!l)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let u=rv(t,d);for(let m of Tn(
     t,d).servers){let f=l.accepted===void 0?[l.used]:[l.used,l.accepted];for(let y of f){let S=await Le({...u(m,s),...L(t,"agent",y)},["INFO","replication"],tv,Re);
     if(S.kind==="reply"&&ot(String(S.reply))?.role==="master")throw new Error(`${m} is master, so there is nothing to promote. To move the master, run 'cdkrs switch\
@@ -1492,7 +1495,7 @@ data:
     transition:t.tls?.transition?.stage},()=>o);await Ju({port:t.agentPort,bind:t.bind,endpoints:d,longPolls:r});let c=new go(()=>ap(d.readyz));t.hasServer&&await c.
     serve(t.rolePort,t.bind);let l=()=>gi({settings:t,waiting:ae=>n.set("agent",ae)}),u=t.tls&&await l();u&&Si(t,u),s.hasNames=!0;let p=await si(t,t.passwordFile,"p\
     asswords",n),m=await cp(t,p,n),f=await lp(t,n),y=u??await l();n.clear("agent");let S=Tn(t,y),v=Zu(t,S),E=Nl(t,y,S,bn(t.runDir)),N=Nn(t,f,y),{usersDir:U,passwordsDir:F}=t,
-    V=U===void 0?void 0:new ao(F,U,En(t)),Ie=new Mn(t,p,V);o=new io({settings:t,plan:v,passwords:p,sentinelPasswords:m,tlsStore:f,endpointOf:N,memberNames:E,accounts:Ie,
+    V=U===void 0?void 0:new ao(F,U,En(t)),xe=new Mn(t,p,V);o=new io({settings:t,plan:v,passwords:p,sentinelPasswords:m,tlsStore:f,endpointOf:N,memberNames:E,accounts:xe,
     userPasswords:V,clock:e,log:ie,changed:()=>o?.changed()},n,()=>{r.recheck(),c.update()}),ie(h("agent-started",{address:v.me,ordinal:v.ordinal,components:`${t.hasServer?
     "server":""}${t.hasSentinel?" sentinel":""}`})),o.start(),i.push(...Ev(t,o));for(let ae of i)ae.start();let pe=await Ei({settings:t},y);ie(h("addresses-changed",
     {names:Object.keys(pe).join(","),to:Object.values(pe).join(",")})),process.exit(0)}function Ev(t,e){let{bind:n,redisPort:r,sentinelPort:o,hasServer:s,hasSentinel:i,

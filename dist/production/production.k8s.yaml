@@ -899,9 +899,9 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-1b3fb37d
+                  name: production-agent-0aa01df1
               - configMap:
-                  name: production-agent-77c428ab
+                  name: production-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288

@@ -1002,9 +1002,9 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-1b3fb37d
+                  name: secure-agent-0aa01df1
               - configMap:
-                  name: secure-agent-77c428ab
+                  name: secure-agent-297fb0ee
         - name: auth
           secret:
             defaultMode: 288
