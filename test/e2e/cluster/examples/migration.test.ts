@@ -119,7 +119,7 @@ it('a Redis that refuses replication is migrated, and the topology is then migra
   shell.write({ 'charts/cache.yaml': migrating('migrateTo', 'new-redis') });
   await shell.must(`${APPLY} && kubectl rollout status deployment/cache-mover`);
   await shell.until(CHECK, PASSED);
-  await shell.must(example('docs/migration.md', 'cdkrs cutover cache --check'), CONFIRMED);
+  await shell.must(example('docs/migration.md', 'rollout status statefulset cache'), CONFIRMED);
   await shell.must('kubectl delete deployment cache-mover --cascade=foreground');
   const remove = example('docs/migration.md', ':checkpoint', { '.shop.': `.${shell.namespace}.` });
   await shell.must(inPod('redis', remove, '-it'), answering([/password: /, PASSWORD]));
