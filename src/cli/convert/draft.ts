@@ -49,9 +49,8 @@ export class TopologyDraft {
   }
 
   /**
-   * Returns a note for the user only if the topology key was never set, so that its default applies. The result is
-   * `[text]` or an empty list.
-   * @param text the note, which explains how the topology's default differs from that of the chart or operator
+   * Returns `[text]` if the topology key `keyPath` was never set, and an empty list otherwise.
+   * @param text a note for the user on how the topology's default differs from that of the chart or operator
    */
   unlessSet(keyPath: KeyPath, text: string): string[] {
     return this.isSet(keyPath) ? [] : [text];

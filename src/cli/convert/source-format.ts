@@ -34,8 +34,8 @@ export interface SourceFormat {
   readonly secretKey: string;
   /**
    * Returns the name of the old installation's password Secret.
-   * @param objects the name prefix that `objects()` returns
-   * @default - the Secret's name is that prefix
+   * @param objects the name prefix of the installation's Kubernetes objects, such as `shop-redis`
+   * @default - the Secret is named `objects`, without a suffix
    */
   secret?(objects: string): string;
   /**
@@ -57,8 +57,8 @@ export interface SourceFormat {
    */
   services(objects: string, sentinels?: string): readonly { readonly old: string; readonly routesTo: ServiceTarget }[];
   /**
-   * Returns the name of the Service through which a migration (`migrateFrom`) reaches the old servers and Sentinels.
-   * Avoid the Service that applications use, because `cutover` may point that Service at the new topology.
+   * Returns the name of the Service through which a migration (`migrateFrom`) reaches the old servers and Sentinels. If
+   * possible, return a Service that applications do not use, because `cutover` may point theirs at the new topology.
    * @default - the Service that applications use
    */
   headless?(objects: string): string;

@@ -136,7 +136,7 @@ class Cutover {
   }
 
   /**
-   * Sends the `cutover` command to the migration pod, which moves the writes to the other side.
+   * Sends the `cutover` command to the migration pod, which moves the writes to the target (or back to the source).
    * @param onMoved called as soon as the writes have moved, so that the Services can be switched without delay
    */
   private async cutOver(onMoved: () => void, signal: AbortSignal): Promise<void> {

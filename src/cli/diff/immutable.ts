@@ -22,10 +22,10 @@ const recreate = (kind: string, meanwhile: string) => (name: string) => ({
 });
 
 /**
- * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. Editing a topology
- * file cannot change them, but a TypeScript chart, a patch or another version of this project can.
+ * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. No edit to a
+ * topology file affects these fields, but a TypeScript chart, a patch or another version of this project can.
  *
- * `volumeClaimTemplates` is also immutable, but is handled in volumes.ts, because each part of it has its own remedy.
+ * `volumeClaimTemplates` is also immutable. volumes.ts handles it, because the remedy depends on which part changed.
  */
 export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   { kind: 'StatefulSet', field: 'spec.serviceName', remedy: deleteKeepingPods },

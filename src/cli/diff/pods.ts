@@ -58,8 +58,8 @@ function replaced(component: Component, sides: DiffSides): string {
  * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
  *
  * Pod 0 is replaced last, so there is only one switchover if pod 0 is the master. Otherwise there are usually two,
- * because the role tends to move to a pod that has yet to be replaced. (The most up-to-date replica takes over, and the
- * lowest ordinal wins a tie.) All measured rolling restarts behaved this way.
+ * because the new master tends to be a pod that has not been replaced yet: among equally up-to-date replicas, the
+ * lowest ordinal is promoted.
  */
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);

@@ -121,9 +121,9 @@ interface Step {
 }
 
 /**
- * Formats the keys that must appear next to `key` for its example to be valid. These are the required keys of its
- * section, `above`. If the section requires one of several alternative keys and `key` is not among them, the first
- * alternative is added too.
+ * Formats the other keys that an example of `key` needs in order to be valid: the required keys of its section. If the
+ * section requires one of several alternative keys, the first is included, unless `key` itself is an alternative.
+ * @param above the section that contains `key`
  */
 function requiredSiblings(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;

@@ -75,8 +75,8 @@ function releaseChecksums(): Set<string> {
 }
 
 /**
- * Checks that an object's init containers expect the programs of this release. With `images.programs`, an init
- * container verifies the files in that image against a digest in its command. That digest must be this release's.
+ * Checks that the digest in each installer's command is that of this release's programs. An installer is the init
+ * container that verifies the files of the `images.programs` image against this digest.
  */
 function checkInstallers(object: KubeObject): ProgramCheck[] {
   return podSpecsIn(object)

@@ -1,8 +1,9 @@
 import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
 /**
- * The next step of the `promote` command. `switch` swaps the roles of the active site and the standby. `reactivate`
- * makes the demoted site active again, so that the standby can catch up before the next `switch`.
+ * The next step of the `promote` command.
+ * - `switch` demotes the active site and promotes the standby.
+ * - `reactivate` undoes the demotion after an incomplete `switch`, so that the standby can catch up.
  */
 export type SiteSwitchStep =
   | { readonly do: 'finish' | 'switch' | 'reactivate' }

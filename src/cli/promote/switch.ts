@@ -65,8 +65,10 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
 }
 
 /**
- * Promotes the site `to` and demotes the site `from`. The promote command is sent first, and waits in the pod until the
- * demotion is done. Demoting first would pause writes for longer, because kubectl takes time to start.
+ * Promotes the site `to` and demotes the site `from`.
+ *
+ * The promote command is sent first, and waits in the pod until the demotion is done. This keeps kubectl's startup time
+ * out of the write pause, which begins with the demotion.
  */
 async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);

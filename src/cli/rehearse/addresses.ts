@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
 /**
- * Rewrites a loopback address so that programs treat it as a host name, such as `0x7f.64.0.1` for `127.64.0.1`. The
- * system resolver turns this form back into the address without DNS or /etc/hosts.
+ * Returns a host name for a loopback address, such as `0x7f.64.0.1` for `127.64.0.1`. Programs do not recognize this
+ * hexadecimal form as an IP address, but the system resolver resolves it without DNS or /etc/hosts.
  */
 export function nameOf(address: string): string {
   return address.replace(/^127/, '0x7f');

@@ -12,26 +12,25 @@ type MountedFile = [name: string, content: string | Buffer];
 export interface SecretValue {
   /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly passwordSeed: string;
-  /**
-   * Maps a Secret key to its new password, for passwords that were changed during the run. A password stored under the
-   * empty string applies to every key that has no entry of its own.
-   */
+  /** The passwords that were changed during the run, by Secret key. The key `''` is the fallback for all other keys. */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
   certificate?: IssuedCertificate;
 }
 
 /**
- * The ACL user that a local run logs in as if the topology defines ACL users. It is appended to the ACL files with all
- * permissions, so the topology's own users need no changes.
+ * The ACL user for a local run's own connections, if the topology defines ACL users. This user is appended to the ACL
+ * files with all permissions, so the topology's users need no changes.
  */
 export const REHEARSAL_USER = 'rehearsal';
 const USER_FILES = ['users.acl', 'sentinel-users.acl'];
 
 /**
  * Emulates a pod's volumes as local folders, `<folder>/<volume>`. PVCs keep their data when the pod is recreated. All
- * other volumes are rebuilt at each start. ConfigMaps and Secrets are edited as they are written: module paths point to
- * local files, `REHEARSAL_USER` is added to the ACL files, and changed passwords replace the original ones.
+ * other volumes are rebuilt at each start.
+ *
+ * The files differ from the manifest's ConfigMaps and Secrets in three ways: module paths point to local files, the ACL
+ * files include `REHEARSAL_USER`, and passwords that were changed during the run have their new values.
  */
 export class PodFiles {
   constructor(

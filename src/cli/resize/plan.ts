@@ -32,18 +32,17 @@ export interface ResizePlan {
 }
 
 /**
- * Plans the steps that make the volumes in the cluster match the manifests. Steps that are already done are omitted.
- * This function does no I/O.
+ * Plans the remaining steps to make the volumes in the cluster match the manifests. Does no I/O.
+ * - For a larger size, or new labels or annotations, the existing PVCs are patched.
+ * - For a smaller size or another storage class, the plan lists commands that the user runs to replace the volumes.
  *
- * Existing PVCs are patched with a larger size and with new labels and annotations. A smaller size or another storage
- * class needs new volumes, for which the plan lists manual commands. PVC templates are immutable, so the StatefulSet is
- * recreated with the new templates. Nothing else in the StatefulSet changes, so no pod restarts.
+ * In both cases the StatefulSet is recreated, because its PVC templates are immutable. No pod restarts for that.
  *
  * @param wanted the StatefulSets in the manifests
  * @param sets the StatefulSets in the cluster
  * @param claims the PVCs in the cluster
- * @param newVolumes whether to leave the PVCs unchanged, because each server will get a new volume
- * @throws if a StatefulSet does not exist, or if volumes were added to or removed from it
+ * @param newVolumes whether to replace the volumes even if their PVCs could be patched
+ * @throws if a StatefulSet does not exist, or if the manifests add or remove one of its volumes
  */
 export function planOf(
   wanted: readonly Workload[],

@@ -118,8 +118,8 @@ function remedyOf({ stderr }: KubectlResult): string {
 }
 
 /**
- * Deletes a StatefulSet without its pods, and creates it again. Ctrl-C cannot interrupt these two steps, because the
- * pods would be left without a controller.
+ * Deletes and recreates a StatefulSet while its pods keep running. Ctrl-C does not interrupt this, because stopping
+ * halfway would leave the pods without a controller.
  */
 async function replace({ name, set, manager }: SetStep, kubectl: Kubectl): Promise<void> {
   const by = `--field-manager=${manager.name}`;

@@ -5,10 +5,10 @@ import type { Target } from '../shared/target.js';
 /**
  * Returns the `restore` prop for a new topology that starts from a backup of `source`.
  *
- * The CLI prints this prop if `source` has no topology file to copy. The user must add the other props by hand, because
- * the manifests do not record all of them (for example modules, users and TLS).
+ * The CLI prints this prop if `source` has no topology file to copy. The user must copy the other props by hand,
+ * because some of them (such as modules, users and TLS) cannot be reconstructed from the manifests.
  * @param select returns the backup or time to restore. It is called only after `source` has been validated.
- * @throws Error if the source has no `backup`
+ * @throws Error if the source has no `backup` setting
  */
 export async function restoreProp(source: Target, allowFunctions: boolean, select: () => Promise<RestoreSelector>) {
   const { backups } = readSummary(source.serverSet ?? (await runningObjects(source)).serverSet);

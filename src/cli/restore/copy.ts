@@ -24,9 +24,10 @@ export function sourceFileOf(operand: string): string {
 }
 
 /**
- * Writes a copy of the topology file `options.source`. The copy starts from the source's backup and uses its Secrets.
+ * Writes a copy of the topology file `options.source`. The new topology restores a backup of the source topology, and
+ * shares the source's Secrets.
  * @param select returns the backup or time to restore. It is called only after `options` has been validated.
- * @throws Error if the source has no `backup`, the name is not usable, or the file exists
+ * @throws Error if the source has no `backup` setting, the new name is not usable, or the output file exists
  */
 export async function writeCopy(options: CopyOptions, select: () => Promise<RestoreSelector>) {
   const source = sourceFileOf(options.source);

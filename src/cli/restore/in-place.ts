@@ -84,11 +84,10 @@ function selectsPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
 }
 
 /**
- * Throws the error for a `--replace` value that is not the ID of the running data set.
+ * Throws because `--replace` does not match the ID of the running data set.
  *
- * The IDs can differ because an earlier `restore` was killed while its Job went on to replace the data. In that case,
- * this function first deletes the leftover ConfigMap from `wipe()`. Otherwise, pods that later start without data would
- * wait for a backup instead of accepting writes.
+ * If an interrupted `restore` has already replaced the data, this function first deletes that run's temporary ConfigMap
+ * (see `wipe()`). The ConfigMap would make pods that start without data wait for a backup instead of accepting writes.
  */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running data set is ${running}, not ${replace}.`;

@@ -7,8 +7,8 @@ import {
 } from '../../contract/backups/selection.js';
 
 /**
- * An exact restore point: a backup or a time, plus the folder that holds the backups of that data set. With the folder
- * fixed, every Job and every rerun of the command restores the same data.
+ * An exact restore point: a backup or a time, and the backup folder to read it from. Each data set has its own folder,
+ * so naming the folder ensures that every Job and every rerun of the command restores the same data.
  */
 export interface PinnedSelector {
   readonly selector: RestoreSelector;

@@ -73,8 +73,8 @@ function selectorOf({ value, has }: Call): RestoreSelector {
 }
 
 /**
- * Resolves the restore point for a new topology (`restore --output`). With `--incarnation`, returns `selector`
- * unchecked and does not contact the cluster, so that the command works even if the cluster is lost.
+ * Resolves the restore point for a new topology (`restore --output`). If the user passed `--incarnation`, `selector` is
+ * returned unchecked. The command then needs no access to the cluster, which may have been lost.
  */
 async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<RestoreSelector> {
   if (selector.incarnation !== undefined) return selector;
