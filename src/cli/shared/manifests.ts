@@ -15,8 +15,8 @@ export interface ManifestFile {
   readonly source: string;
   readonly objects: readonly KubeObject[];
   /**
-   * Returns the objects that the topology would have under another name and namespace. The Helm and Kustomize output
-   * formats use it. `namespace` is ignored if the topology file sets no namespace.
+   * Synthesizes the topology again under another name and namespace, for the Helm and Kustomize output formats. If the
+   * topology file sets no namespace, the result has none either, even if `namespace` is given.
    */
   readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
   /** Warnings about settings that are valid, but are unlikely to work as intended. */

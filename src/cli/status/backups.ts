@@ -43,8 +43,8 @@ export interface ObservedBackups {
 }
 
 /**
- * The error that occurred when listing the backup CronJobs. It is reported only if the topology has backup pods,
- * because otherwise backups may not be configured at all.
+ * A failure to list the backup CronJobs. It is reported only if backup pods exist, which shows that the topology uses
+ * backups.
  */
 export interface BackupsUnreadable {
   readonly error: string;

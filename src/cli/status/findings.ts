@@ -90,8 +90,8 @@ export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding>
 }
 
 /**
- * `status` reports a certificate that expires in fewer than this many days. Automatic renewal happens weeks before
- * expiry, so the renewal of such a certificate has failed.
+ * `status` reports a certificate that expires in fewer than this many days. Automatic renewal should have replaced the
+ * certificate by then.
  */
 const MIN_VALIDITY_DAYS = 14;
 const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';

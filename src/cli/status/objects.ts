@@ -9,7 +9,9 @@ export interface ObservedObjects {
   /** The kinds and names of the objects in the topology's manifests. */
   readonly inventory: readonly InventoryEntry[];
   /**
-   * The objects that were found in the cluster, out of those in `inventory` and those that the pod templates refer to.
+   * The objects that exist in the cluster. Covers the objects in `inventory`, and those that the pod templates refer
+   * to.
+   *
    * The values in Secrets and ConfigMaps are removed. A Secret key with an empty value counts as missing.
    */
   readonly found: readonly KubeObject[];
@@ -63,9 +65,10 @@ export function findObject(objects: readonly KubeObject[], { kind, name }: Inven
 }
 
 /**
- * Returns the objects that a topology should have, from an annotation on the servers' StatefulSet. If that StatefulSet
- * is missing, returns only the StatefulSet and its headless Service. The Service distinguishes a deleted StatefulSet
- * from a topology that was never deployed.
+ * Returns the objects that a topology should have, as listed in an annotation on the servers' StatefulSet.
+ *
+ * If the StatefulSet is missing, the list is just that StatefulSet and its headless Service. If the Service turns out
+ * to exist, the topology was deployed and its StatefulSet was deleted.
  */
 function inventoryOf(names: Names, sets: readonly KubeObject[]): InventoryEntry[] {
   const servers = { kind: 'StatefulSet', group: 'apps', name: names.servers };

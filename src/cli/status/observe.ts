@@ -74,8 +74,8 @@ const MIN_TIMEOUT_MS = 4000;
  */
 const SLOW_CLUSTER_FACTOR = 5;
 /**
- * The longest request timeout that `status` uses if `--timeout` is not given. `restore` always uses this timeout,
- * because it has to work on an overloaded cluster.
+ * The longest request timeout that `status` uses if `--timeout` is not given. It is also the default timeout of
+ * `observeMembers`, so that `restore` works on an overloaded cluster.
  */
 const SLOW_TIMEOUT_MS = 30_000;
 const CONCURRENT_EXECS = 8;

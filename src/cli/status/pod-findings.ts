@@ -46,8 +46,8 @@ export function waitFindings(waiting: readonly Wait[]): Finding[] {
 }
 
 /**
- * Reports pods that are not ready, and agents that did not reply. `status` lists these problems near the end, because
- * most other problems point to a more specific cause.
+ * Reports pods that are not ready, and agents that did not reply. These are often symptoms of a more specific problem,
+ * so `status` lists them near the end.
  */
 export function* unexplainedPodFindings(pods: readonly ObservedPod[], waiting: readonly Wait[]): Generator<Finding> {
   for (const { name, problem, silence, agent } of pods) {

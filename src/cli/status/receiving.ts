@@ -3,10 +3,10 @@ import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
 /**
- * Returns the ID, phase and loading progress of the topology's data, as the agents report them.
+ * Returns the ID, phase and loading progress of the topology's data, from the agent in the most advanced phase. The
+ * phases are `receiving`, `promoting`, then `active` (accepting writes).
  *
- * If the reports differ, `active` (accepting writes) wins over `promoting`, and `promoting` over `receiving`. On a tie,
- * the lowest ordinal wins, because server 0 has the newest state while data is loading.
+ * On a tie, uses the lowest ordinal, because server 0 has the newest state while data is loading.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);

@@ -50,8 +50,10 @@ interface Source {
 }
 
 /**
- * Returns the objects in `sources` that the pod needs. Optional sources are skipped, except those with `items`, which
- * hold passwords or certificates. Those are marked optional only so that the agent can start and report them missing.
+ * Returns the objects in `sources` that the pod needs.
+ *
+ * A source with `items` counts as needed even if it is marked optional. Such a source holds passwords or certificates,
+ * and is optional only so that the agent can start and report that they are missing.
  */
 function required(kind: string, sources: readonly (Source | undefined)[]): Reference[] {
   return sources.flatMap(({ name, optional, key, items } = {}) => {

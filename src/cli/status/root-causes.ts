@@ -3,24 +3,24 @@ import { shellQuote } from '../shared/suggested.js';
 import type { Finding } from './evaluation.js';
 
 /**
- * Returns the entry for a whole component, such as `component:proxy`, in a finding's `about` and `explains` lists. The
- * entry for a single pod or Service is just its name.
+ * Returns the key for a whole component, such as `component:proxy`. Findings use such keys in `about` and `explains` to
+ * link symptoms to their cause. The key for a single pod or Service is its name.
  */
 export function componentSubject(component: string | undefined): string {
   return `component:${component}`;
 }
 
 /**
- * The entry for "a StatefulSet or Deployment is missing" in a finding's `about` and `explains` lists. It does not name
- * the component, because the labels of a deleted object cannot be read.
+ * The key that links a missing StatefulSet or Deployment to its symptoms (see `rootCauses`). All components share this
+ * key, because a deleted object has no labels to identify its component.
  */
 export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
 /**
- * The entry for "the servers are scaled to zero" in a finding's `about` and `explains` lists. It hides the findings
- * about server pods that are still stopping.
+ * The key that links the finding "the servers are scaled to zero" to its symptoms, such as server pods that are still
+ * stopping. `rootCauses` hides those symptoms.
  */
 export const NO_SERVERS = 'servers:none';
 
@@ -38,8 +38,8 @@ export function rootCauses(findings: readonly Finding[]): Finding[] {
 }
 
 /**
- * Marks the findings as possible symptoms of `subject`, by adding it to their `about` lists. They are then hidden if an
- * earlier finding lists `subject` in `explains`.
+ * Marks the findings as possible symptoms of the problem `subject`. If an earlier finding reports that problem (in its
+ * `explains` list), `rootCauses` hides them.
  */
 export function asSymptomsOf(subject: string, findings: Iterable<Finding>): Finding[] {
   return [...findings].map((finding) => ({ ...finding, about: [...(finding.about ?? []), subject] }));

@@ -23,13 +23,13 @@ const STAGING = '.synth-';
 const STAGING_MAX_AGE_MS = 3_600_000;
 
 /**
- * Updates the files of an output folder as a transaction.
+ * Updates the files of an output folder as a transaction, so that a reader never sees a partial file.
  *
  * `add` writes changed files to a hidden staging folder, so a full disk is detected before anything is replaced.
- * `commit` renames each file into place, and rolls back on failure. A reader therefore never sees a partial file or a
- * missing folder. The staging folder is inside the output folder, because a rename cannot cross file systems.
+ * `commit` renames each file into place, and rolls back on failure. The staging folder is inside the output folder,
+ * because a rename cannot cross file systems.
  *
- * If the process is killed during the renames, old and new files can be mixed until the next run.
+ * A process that is killed during `commit` can leave a mix of old and new files until the next run.
  */
 export class Output {
   private stagingFolder: string | undefined;

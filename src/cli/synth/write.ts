@@ -6,8 +6,8 @@ import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
 
 /**
- * The `output` folder in cdk8s.yaml. It is not dist/, because `cdk8s synth` first empties this folder, so a failed run
- * would delete the existing manifests.
+ * The `output` folder in cdk8s.yaml. `cdk8s synth` empties this folder before it runs the app. If the folder were
+ * dist/, a failed run would delete the existing manifests.
  */
 const CDK8S_STAGING = 'build/synth';
 
@@ -96,8 +96,8 @@ function changeOfAll(changes: readonly FileChange[]): FileChange {
 }
 
 /**
- * Returns the folders to write to: `--output` if given, else the folder that `cdk8s synth` sets in `CDK8S_OUTDIR`, else
- * dist/. If `CDK8S_OUTDIR` is build/synth (`CDK8S_STAGING`), both that folder and dist/ are written.
+ * Returns the folders to write to. The order of precedence is `--output`, `CDK8S_OUTDIR` (set by `cdk8s synth`), then
+ * dist/. If the choice is `CDK8S_OUTDIR` and that is build/synth, also returns dist/.
  */
 function targets(output: string | undefined): string[] {
   const { CDK8S_OUTDIR: cdk8s } = process.env;

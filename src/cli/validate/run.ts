@@ -17,8 +17,8 @@ import { manifests } from '../synth/run.js';
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
 /**
- * Matches the hash at the end of an immutable ConfigMap's name. `validate` needs it to recognize these ConfigMaps,
- * because the StatefulSet annotation that lists the topology's objects omits them.
+ * Matches the hash at the end of an immutable ConfigMap's name. `validate` recognizes these ConfigMaps by name, because
+ * they are not listed in the topology's inventory annotation.
  */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
 

@@ -44,8 +44,8 @@ export class JobLogFollower {
   }
 
   /**
-   * Prints a pod's log and returns the verification report in it. Returns undefined if there is no report, or if the
-   * verdict is `unknown` (as after an eviction) and the Job continues with another pod.
+   * Prints a pod's log and returns the verification report in it, if any. Discards a report with the verdict `unknown`
+   * if the Job is retrying in another pod, as it does after an eviction.
    */
   private async readReport(pod: string): Promise<VerificationReport | undefined> {
     await this.readLog(pod);

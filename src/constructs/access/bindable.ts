@@ -74,8 +74,8 @@ export interface BindableWorkload extends IConstruct {
 }
 
 /**
- * Wraps a plain Kubernetes volume spec so that every version of cdk8s-plus can mount it. The `Volume` class of
- * cdk8s-plus cannot be used, because each version has its own.
+ * Wraps a plain Kubernetes volume spec so that every version of cdk8s-plus can mount it. Using the `Volume` class of
+ * cdk8s-plus would tie this library to one version.
  */
 export class PlainVolume {
   readonly name: string;

@@ -14,8 +14,8 @@ const boundPrefixes = new WeakMap<BindableContainer, ReadonlyMap<string, ClientA
 /**
  * Gives an application's containers the settings that they need to find the master and log in.
  *
- * Clients get a list with one Service per Sentinel, instead of the Service in front of all Sentinels. With the list, a
- * client skips a dead Sentinel at once. The shared Service may route to a dead Sentinel until Kubernetes notices.
+ * Clients get the address of each Sentinel, so that they can skip a dead Sentinel at once. A single Service for all
+ * Sentinels could keep routing to a dead Sentinel until Kubernetes notices the failure.
  */
 export class ClientAccess {
   private readonly volumes = new Map<string, PlainVolume>();
@@ -29,8 +29,8 @@ export class ClientAccess {
   ) {}
 
   /**
-   * Binds a workload or a single container. A workload also gets the pod label that the topology's NetworkPolicy
-   * requires of clients. The `sidecar` option needs a workload.
+   * Adds the topology's connection settings to a workload or a single container. A workload also gets the pod label
+   * that lets it through the topology's NetworkPolicy. The `sidecar` option works only with a workload.
    */
   bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
     if (isWorkload(target)) {

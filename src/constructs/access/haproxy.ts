@@ -33,9 +33,10 @@ export function defaults(...more: readonly string[]): string[] {
 }
 
 /**
- * Returns the `resolvers` section. HAProxy keeps using a server's last address during a DNS outage. If DNS returns a
- * different address, as it does for a recreated Service, HAProxy switches to that address at once. `hold obsolete` is
- * not set, because it would prevent the switch.
+ * Returns the `resolvers` section of the HAProxy configuration. During a DNS outage, HAProxy keeps a server's last
+ * address. If the address changes, as for a recreated Service, HAProxy switches at once.
+ *
+ * Do not add `hold obsolete`, because it would prevent that switch.
  */
 export function resolvers(...more: readonly string[]): string[] {
   return [

@@ -44,8 +44,8 @@ const STATUS_CONNECTIONS = 32;
 /**
  * The pause between two health checks of an agent. HAProxy also uses it as the connect timeout of a check.
  *
- * The checks are long polls: a healthy agent replies as soon as something changes, or else after 250 ms
- * (src/programs/agent/http/long-polls.ts). HAProxy therefore sees a change at most one pause late.
+ * A healthy agent delays its reply for 250 ms, but replies at once if its state changes (long-polls.ts). This pause is
+ * therefore the longest time that HAProxy takes to see a change.
  */
 const CHECK_INTERVAL_MS = 100;
 /** The interval between health checks while a server has failed some checks, but is not yet marked as down. */
@@ -55,9 +55,8 @@ const CHECK_TIMEOUT_MS = 500;
 const MIN_FAILURES = 3;
 const MAX_FAILURES = 7;
 /**
- * The number of health checks that the master's agent may fail before the proxy stops routing to that master. That many
- * checks take at least six minutes. This gives the kubelet time to restart the agent, because the restart backoff is at
- * most five minutes.
+ * The number of failed health checks after which the proxy stops routing to the last known master. The checks take at
+ * least six minutes in total, so they outlast the kubelet's five-minute backoff for a crashed agent.
  */
 const LAST_MASTER_FAILURES = 1200;
 /**
@@ -71,16 +70,14 @@ export function hostVariable(ordinal: number): string {
 }
 
 /**
- * The proxies' `haproxy.cfg`. HAProxy forwards bytes unchanged, so authentication and TLS are between client and
- * server.
+ * The proxies' `haproxy.cfg`. HAProxy forwards bytes unchanged, so clients authenticate and negotiate TLS directly with
+ * the server.
  *
- * HAProxy asks each agent for the role of its server, master or replica. If the role changes, routing changes at once.
- * If an agent only stops responding, its server stays in use for about `downAfter`, so that an agent restart does not
- * affect clients.
+ * HAProxy routes by the role that each agent reports for its server, and follows a role change at once. If an agent
+ * stops responding, as during a restart, its server stays in use for about `downAfter`.
  *
- * An agent in a crash loop can be down for minutes while its server keeps working. The `master` backend therefore has a
- * fallback entry for each server, `<server>-last`, which stays up if the agent last reported its server as master.
- * HAProxy uses these entries only while no agent currently reports a master.
+ * While no agent reports a master, HAProxy falls back to the last known master (the `<server>-last` entries). A working
+ * master therefore stays reachable even if its agent is in a crash loop.
  */
 export class ProxyConfig {
   constructor(private readonly props: ProxyConfigProps) {}
@@ -168,9 +165,11 @@ export class ProxyConfig {
   }
 
   /**
-   * Returns a backend that is up while the topology receives data from a migration, a restore or the other site. No
-   * client is routed to this backend. It lets the proxy pass its startup probe without a master, so that the Services
-   * already have endpoints at the cutover.
+   * Returns a backend that lets the proxy pass its startup probe without a master, so that the Services already have
+   * endpoints at the cutover.
+   *
+   * The backend serves no clients. It is up while the topology receives data from a migration, a restore or the active
+   * site.
    */
   private receiving(): string[] {
     return [
@@ -195,9 +194,10 @@ export class ProxyConfig {
   }
 
   /**
-   * The number of consecutive failed checks that mark a server as down. If a node is lost, that many checks take about
-   * `downAfter`: one reply timeout, followed by connect timeouts. The number is at least `MIN_FAILURES`, so that an
-   * agent restart does not mark its server as down.
+   * The number of consecutive failed checks that mark a server as down. It is chosen so that HAProxy detects a lost
+   * node in about `downAfter`. The lower limit, `MIN_FAILURES`, allows for an agent restart.
+   *
+   * When a node is lost, the first check fails with a reply timeout, and the others with connect timeouts.
    */
   private get failures(): number {
     const extraChecks = Math.round(

@@ -17,8 +17,8 @@ import type { ProxyRole } from './proxy-config.js';
 /**
  * The ports that the Services can have.
  *
- * A change of profile between `strict` and `durable` changes the pods' port numbers. `master` and `members` therefore
- * use a named `targetPort`, which reaches both old and new pods during the rolling update.
+ * The entries `master` and `members` refer to their `targetPort` by name, because the pods' port numbers differ between
+ * the `strict` and `durable` profiles. The name reaches both old and new pods while a profile change rolls out.
  */
 const PORTS = {
   redis: { name: 'redis', port: REDIS_PORT, targetPort: 'redis' },

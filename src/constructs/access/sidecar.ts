@@ -52,8 +52,8 @@ export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
 }
 
 /**
- * The number of extra servers in the sidecar's configuration. They do not exist yet, but let the topology grow, such as
- * from 3 to 5 servers, without a restart of the application pods.
+ * The number of spare server entries in the sidecar's configuration. They let the topology grow, such as from 3 to 5
+ * servers, without a restart of the application pods.
  */
 const SPARE_SERVERS = 2;
 const DEFAULT_MEMORY = Size.mebibytes(64);

@@ -15,9 +15,11 @@ interface AgentRole {
 /**
  * The agent's ports, and the peers that may connect to each.
  *
- * `AGENT_PORT` serves the HTTP API. Its clients are the other agents, the proxies' health checks, metrics collectors,
- * and the pods that copy data in or out (`feeders`). `ROLE_PORT` only reports the server's role. The proxy sidecars in
- * application pods use that port, so that applications need no access to the HTTP API.
+ * `AGENT_PORT` serves the HTTP API to other agents, proxies, metrics collectors, and `feeders` (pods that copy data in
+ * or out).
+ *
+ * `ROLE_PORT` only reports the server's role. It exists so that the proxy sidecars in application pods need no access
+ * to the HTTP API.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
   { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders'] },

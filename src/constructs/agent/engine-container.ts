@@ -23,11 +23,13 @@ export interface MemberSetProps
 
 /**
  * Returns the container of a server or Sentinel. scripts/launch.sh starts the process when the agent allows it. The
- * container does not mount the password's Secret, because the agent writes the password into the configuration.
+ * agent also writes the password into the configuration, so the container does not mount the password's Secret.
  *
- * The agent answers the readiness probe. There is no liveness or startup probe. A probe of the agent would kill a
- * healthy server while the agent is down. A probe of the server would need the password, and would kill a server that
- * is loading a large file. Instead, the agent kills a server that has not replied for a minute.
+ * The only probe is the readiness probe, which the agent answers. Instead of a liveness probe, the agent kills a server
+ * that has not replied for a minute.
+ *
+ * A liveness or startup probe would kill healthy servers. Sent to the agent, it would fail while the agent is down.
+ * Sent to the server, it would need the password, and would fail while a large file is loading.
  */
 export function engineContainer(
   part: 'redis' | 'sentinel',

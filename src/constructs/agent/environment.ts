@@ -82,11 +82,11 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 /**
  * How long a Sentinel waits to be elected as the leader of a failover.
  *
- * A successful election takes only milliseconds. If an election fails, the agents take over the failover, but only
- * after this timeout. It is therefore much shorter than Sentinel's default of 10 s.
+ * The timeout is much shorter than Sentinel's default of 10 s, because the agents can take over a failed election only
+ * after it expires. A successful election takes only milliseconds.
  *
- * An election can fail if one of three Sentinels is lost with the master's node. Agents also ask for votes, so the two
- * remaining Sentinels may vote for different leaders: a Sentinel and an agent.
+ * An election can end in a split vote if one of three Sentinels is lost with the master's node. Agents are candidates
+ * too, so one remaining Sentinel may vote for a Sentinel, and the other for an agent.
  */
 const ELECTION_TIMEOUT = Duration.seconds(1);
 
@@ -143,9 +143,8 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
 }
 
 /**
- * Returns the variable `RECEIVE`, which makes the topology wait for a restore. Its value comes from an optional
- * ConfigMap that `cdkrs restore` creates. That ConfigMap is not part of the manifests, so a restore needs no change in
- * Git.
+ * Returns the environment variable `RECEIVE`, which is read from an optional ConfigMap. `cdkrs restore` creates that
+ * ConfigMap to make the topology wait for the restored data, without any change to the manifests in Git.
  */
 function receiveOnRecovery(topology: string): EnvVar {
   const configMapKeyRef = { name: new Names(topology).recovery, key: 'receive', optional: true };

@@ -13,10 +13,10 @@ export interface OutputFile {
 }
 
 /**
- * Returns the files for a topology's objects. With `split`, each object gets its own file. Otherwise there are two
- * files: the bundled programs get their own, so that the file with the other objects is easy to review.
+ * Returns the files for a topology's objects. With `split`, each object gets its own file. Otherwise, all objects share
+ * one file, except that the bundled programs go into a second file to keep the first easy to review.
  * @param texts serializes the objects of one file
- * @param written replacements to write instead of `objects`, in the same order, such as their Helm templates
+ * @param written the form in which to write each of `objects`, such as a Helm template. Must be in the same order.
  */
 export function objectFiles(
   { name, objects }: Pick<ManifestFile, 'name' | 'objects'>,

@@ -8,12 +8,12 @@ const FIXED = 'fixed.yaml';
  * Generates a Kustomize base for a topology. An overlay can set the namespace, labels, annotations and images, and
  * apply patches.
  *
- * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because the names and the number of servers also
- * appear in configuration text that Kustomize does not update.
+ * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because Kustomize would not update the names and
+ * the server count inside configuration files.
  *
- * Kustomize cannot forbid these settings, so the generated fixed.yaml makes them also overwrite the `restartPolicy` of
- * init containers. The API server then rejects the invalid value. This affects every StatefulSet in the overlay, but
- * few other StatefulSets set that field.
+ * The generated fixed.yaml enforces this rule. If an overlay uses one of these settings, Kustomize also writes the
+ * value into the `restartPolicy` of init containers, so the API server rejects the StatefulSet. Unrelated StatefulSets
+ * in the overlay are rejected too if they set that field, which is rare.
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;

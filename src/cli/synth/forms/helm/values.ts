@@ -82,8 +82,8 @@ function valueExpression(...keys: readonly string[]): string {
 }
 
 /**
- * Makes Helm omit optional YAML fields if their chart value is empty. Such a field has `{{ with … }}` as its value in
- * `text`. The result has that `with` block around the whole line instead.
+ * Rewrites each YAML line of the form `key: {{ with … }}…` so that the `with` block encloses the whole line. Helm then
+ * omits the field if its chart value is empty.
  */
 export function withOptionalLines(text: string): string {
   return text.replaceAll(
