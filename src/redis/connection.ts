@@ -226,7 +226,7 @@ export class Connection {
     if (asked) conclude(asked, outcome);
     // A server can send an error without a command, for example when it has reached `maxclients`.
     else if (outcome.kind !== 'reply') this.end(outcome);
-    else this.end({ kind: 'refused', message: 'malformed reply: no command was pending' });
+    else this.end({ kind: 'refused', message: 'malformed reply: it arrived while no command was pending' });
   }
 
   /**

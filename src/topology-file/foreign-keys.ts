@@ -66,7 +66,7 @@ const ADVICE: readonly Advice[] = [
   ...same(['imagePullSecrets', 'pullSecrets', 'imagePullSecret'], advise("'pod: { imagePullSecrets: […] }'")),
   {
     key: 'imagePullPolicy',
-    advice: "Remove it. The Kubernetes default applies, which pulls any tag except 'latest' only once.",
+    advice: "Remove it. The Kubernetes default applies: IfNotPresent, or Always for the tag 'latest'.",
   },
   {
     key: 'global',
@@ -241,7 +241,7 @@ const ADVICE: readonly Advice[] = [
   ...same(['hostNetwork', 'hostPort'], unsupported('Clients reach the servers and Sentinels through Services.')),
   ...same(
     ['autoscaling', 'hpa'],
-    unsupported("Set a fixed number of 'servers', because failover depends on a known number of servers."),
+    unsupported("Set 'servers' to a fixed number, because a failover needs to know how many servers exist."),
   ),
   ...same(
     ['dnsPolicy', 'dnsConfig', 'hostAliases'],
@@ -278,7 +278,7 @@ const ADVICE: readonly Advice[] = [
   { key: 'tls.authClients', advice: advise("'tls: { …, clients: required }'") },
   ...same(
     ['useHostnames', 'resolveHostnames', 'announceHostnames'],
-    "Remove it. The topology announces stable Service IP addresses (Service names if 'tls' is set). A failover never depends on DNS.",
+    "Remove it. Each server announces the stable IP address of its Service (or the Service's name, if 'tls' is set). A failover never depends on DNS.",
   ),
   ...same(
     ['containerPorts', 'containerPort', 'servicePort', 'port', 'ports', 'redisPort', 'sentinelPort'],
@@ -342,7 +342,7 @@ const ADVICE: readonly Advice[] = [
   ),
   ...same(
     ['configmapChecksumAnnotations', 'secretChecksumAnnotations'],
-    'Remove it. The agent detects changes to the Secret, and configuration changes restart the pods.',
+    'Remove it. The agent watches the Secret, and the pods restart whenever their configuration changes.',
   ),
   ...same(
     ['usePasswordFiles', 'usePasswordFileFromSecret', 'usePasswordFile'],
@@ -356,7 +356,7 @@ const ADVICE: readonly Advice[] = [
   ...same(['useExternalDNS'], advise("'access: { master: { annotations: { … } } }', which External DNS reads")),
   ...same(
     ['command', 'args', 'customCommand', 'customArgs', 'preExecCmds'],
-    unsupported("The agent starts the server, so put additional directives in 'redisConfig'."),
+    unsupported("The agent sets the server's command line. Put additional directives in 'redisConfig'."),
   ),
   ...same(['kubectl'], 'Remove it. The proxies find the master without the Kubernetes API.'),
   ...same(['debug', 'diagnosticMode'], 'Remove it. The agent always logs its decisions.'),

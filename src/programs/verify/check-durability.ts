@@ -59,13 +59,13 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
       const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
       if (confirmed >= settings.minReplicas) continue;
       throw new Unhealthy(
-        `a client received a reply when only ${confirmed} replicas had confirmed its data`,
+        `a client read data that only ${confirmed} replicas had confirmed`,
         `at least ${settings.minReplicas}`,
         "check that the master's pod runs the gateway container, and that its Service has not been edited",
       );
     }
   });
-  return `each of ${READS} replies was held until ${settings.minReplicas} of the replicas had confirmed its data`;
+  return `all ${READS} test reads returned only after ${settings.minReplicas} of the replicas had confirmed the data`;
 }
 
 /**

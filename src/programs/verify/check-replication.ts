@@ -20,7 +20,7 @@ export async function replicatedWrite(context: CheckContext): Promise<string> {
   const milliseconds = Date.now() - started;
   if (Number(confirmed) !== expected) {
     throw new Unhealthy(
-      `WAIT confirmed a write on ${confirmed} replicas within ${WAIT_TIMEOUT_MS} ms`,
+      `WAIT confirmed a write on only ${confirmed} of the replicas within ${WAIT_TIMEOUT_MS} ms`,
       `${expected}`,
       'find the lagging replica with INFO replication on the master, and check its disk and network',
     );

@@ -54,7 +54,7 @@ export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
   if (problems.length > 0) {
     throw new Unhealthy(
       problems.join('; '),
-      `${answered.length} different Sentinels, each of which sees the other ${answered.length - 1} as up and lists no more`,
+      `${answered.length} different Sentinels, each of which sees the other ${answered.length - 1} as up and has no stale entries`,
       'restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs',
     );
   }

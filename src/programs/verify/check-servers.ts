@@ -17,7 +17,7 @@ export async function serverRoles({ survey, settings }: CheckContext): Promise<s
   const problems = [
     ...(master.view.role === 'master'
       ? []
-      : [`${master.address} is the Sentinels' master, but its ROLE is ${master.view.role}`]),
+      : [`the Sentinels report ${master.address} as master, but its ROLE is ${master.view.role}`]),
     ...(master.view.online.length === expected
       ? []
       : [`${master.view.online.length} replicas linked to ${master.address}`]),

@@ -84,7 +84,8 @@ export function evaluateDrill(
       "send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'";
     problems.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
   } else if (timeline.to !== undefined && timeline.healthyAt === undefined) {
-    const fix = "run the verification for details. If the recovery was only slow, raise the drill's 'limit'";
+    const fix =
+      "run cdk8s-redis-sentinel verify to find the failing check. If the recovery was only slow, raise the drill's 'limit'";
     problems.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
   }
   return problems;

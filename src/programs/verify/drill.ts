@@ -44,7 +44,7 @@ export async function runDrill(context: DrillContext, checks: readonly CheckRepo
   } finally {
     await load.stop();
     await deleteKeys(context.settings, keys.toDelete).catch((error) => {
-      context.report(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
+      context.report(`the drill's keys could not be deleted, but will expire within 30 minutes: ${messageOf(error)}`);
     });
     process.off('unhandledRejection', ignore);
   }

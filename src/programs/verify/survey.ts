@@ -91,7 +91,7 @@ export function mastersOf({ sentinels }: Pick<Survey, 'sentinels'>): string[] {
  */
 export function knownServers(survey: Survey): Address[] {
   const addresses = serverAddresses(survey);
-  if (addresses.length === 0) throw new Unknown('no Sentinel reports the servers any more');
+  if (addresses.length === 0) throw new Unknown('the Sentinels no longer report any server addresses');
   return addresses;
 }
 

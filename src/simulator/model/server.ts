@@ -127,7 +127,7 @@ export class SimulatedServer extends Process {
     this.cronIn(loadMs + firstCron(loadMs), this.life);
     this.world.note(() => [
       this.name,
-      `starts as ${this.role}${as.position ? ' candidate' : ''} with ${entries} entries`,
+      `starts as ${this.role}${as.position ? ' (a candidate for master)' : ''} with ${entries} entries`,
       this.role === 'master' ? { name: 'started-as-master' } : undefined,
     ]);
   }

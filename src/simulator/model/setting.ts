@@ -244,7 +244,7 @@ export function describeSetting(setting: Setting): string {
     `${setting.servers} servers`,
     setting.separateSentinels > 0 ? `${setting.separateSentinels} separate Sentinels` : 'Sentinels with the servers',
     `down-after ${engine.downAfter}, min-replicas ${engine.minReplicas}, max-lag ${engine.maxLag}, fsync ${engine.fsync}`,
-    `latency ${round(latency.typical)}, ${(100 * latency.lateShare).toFixed(2)} % delayed by ${round(latency.late)}`,
+    `latency ${round(latency.typical)}, ${(100 * latency.lateShare).toFixed(2)} % of messages delayed by ${round(latency.late)}`,
     `agent requests +${round(setting.queryMs)}`,
     `full sync ${round(setting.copyMs)}, load ${round(setting.loadMs)}, rewrite ${round(setting.rewriteMs)}`,
     ...(setting.policy.detectNodeLoss ? ['detectNodeLoss'] : []),
@@ -253,6 +253,6 @@ export function describeSetting(setting: Setting): string {
     ...(setting.isProxied ? ['behind proxies'] : []),
     ...(engine.keepsVotes ? ['Sentinels that keep votes'] : []),
     `fsync ${round(setting.fsyncMs)}, launch ${round(setting.launchMs)}, backlog ${engine.backlogBytes} bytes`,
-    `${setting.writers} writers every ${round(setting.writeEveryMs)}, WAIT on ${Math.round(100 * setting.waitShare)} %`,
+    `${setting.writers} writers, each writing every ${round(setting.writeEveryMs)}, WAIT on ${Math.round(100 * setting.waitShare)} % of writes`,
   ].join('; ');
 }

@@ -55,14 +55,14 @@ function explainFailover(
   if (paused !== undefined) return `${by} switched over to ${server}: writes were paused for ${paused} ms.`;
   const [ended] = eventsIn(before, 'server-killed');
   if (ended)
-    return `${ended.who} killed its server, which had not replied for ${seconds(ended.fields.silentMs ?? 0)}, before a new master could be elected. ${server} was promoted ${took} after the fault.`;
+    return `${ended.who} killed its server, which had not replied for ${seconds(ended.fields.silentMs ?? 0)}. The election followed, and ${server} was promoted ${took} after the fault.`;
   const switched = eventsIn(notes, 'failover-completed').find((one) => one.at >= at && one.who === by);
   if (switched?.fields.reason === 'server-exited')
     return `${by} detected that its server had exited, and promoted ${server} immediately, ${took} after the fault.`;
   if (eventsIn(before, 'node-lost').length > 0)
-    return `The master's lease expired and its node did not respond, so the failover did not wait for downAfter: ${by} promoted ${server} ${took} after the fault.`;
+    return `The master's lease expired and its node did not respond, so the failover did not wait for downAfter. ${by} promoted ${server} ${took} after the fault.`;
   if (eventsIn(before, 'considered-down').length > 0)
-    return `The master stopped replying for an unknown reason, so the Sentinels considered it down only after downAfter (${shape.downAfter / 1000} s). ${by} then promoted ${server}, ${took} after the fault.`;
+    return `The master stopped replying, with no sign of a crash. The Sentinels therefore marked it as down only after downAfter (${shape.downAfter / 1000} s). ${by} then promoted ${server}, ${took} after the fault.`;
   return `${by} promoted ${server} ${took} after the fault.`;
 }
 

@@ -33,7 +33,7 @@ export class InteractiveSession {
     if (urlState.test === undefined) this.shape = shapeOfUrlState(urlState);
     this.description = this.shape
       ? describeShape(this.shape)
-      : `seed ${urlState.seed} of npm run simulate, ${urlState.test === 'drawn' ? 'random' : urlState.test} faults`;
+      : `seed ${urlState.seed} of 'npm run simulate', with ${urlState.test === 'drawn' ? 'random' : urlState.test} faults`;
     this.scenario = this.begin();
     this.scenario.runTo(urlState.time);
   }

@@ -45,7 +45,7 @@ export const STORIES: readonly Story[] = [
       },
       {
         at: 12_500,
-        text: 'The old master now refuses writes. On the other side, downAfter has passed and a replica is promoted. It lacks the writes made since the partition began.',
+        text: 'The old master now refuses writes. On the other side, downAfter has passed and a replica is promoted. The new master lacks the writes made since the partition began.',
       },
       {
         at: 39_000,
@@ -65,7 +65,7 @@ export const STORIES: readonly Story[] = [
       },
       {
         at: 10_000,
-        text: 'Both checks fail, so the agent pauses writes within about a second. Fewer writes are acknowledged, so fewer can be lost. In exchange, the isolated client gets no replies.',
+        text: 'The agent reaches neither the replicas nor a majority of the Sentinels, so it pauses writes within about a second. Fewer writes are acknowledged, so fewer can be lost. In exchange, the isolated client gets no replies.',
       },
       {
         at: 12_800,

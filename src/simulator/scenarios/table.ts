@@ -35,7 +35,7 @@ export function tableText({ shapes, faults, seeds, load }: SimulationJob, rows: 
     `${label.padEnd(first)}  ${row.map((cell, column) => cell.padStart(widths[column] as number)).join('  ')}`.trimEnd();
   const lines = [
     ...shapes.map((shape) => `${shape.name}: ${describeShape(shape)}`),
-    `seeds ${seeds.first} to ${seeds.last} of each fault; ${load.rate} writes per second, ${load.confirmed ? 'each' : 'every other one'} confirmed by WAIT`,
+    `seeds ${seeds.first} to ${seeds.last} for each fault; ${load.rate} writes per second, ${load.confirmed ? 'each' : 'half of them'} confirmed by WAIT`,
     '',
     lineOf('', HEADERS),
   ];

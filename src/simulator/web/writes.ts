@@ -64,5 +64,5 @@ function measurementNote({ measured }: InteractiveSession): string {
   if (!measured) return 'There is no comparable measurement from a real cluster.';
   const { fault, measured: one } = measured;
   const gap = (one.gap / 1000).toFixed(2);
-  return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} writes lost (medians of ${one.runs} runs), ${one.lostConfirmed} confirmed writes lost (total of all runs).`;
+  return `Measured on a cluster for '${fault}': longest gap ${gap} s, ${one.lost} writes lost (medians of ${one.runs} runs), ${one.lostConfirmed} confirmed writes lost (total of all runs).`;
 }

@@ -31,7 +31,7 @@ describe('after the readiness check,', () => {
       found: expect.stringContaining(`${replica?.id} does not reply (no reply within 0.8 s)`),
     });
     expect(of('replication')).toMatchObject({
-      found: 'WAIT confirmed a write on 1 replicas within 600 ms',
+      found: 'WAIT confirmed a write on only 1 of the replicas within 600 ms',
       expected: '2',
     });
     expect(of('read-only')).toMatchObject({ verdict: 'unknown', found: `${replica?.id}: no reply within 0.8 s` });

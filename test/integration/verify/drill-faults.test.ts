@@ -134,7 +134,7 @@ describe('an observed failover', () => {
     expect(of('drill')?.found).toMatch(
       /^no write acknowledged in the last [789]\.\d s; .*the writes could not be read back from a master/,
     );
-    expect(said.at(-1)).toMatch(/^the drill's keys could not be deleted, and expire within 30 minutes/);
+    expect(said.at(-1)).toMatch(/^the drill's keys could not be deleted, but will expire within 30 minutes/);
     const expiry = Number(live.master.ask('TTL', live.master.ask('RANDOMKEY')));
     expect(expiry).toBeGreaterThan(0);
     expect(expiry).toBeLessThanOrEqual(1800);

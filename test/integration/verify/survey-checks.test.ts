@@ -122,7 +122,7 @@ describe('a survey', () => {
       "the Sentinels' master is a replica",
       serverRoles,
       survey({}, { role: 'replica' }),
-      `${MASTER} is the Sentinels' master, but its ROLE is replica`,
+      `the Sentinels report ${MASTER} as master, but its ROLE is replica`,
     ],
     ['a replica is missing', serverRoles, survey({}, { online: ['s1:6379'] }), `1 replicas linked to ${MASTER}`],
     [

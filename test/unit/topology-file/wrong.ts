@@ -242,7 +242,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'useHostnames: false',
     by: 'keys',
     message:
-      "1:1: 'useHostnames' is unknown here. Remove it. The topology announces stable Service IP addresses (Service names if 'tls' is set). A failover never depends on DNS.",
+      "1:1: 'useHostnames' is unknown here. Remove it. Each server announces the stable IP address of its Service (or the Service's name, if 'tls' is set). A failover never depends on DNS.",
   },
   {
     topology: 'apiVersion: v1',
@@ -258,7 +258,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'autoscaling: {}',
     by: 'keys',
     message:
-      "1:1: 'autoscaling' is unknown here. This is not supported. Set a fixed number of 'servers', because failover depends on a known number of servers.",
+      "1:1: 'autoscaling' is unknown here. This is not supported. Set 'servers' to a fixed number, because a failover needs to know how many servers exist.",
   },
   {
     topology: 'redisExporter: {}',

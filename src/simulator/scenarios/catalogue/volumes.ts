@@ -35,7 +35,7 @@ export const VOLUMES: readonly NamedFault[] = [
   },
   {
     name: 'master of 1 GB killed',
-    does: 'SIGKILL to a master that holds 1 GB, so a full sync and loading take several seconds',
+    does: 'SIGKILL to a master that holds 1 GB, which takes several seconds to sync or load',
     inject(target) {
       const { master } = target;
       target.world.growth = LARGE;
@@ -59,7 +59,7 @@ export const VOLUMES: readonly NamedFault[] = [
   },
   {
     name: 'master killed while its only replica synchronises',
-    does: "the master is killed during an empty replica's full sync, while the other replica hangs",
+    does: "a replica's volume is lost; during its full sync, the other replicas hang and the master is killed",
     inject(target) {
       const { master, replica, replicas } = target;
       slowFullSyncs(target);

@@ -98,11 +98,7 @@ describe('the explanation of a result', () => {
     ],
     [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's lease expired .* 1\.\d+ s after/],
     [strict, 'node pauses', /^There was no failover\. Writes stalled/],
-    [
-      strict,
-      'master hangs',
-      /^agent-0 killed its server, which had not replied for 2\.\d+ s, before a new master could be elected/,
-    ],
+    [strict, 'master hangs', /^agent-0 killed its server, which had not replied for 2\.\d+ s\. The election followed/],
     [strict, 'pod of the master deleted', /^agent-0 switched over to redis-\d: writes were paused for \d+ ms\.$/],
     [
       strict,
