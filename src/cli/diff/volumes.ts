@@ -45,12 +45,12 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
       (to, from, sides) => {
         const [size, oldSize] = [roundedSize(Number(to)), roundedSize(Number(from))];
         const grows = Number(to) > Number(from);
-        const why = grows ? 'Kubernetes refuses that in an existing StatefulSet' : 'Volumes cannot shrink';
+        const why = grows ? 'An existing StatefulSet does not allow this change' : 'Volumes cannot shrink';
         return {
           kind: 'refused',
           message: `The volume ${owner} becomes ${size} instead of ${oldSize}. ${why}`,
           advice: grows
-            ? 'Expand the volumes first, without downtime; then apply'
+            ? 'Expand the volumes first, which needs no downtime. Then apply the manifests'
             : `Set \`persistence.size\` to ${oldSize}, or replace the volumes one at a time with the commands that \`resize\` prints`,
           commands: [resize(sides)],
         };
@@ -73,8 +73,8 @@ function rulesOf(component: VolumeOwner): DiffRule[] {
       ({ metadata: { labels, annotations } }) => textOf({ labels, annotations }),
       (_, __, sides) => ({
         kind: 'refused',
-        message: `The PVCs ${owner} get different labels or annotations. Kubernetes refuses that in an existing StatefulSet`,
-        advice: 'Update the PVCs first, without downtime; then apply',
+        message: `The PVCs ${owner} get different labels or annotations. An existing StatefulSet does not allow this change`,
+        advice: 'Update the PVCs first, which needs no downtime. Then apply the manifests',
         commands: [resize(sides)],
       }),
     ),
@@ -100,7 +100,7 @@ function persistenceChange(
   if (!hasVolume) {
     return {
       kind: 'refused',
-      message: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
+      message: `Each ${OWNER_NAMES[component]} loses its volume, and would then lose its data whenever its pod is deleted. Kubernetes does not allow removing a volume from an existing StatefulSet`,
       advice: 'Delete the StatefulSet but keep its pods, and apply. The PVCs stay until you delete them',
       commands: [replace, apply],
     };
@@ -108,7 +108,7 @@ function persistenceChange(
   const pods = Array.from({ length: after.workload(component)?.spec.replicas ?? 0 }, (_, i) => `${name}-${i}`);
   return {
     kind: 'refused',
-    message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
+    message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes does not allow adding a persistent volume to an existing StatefulSet`,
     advice:
       'Delete the StatefulSet but keep its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
     commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],

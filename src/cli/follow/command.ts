@@ -8,7 +8,7 @@ export const follow: Command = {
   summary: "Replaces a site's data with that of the active site, and makes it the standby",
   usage: 'FILE|NAME [--context CONTEXT] [--skip-dump] [--yes]',
   notes: [
-    "For topologies with 'standbyOf'. A site may have writes that the other site lacks, for example after a forced promotion of the other site. Such writes are never discarded automatically, only by this command. It first writes a dump of the data to a server's volume, and prints the path.",
+    "For topologies with 'standbyOf'. After a forced promotion, for example, the old active site may have writes that the new one lacks. They are kept until you discard them with this command. The command first dumps the data to a server's volume, and prints the path.",
     'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods, and to create pods/exec.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

@@ -41,7 +41,7 @@ export const verifyPrograms: Command = {
   summary: 'Checks that a running topology has the programs of this release',
   usage: 'TOPOLOGY',
   notes: [
-    'Compares the SHA-256 of each program and script with this release. Reads the ConfigMaps that pods and workloads mount, and the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
+    'Compares the SHA-256 of each program and script with this release. Checks the files in the mounted ConfigMaps, and inside the running Node.js containers (with kubectl exec). Exits with 1 if a file differs or cannot be read.',
     'To check container images and commands, use diff --cluster instead.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },

@@ -17,7 +17,7 @@ export type SiteSwitchStep =
 const MAX_LAG_SECONDS = 3;
 
 const SAME_SITE =
-  'The site to promote and the site to demote are the same site, or copies of the same volumes. Check --context and --from-context.';
+  'Both sites have the same ID. Either --context and --from-context select the same site, or the volumes of one site were copied from the other.';
 
 /**
  * Returns the next step to promote the site `target` and demote the site `source`. The step depends only on the current
@@ -81,7 +81,9 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
     );
     // The lag was measured on server 0, which may load older data from its files when it restarts.
     if (!site?.position)
-      sentences.push('Server 0 is down or has restarted since the lag was measured, so more writes may be missing.');
+      sentences.push(
+        'The lag was measured on server 0, which has since stopped or restarted, so more writes may be missing.',
+      );
   }
   if (peer?.record.role === 'active') {
     sentences.push(`The other site is still active, and has ${peer.keys} keys.`);

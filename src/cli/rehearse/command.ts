@@ -8,7 +8,7 @@ export const rehearse: Command = {
   summary: 'Runs a topology on this machine, without Kubernetes, and verifies it',
   usage: '[FILE]',
   notes: [
-    `FILE is ${DEVELOPMENT} by default, and may be the name of a topology in charts/. The command runs the containers as local processes, verifies the topology, kills the master, deletes its pod, and counts lost writes. Needs Linux and redis-server or valkey-server.`,
+    `FILE is ${DEVELOPMENT} by default. You can also pass the name of a topology in charts/. The command runs the containers as local processes, verifies the topology, kills the master, deletes its pod, and counts lost writes. Needs Linux and redis-server or valkey-server.`,
   ],
   operands: { kind: 'file', min: 0, max: 1 },
   options: [],

@@ -125,7 +125,10 @@ class Scenario {
     const replaced = rehearsal.replacePod(master);
     const newMaster = await rehearsal.masterOtherThan(master);
     const afterMs = Math.round(performance.now() - faultAt);
-    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the delete began`, { master: newMaster, afterMs });
+    this.emit('promoted', `${newMaster}, ${inSeconds(afterMs)} after the deletion began`, {
+      master: newMaster,
+      afterMs,
+    });
     await this.resumed(writer, faultAt, newMaster);
     await replaced;
     this.emit('replaced', `pod ${master} was terminated, and its replacement has started`);

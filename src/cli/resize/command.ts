@@ -20,14 +20,15 @@ export const resize: Command = {
     'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the PVCs, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
     'FILE is a topology file, or the folder of its manifests. NAME is a topology in charts/. Uses your kubectl (or KUBECTL) and needs permission to get, list and patch persistentvolumeclaims, and to get, list, delete and create statefulsets.',
     'The command prints the context, the namespace and the planned changes, and asks for confirmation.',
-    'PVC changes are checked first with a dry run. The command is safe to repeat, and continues where it was interrupted.',
+    'PVC changes are checked first with a dry run. If the command is interrupted, you can safely run it again to resume.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
     ...IN_CLUSTER,
     {
       name: '--new-volumes',
-      meaning: 'for volumes that cannot be expanded: keep the PVCs, and print the commands that replace them',
+      meaning:
+        'for volumes that cannot be expanded: print the commands that replace the PVCs, instead of changing them',
     },
     { name: '--dry-run', meaning: 'print the planned changes, and check that the API server accepts the PVC changes' },
     YES,

@@ -93,7 +93,7 @@ function planOfClaim(
     each.metadata.name === volume ? wanted : each,
   );
   const replaced: Workload = { ...withoutServerFields(set), spec: { ...set.spec, volumeClaimTemplates } };
-  const message = `replace the StatefulSet ${name}, whose pods stay as they are`;
+  const message = `replace the StatefulSet ${name} without restarting its pods`;
   const replacement = { do: 'replace-set' as const, name, message, set: replaced, manager: managerOf(set) };
   return {
     steps: [

@@ -98,7 +98,7 @@ async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace
   }
   await removeRecoveryConfigMap(jobs);
   throw new Error(
-    `${mismatch} An interrupted run replaced ${replace} already. This run only deleted the temporary ConfigMap that the interrupted run left behind. Check the data, and run 'backup'.`,
+    `${mismatch} An interrupted run replaced ${replace} already, and left a temporary ConfigMap behind. That ConfigMap has now been deleted, and nothing else was changed. Check the data, and run 'cdkrs backup'.`,
   );
 }
 
@@ -126,7 +126,9 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
     jobs.report('Backing up the current data.');
     // Retention is off for this run, because it could delete the backup that is being restored.
     const taking = jobs.run('taken', { cronJob: jobs.names.backup, env: { KEEP: undefined } });
-    ({ backup } = await taking.catch(unchanged('The current data could not be backed up (see --skip-backup).')));
+    ({ backup } = await taking.catch(
+      unchanged('The current data could not be backed up. To restore without that backup, add --skip-backup.'),
+    ));
   }
   const { id, isActive } = await currentIncarnation(jobs);
   if (!isActive || id !== running)
@@ -144,7 +146,7 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
     throw new Error(
-      "A migration's mover pod could overwrite the restored data, or copy it to the other side. Remove 'migrateFrom' or 'migrateTo' first.",
+      "A migration's mover pod could overwrite the restored data, or copy it to the other Redis deployment. Remove 'migrateFrom' or 'migrateTo' first.",
     );
   }
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'bridge')) {
@@ -158,7 +160,7 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   ).length;
   if (members === 0 || responding < members) {
     throw new Error(
-      `Only ${responding} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`,
+      `Only ${responding} of ${members} agents reply, and a restore needs all of them. Run 'cdkrs status' to see why.`,
     );
   }
   const incarnations = incarnationsOf(pods);

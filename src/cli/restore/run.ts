@@ -97,7 +97,7 @@ function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: C
   const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running].join(' ');
   const effect = result.isActive
     ? `It would delete the pods and volumes of the running data set ${result.running}.`
-    : 'It would discard any data that the topology has loaded so far. After the restore, the topology would accept writes.';
+    : 'The topology is still waiting for data. The restore would discard any data loaded so far, and then make the topology accept writes.';
   return [
     `This would restore ${result.description}.`,
     `${effect} Nothing has been changed yet.`,

@@ -9,7 +9,7 @@ export const status: Command = {
   usage: 'FILE|NAME|-A [-n NAMESPACE] [--context CONTEXT] [--watch] [--timeout TIME]',
   notes: [
     'Checks every object of the topology, asks each agent for its state, and opens new connections through the Services. The root cause of a problem is listed first. Changes nothing. Uses your kubectl (or KUBECTL).',
-    'Exit status: 0 healthy, 1 unhealthy or degraded (backups or the standby are failing), 2 unknown. A topology that is receiving data from a restore or a migration is read-only, and counts as healthy unless loading has failed.',
+    'Exit status: 0 healthy, 1 unhealthy or degraded, 2 unknown. Degraded means that backups or the standby are failing. While a restore or a migration loads data, the topology is read-only but counts as healthy, unless the load has failed.',
   ],
   operands: { kind: 'topology', min: 0, max: 1 },
   options: [
@@ -39,7 +39,9 @@ export const status: Command = {
     const timeout = parseTimeout(value('--timeout'));
     if (has('--all-namespaces')) {
       if (operand !== undefined || has('--watch') || value('--namespace') !== undefined) {
-        throw new UsageError('-A lists all topologies once. It cannot be used with a name, --namespace or --watch.');
+        throw new UsageError(
+          '-A cannot be used with a name, --namespace or --watch. It prints a single list of all topologies.',
+        );
       }
       const { showAll } = await import('./all.js');
       return interruptible((signal) => showAll(value('--context'), { json, signal, timeout }));

@@ -50,7 +50,7 @@ export function* versionFindings({ kubernetes = '', pods }: Observation): Genera
   if (!AFFECTED_KUBERNETES_VERSIONS.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
   yield {
     kind: 'error',
-    message: `Kubernetes ${kubernetes} does not restart a crashed server after a restart of the kubelet.`,
+    message: `Kubernetes ${kubernetes} has a bug: once a kubelet has restarted, it no longer restarts a server that crashes.`,
     fix: 'Upgrade the nodes to 1.35.4 or newer. Until then, delete any pod whose server does not restart.',
   };
 }
@@ -65,7 +65,7 @@ export function* memoryFindings(pods: readonly ObservedPod[]): Generator<Finding
     yield {
       kind: 'error',
       message: `The memory limit of ${name} was lowered from ${planned} to ${limit}, so its next fork may be OOM-killed.`,
-      fix: `Exclude its memory from autoscaling (docs/configuration.md#autoscalers), then run kubectl delete pod ${name}`,
+      fix: `Stop autoscalers from changing the pod's memory limit (docs/configuration.md#autoscalers), then run kubectl delete pod ${name}`,
     };
   }
 }

@@ -160,7 +160,7 @@ function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding
   if (forbidden.length > 0) {
     yield {
       kind: 'warning',
-      message: `These kinds were not checked, because you may not read them: ${forbidden.join(', ')}.`,
+      message: `Some kinds of objects were not checked, because you lack permission to read them: ${forbidden.join(', ')}.`,
       fix: 'Ask for the `get` permission on them.',
     };
   }

@@ -85,7 +85,10 @@ const SCHEDULING: readonly (readonly [RegExp, string])[] = [
     /node affinity\/selector/,
     "Correct the topology's `pod.nodeSelector` or affinity, or label a node: kubectl get nodes --show-labels",
   ],
-  [/untolerated taint/, 'Add the taint to `pod.tolerations`, or repair the node: kubectl describe nodes'],
+  [
+    /untolerated taint/,
+    'Add a toleration for the taint to `pod.tolerations`, or repair the node: kubectl describe nodes',
+  ],
   [/unschedulable/, 'Uncordon a node: kubectl uncordon NODE'],
 ];
 

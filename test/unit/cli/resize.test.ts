@@ -59,7 +59,7 @@ describe('resize', () => {
     expect(stdout.split('\n')).toEqual([
       'Context: production. Namespace: caches.',
       ...[0, 1, 2].map((i) => `shop: enlarge data-shop-${i} from 8Gi to 16Gi`),
-      'shop: replace the StatefulSet shop, whose pods stay as they are',
+      'shop: replace the StatefulSet shop without restarting its pods',
       'Next, after synth: kubectl apply -f dist/shop',
       '',
     ]);

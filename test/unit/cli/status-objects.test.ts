@@ -142,7 +142,7 @@ test('Sentinels that return a dead address are reported once', async () => {
 test('a kind that the user may not read is a warning, and the other kinds are still checked', async () => {
   expect(await findings(without('ServiceAccount cache'), { forbidden: 'Secret' })).toMatchObject([
     { kind: 'error', message: 'ServiceAccount cache is missing.' },
-    { kind: 'warning', message: expect.stringContaining('may not read them: Secret') },
+    { kind: 'warning', message: expect.stringContaining('permission to read them: Secret') },
   ]);
 });
 
