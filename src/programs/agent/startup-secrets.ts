@@ -54,7 +54,7 @@ export async function awaitCertificate(settings: AgentSettings, waiting: WaitTra
           event(
             'error',
             {},
-            `certificate: ${local} is not among its names, so this pod's exporter cannot connect to the server`,
+            `certificate: it does not include ${local}, so this pod's exporter cannot connect to the server`,
           ),
         );
       return new TlsStore({ tls, runDir, local }, value);

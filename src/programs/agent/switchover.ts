@@ -34,7 +34,7 @@ export async function requestSwitchover(settings: AgentSettings, args: readonly 
   const id = randomUUID();
   const path = join(settings.runDir, REQUEST_FILE);
   if (!createFile(path, JSON.stringify({ id, epoch, to, unixMs: Date.now() } satisfies StoredRequest))) {
-    return { id, outcome: 'refused', reason: 'the agent has not read an earlier request yet' };
+    return { id, outcome: 'refused', reason: 'an earlier switchover request is still pending' };
   }
   const started = performance.now();
   while (performance.now() - started < RESULT_TIMEOUT_MS) {

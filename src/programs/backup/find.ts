@@ -92,7 +92,9 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Segment[], sele
     const plan = planBeforeFlush(Date.parse(beforeFlush) / 1000, parts, backups);
     if (plan) return { ...plan, until, point: `until just before the flush at ${beforeFlush}` };
     const flushes = flushesOf(parts, backups).map((flush) => flush.time);
-    throw new Error(`The archive has no flush at ${beforeFlush}. Its flushes: ${flushes.join(', ') || 'none'}.`);
+    throw new Error(
+      `The archive has no flush at ${beforeFlush}. Flushes that can be undone: ${flushes.join(', ') || 'none'}.`,
+    );
   }
   if (time !== undefined) {
     const second = Date.parse(time) / 1000;

@@ -25,7 +25,8 @@ const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
  */
 export async function prune(root: Store, taken: BackupManifest, policy: RetentionPolicy): Promise<string[]> {
   const { folder, backups } = await readIncarnation(root, { namespace: taken.namespace, id: taken.incarnation });
-  if (!backups.some(({ name }) => name === taken.name)) throw new Error(`${taken.name} is not listed in ${folder}.`);
+  if (!backups.some(({ name }) => name === taken.name))
+    throw new Error(`The new backup ${taken.name} is not listed in ${folder}.`);
   const store = root.within(folder);
   const plan = planRetention(backups, taken, policy);
   const files = new Set((await store.list()).map(({ name }) => name));

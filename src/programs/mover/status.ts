@@ -48,6 +48,6 @@ export function metricsOf({ phase, behind, keysBehind, keys }: Omit<MoverStatus,
     gauge('phase', 'Which side accepts writes, and whether the other side is in sync.', phases),
     gauge('behind_bytes', 'Replication lag in bytes.', behind),
     gauge('behind_keys', 'Number of keys that have changed and still have to be copied.', keysBehind),
-    gauge('copied_keys', 'Number of keys on the side that is being copied to.', keys),
+    gauge('copied_keys', 'Number of keys on the side that receives the copy.', keys),
   ]);
 }

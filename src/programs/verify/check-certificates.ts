@@ -38,7 +38,7 @@ export async function certificates({ survey, settings }: CheckContext): Promise<
       'add the host to the certificate in its Secret',
     );
   }
-  return `verified on ${all.length} servers and Sentinels; the first expires on ${day(first)}`;
+  return `verified on ${all.length} servers and Sentinels; the earliest expiry is on ${day(first)}`;
 }
 
 function certificateOf({ host, port }: Address, { tls }: ProgramSettings): Promise<PeerCertificate> {

@@ -76,7 +76,7 @@ export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleV
   if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
   if (now - since < STALE_VOTE_TIMEOUT_MS + ordinal * RESTART_STAGGER_MS)
-    return idle('the local Sentinel has a stale master_down vote; waiting for its turn to restart', since);
+    return idle('the local Sentinel has a stale master_down vote, and restarts soon to clear it', since);
   return {
     memory: { killedAt: now },
     orders: [{ do: 'end-sentinel' }],

@@ -112,7 +112,7 @@ function guard(observed: ObservedState, memory: StartMemory, nextNumber: () => n
 
 const EMPTY_MEMORY: StartMemory = {};
 const DENIED_MESSAGE =
-  "the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:";
+  "a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:";
 const UNTRUSTED_MESSAGE = 'a certificate error prevents connections to';
 const OPAQUE_MESSAGES: Partial<Record<Contact, string>> = {
   denied: DENIED_MESSAGE,
@@ -141,7 +141,7 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
   };
   const epoch = `(epoch ${reported.epoch})`;
   if (seen.master) {
-    return wait(memory, `another server is master: ${seen.master}. The Sentinels do not agree on it yet ${epoch}`);
+    return wait(memory, `another server is master: ${seen.master}. The Sentinels still report this server ${epoch}`);
   }
   if (seen.promotable) {
     return wait(
@@ -152,8 +152,11 @@ function asReportedMaster(context: StartContext): Step<StartMemory> {
   if (seen.opaque.length > 0) return wait(memory, describeOpaquePeers(observed, seen.opaque));
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   if (silentSince !== undefined && now - silentSince < SILENT_PEER_WAIT_MS) {
-    const limit = `waiting up to ${SILENT_PEER_WAIT_MS / 1000} s`;
-    return wait(memory, `no reply from ${seen.silent.join(' ')}, which may be eligible for promotion; ${limit}`);
+    const limit = `delaying this server's start by up to ${SILENT_PEER_WAIT_MS / 1000} s`;
+    return wait(
+      memory,
+      `no reply from ${seen.silent.join(' ')}, which may have the data and could become master; ${limit}`,
+    );
   }
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
   if (isComplete) return startMaster(context, memory, { reason: 'no-other-server-eligible' });
@@ -188,14 +191,17 @@ function asOutdatedMaster(context: StartContext, memory: StartMemory, waited: nu
   const file = "this master's data file is older than its last full sync";
   const others = `A majority of the other servers can elect a new master after ${plan.whenAbandonedAfter / 1000} s`;
   if (plan.whenAbandoned === 'promote-if-certain') {
-    return wait(memory, `${file}. ${others}. If they do not, run promote (see the runbook)`);
+    return wait(memory, `${file}. ${others}. If none is elected, run promote (see the runbook)`);
   }
   const after = plan.whenAbandonedAfter + PEER_ELECTION_MS;
   if (waited >= after) {
     const loss = 'writes-since-last-full-sync';
     return startMaster(context, memory, { reason: 'no-other-master-elected', afterMs: after, loss });
   }
-  return wait(memory, `${file}. ${others}. Otherwise this server starts from that file after ${after / 1000} s`);
+  return wait(
+    memory,
+    `${file}. ${others}. If none is elected, this server starts from its file after ${after / 1000} s`,
+  );
 }
 
 function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
@@ -228,7 +234,7 @@ function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
   if (seen.master || seen.promotable) {
     return wait(
       { ...memory, abandonedSince: undefined },
-      `${master} does not reply as master: a failover is in progress (epoch ${reported.epoch})`,
+      `${master} has not confirmed that it is master: a failover is in progress (epoch ${reported.epoch})`,
     );
   }
   if (seen.opaque.length > 0 && !observed.promoteOrdered) {

@@ -131,7 +131,7 @@ function replaceMaster(
   const isResponding = freshInfo(observed.servers.get(old), recentSince)?.role === 'master';
   const promotable = followers.filter((address) => observed.servers.get(address)?.info?.priority !== 0);
   if (plan.strict && isResponding && promotable.length < majority(plan.servers.length)) {
-    const why = 'this agent still reaches the master, and reaches too few replicas that can be promoted';
+    const why = 'no failover: the master still replies, and too few promotable replicas are reachable';
     return { memory: current, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
   const failover = newFailover(observed, old, chosen.address, chosen.offset, { followers });

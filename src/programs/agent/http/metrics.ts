@@ -60,10 +60,14 @@ export function metrics(input: MetricsInput): string {
       'How long writes were paused in the last switchover.',
       seconds(memory.switchoverPhase.lastMs),
     ),
-    counter('failovers_total', 'Number of failovers that this agent performed or announced.', counters.failovers),
+    counter(
+      'failovers_total',
+      'Number of failovers that this agent performed, or announced to the Sentinels.',
+      counters.failovers,
+    ),
     gauge(
       'last_failover_timestamp_seconds',
-      'Unix time of the last failover that this agent performed or announced, by reason.',
+      'Unix time of the last failover counted in failovers_total, with its reason as a label.',
       counters.lastFailover ? [[{ reason: counters.lastFailover.reason }, counters.lastFailover.at / 1000]] : [],
     ),
     gauge(
@@ -73,7 +77,7 @@ export function metrics(input: MetricsInput): string {
     ),
     counter(
       'setting_changes_total',
-      'Number of checks that found a change to a server or Sentinel setting that the agent guards.',
+      'Number of times that the agent found a guarded setting (one that it enforces) changed.',
       (counters.decisions.get('setting-restored') ?? 0) + (counters.decisions.get('setting-not-restored') ?? 0),
     ),
     counter('stalls_total', 'Number of times that the agent process was stalled.', clock.stalls),
@@ -117,12 +121,12 @@ function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily
   return [
     gauge(
       'phase',
-      "The topology's phase (such as active) on this pod's volume: 1 for the current phase, 0 for the others.",
+      "1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volume.",
       PHASES.map((phase): MetricSample => [{ phase }, flag(record?.phase === phase)]),
     ),
     gauge(
       'load_failed',
-      'Whether the data import that the topology is waiting for has failed.',
+      "Whether importing the topology's data has failed.",
       flag(record?.phase === 'receiving' && record.load?.state === 'failed'),
     ),
   ];
@@ -214,7 +218,7 @@ function waitingMetrics(samples: readonly MetricSample[]): MetricFamily[] {
     ),
     gauge(
       'waiting_seconds',
-      'How long a component of this pod has been waiting, even if the reason has changed meanwhile.',
+      'How long a component of this pod has been waiting. A change of reason does not reset it.',
       samples,
     ),
   ];

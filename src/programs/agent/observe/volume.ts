@@ -174,7 +174,7 @@ export async function assertWritable(dir: string): Promise<void> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(
-      `volume: ${dir} cannot be written by uid ${process.getuid?.()} (${code}), so nothing was started. Check whether the volume is read-only or full, or the pod lacks fsGroup`,
+      `volume: ${dir} cannot be written by uid ${process.getuid?.()} (${code}), so nothing was started. Check that the volume is writable and not full, and that the pod sets fsGroup`,
     );
   } finally {
     await rm(testFile, { force: true }).catch(() => {});

@@ -90,7 +90,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   // A server that is down or loading may be the only one that has the last writes.
   if (!site.isSettled && !skipDump)
     return wait('All pods of this site must be running before its data can be dumped. Start them, or add --skip-dump.');
-  const text = 'Replacing the data with that of the other site.';
+  const text = "Replacing this site's data with a copy from the other site.";
   return { do: 'save', text, record: following(site, peer), needsDump: !skipDump };
 }
 

@@ -60,7 +60,7 @@ function whileActive(site: SiteStatus, peer: SiteStatus | undefined): RoutineSte
   if (outranks(peer, site)) {
     return { state: 'blocked', text: 'The other site takes precedence.', save: fenced(site, peer) };
   }
-  const text = `Both sites accept writes. Run 'cdkrs follow' on the site whose data is to be replaced.`;
+  const text = `Both sites accept writes. Run 'cdkrs follow' on the site whose data you want to discard.`;
   return { state: 'split-brain', text };
 }
 
@@ -96,7 +96,7 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
   const isAhead = includesPosition(site.position, peer.position);
   // The user's command `follow` clears `syncedAt`, so that any data is accepted.
   const loss = isAhead || syncedAt === undefined ? undefined : describeRollback(site, peer);
-  if (loss) return `${loss} It has ${peer.keys} keys, and this site has ${site.keys}.`;
+  if (loss) return `${loss} The other site has ${peer.keys} keys, and this site has ${site.keys}.`;
   if (follows === peer.id) return undefined;
   return `The other site has lost its data, or is another topology. This site keeps its ${site.keys} keys.`;
 }

@@ -145,7 +145,7 @@ export class Relay implements SessionOwner {
     for (const session of sessions) session.cover();
     try {
       const { role, term } = await this.confirm(since);
-      if (term !== this.term) this.closeSessions('role-changed', 'the role or the replication ID has changed');
+      if (term !== this.term) this.closeSessions('role-changed', "the server's role or replication ID has changed");
       this.term = term;
       if (role === 'replica' && this.isSuspended) this.suspend(false);
       for (const session of sessions) this.release(session);
@@ -184,7 +184,10 @@ export class Relay implements SessionOwner {
       return await confirmer.confirm();
     } catch (error) {
       if (!isLate) throw error;
-      throw new NotConfirmed('unconfirmed', `fewer than ${required} of the replicas confirmed within ${timeoutMs} ms`);
+      throw new NotConfirmed(
+        'unconfirmed',
+        `fewer than ${required} of the replicas confirmed the writes within ${timeoutMs} ms`,
+      );
     } finally {
       clearTimeout(timer);
     }

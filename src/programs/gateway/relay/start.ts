@@ -59,7 +59,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     drain: () => relay.drain(),
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', relay.sessions.size),
-      gauge('relay_held_bytes', 'Reply bytes that wait for a confirmation or for a slow client.', relay.bufferedBytes),
+      gauge('relay_held_bytes', 'Bytes of replies waiting for the replicas or for a slow client.', relay.bufferedBytes),
       ...report.metrics,
     ],
     close: () => {

@@ -60,7 +60,8 @@ export async function* dumpToCommands(
     try {
       isComplete = reading.next().done === true;
     } catch (error) {
-      if (error instanceof UnknownRecord) throw new Untranslatable(`The dump contains the unknown ${error.message}.`);
+      if (error instanceof UnknownRecord)
+        throw new Untranslatable(`The dump contains an unknown record (${error.message}).`);
       throw error;
     }
     if (batch.length > 0) yield batch.splice(0);
