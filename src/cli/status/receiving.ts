@@ -43,7 +43,7 @@ export function* receivingFindings(
   } else if (phase === 'receiving' && !attached && !incarnation?.site) {
     yield {
       kind: 'warning',
-      message: 'no mover or restore Job is attached, so no data is being loaded and the topology stays read-only',
+      message: 'no mover or restore Job is connected, so no data is being loaded and the topology stays read-only',
       fix: 'Check their pods. See docs/runbooks.md#redissentinelreceiving',
     };
   }
@@ -54,7 +54,7 @@ export function* receivingFindings(
     } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
       yield {
         kind: 'warning',
-        message: `${pod} has no link to server 0, and the topology cannot be promoted without that link`,
+        message: `${pod} is not replicating from server 0, and the topology cannot become writable until it does`,
         fix,
       };
     }

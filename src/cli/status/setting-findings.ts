@@ -14,7 +14,7 @@ export function* settingFindings(pods: readonly ObservedPod[]): Generator<Findin
           }
         : {
             kind: 'error',
-            message: `${setting} is ${found} instead of ${expected} in ${name}, so the guarantees do not apply`,
+            message: `${setting} is ${found} instead of ${expected} in ${name}, so the topology's guarantees do not apply`,
             fix: `kubectl exec ${name} -c agent -- node -e "fs.rmSync('${RUN_DIR}/keep-settings')"`,
           };
     }

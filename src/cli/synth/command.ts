@@ -26,7 +26,7 @@ export const synth: Command = {
     'Writes the folder FOLDER/NAME for each topology FILE, or nothing at all if there is an error. FILE may also be a folder, the name of a topology in charts/, or - for standard input. A topology on standard input must set name.',
     'Subfolders of charts/ are kept: charts/prod/shop.yaml is written to FOLDER/prod/shop. Files and folders that start with _ are skipped; use them for settings shared through extends.',
     'Each folder has two files. NAME.k8s.yaml is the file to review, and NAME.programs.k8s.yaml contains the programs that run in the pods. Apply both: kubectl apply -f FOLDER/NAME. Outdated files from earlier runs are removed.',
-    'Without FILE, all topologies in charts/ are written, and the folders of deleted topologies are removed. The command fails if a topology with volumes disappears while a new one appears. This guards against renaming a file, which would replace its topology with an empty one.',
+    'Without FILE, all topologies in charts/ are written, and the folders of deleted topologies are removed. The command fails if a topology with volumes disappears while a new one appears. That usually means that a file was renamed, which would replace its topology with an empty one.',
     'Warnings go to standard error. They cover images that have known vulnerabilities or are no longer maintained, and changes that are dangerous or that Kubernetes will reject.',
   ],
   operands: { kind: 'file', min: 0, max: Number.POSITIVE_INFINITY },
@@ -45,12 +45,12 @@ export const synth: Command = {
       meaning: 'plain, kustomize (a base) or helm (a chart); default: plain',
     },
     { name: '--split', meaning: 'write one file per object' },
-    { name: '--stdout', meaning: 'print a YAML stream instead of writing files; with --json, print a List' },
+    { name: '--stdout', meaning: 'print a YAML stream instead of writing files; with --json, a Kubernetes List' },
   ],
   examples: [
     { command: 'synth', meaning: 'all of charts/ to dist/' },
     { command: 'synth cache.yaml -o manifests', meaning: 'one topology to a folder' },
-    { command: 'synth cache.yaml --format helm -o charts-of-helm', meaning: 'a chart in charts-of-helm/cache' },
+    { command: 'synth cache.yaml --format helm -o helm-charts', meaning: 'a chart in helm-charts/cache' },
     { command: 'synth - --stdout < cache.yaml | kubectl apply -f -', meaning: 'straight to the cluster' },
   ],
   async run({ operands: files, json, value, has }) {

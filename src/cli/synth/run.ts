@@ -29,7 +29,7 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
     const fix = first.props.namespace === topology.props.namespace ? '' : ', or move it into a subfolder of charts/';
     const message =
       first === topology
-        ? `'name' is '${topology.name}', which is also the name of the folder that contains the topology ${nested}. Rename the topology or the folder.`
+        ? `'name' is '${topology.name}', but a folder with that name already contains the topology ${nested}. Rename the topology or the folder.`
         : `'name' is '${topology.name}' both here and in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
     return [{ file: topology.file, position: topology.namePosition, message }];
   });
@@ -52,7 +52,7 @@ function findCollisions(built: readonly ManifestFile[]): Problem[] {
       const owner = owners.get(environment + object) ?? manifest;
       owners.set(environment + object, owner);
       if (owner === manifest || problems.has(owner)) continue;
-      const message = `'${manifest.name}' and '${owner.name}' of ${owner.source} both create the ${object}. Change the name or namespace of one of them.`;
+      const message = `'${manifest.name}' and '${owner.name}' (in ${owner.source}) both create the ${object}. Change the name or namespace of one of them.`;
       problems.set(owner, { file: manifest.source, message });
     }
     return [...problems.values()];

@@ -83,7 +83,7 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
 function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, newSources: readonly string[]): string {
   return `${path} would be removed while ${newSources.join(', ')} is new, which looks like a rename. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.
   To keep '${name}' and its data, set 'name: ${basename(name)}' in ${newSources.length === 1 ? newSources[0] : 'the file that was renamed'}
-  If its file only moved to another folder, move ${path} too, and update the path in your GitOps tool
+  If you only moved the topology file to another folder, move ${path} too, and update the path in your GitOps tool
   To remove '${name}', delete ${path} and run synth again`;
 }
 

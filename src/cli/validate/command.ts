@@ -9,7 +9,7 @@ export const validate: Command = {
   usage: '[FILE…|FOLDER|-] [--cluster]',
   notes: [
     'Reports all errors at once, each with its position, the reason and the fix. FILE may also be the name of a topology in charts/. Without FILE, all topologies in charts/ are checked.',
-    'FILE and FOLDER may be manifests, such as the output of a cdk8s app. Manifests are checked only for missing objects, failover settings that this release rejects, and images with known vulnerabilities. Their props were already validated at synth.',
+    'FILE and FOLDER may also contain manifests, such as the output of a cdk8s app. Manifests are checked only for missing objects, failover settings that this release rejects, and images with known vulnerabilities. Their props were already validated at synth.',
     'With --cluster, it checks the failover settings and images of the named running topologies. Use status to check their health.',
   ],
   operands: { kind: 'file', min: 0, max: Number.POSITIVE_INFINITY },

@@ -20,7 +20,8 @@ export const verify: Command = {
       name: '--timeout',
       value: 'TIME',
       example: '30s',
-      meaning: 'how long to wait for the objects to exist, and again for readiness; default: verification.readyTimeout',
+      meaning:
+        'the timeout for each of two waits: until the objects exist, and until they are ready; default: verification.readyTimeout',
     },
   ],
   examples: [

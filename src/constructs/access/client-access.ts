@@ -142,7 +142,7 @@ export class ClientAccess {
     const missing = secret ?? ca;
     if (!missing) return;
     throw new Error(
-      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${missing.name}' is in '${ours}'. Copy the Secret, pass the name of the copy, and allow the namespace with Network.clients({ namespaces: ['${theirs}'] }). A pod can only mount Secrets of its own namespace.`,
+      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}', because '${workload.node.path}' is in the namespace '${theirs}' and the Secret '${missing.name}' is in '${ours}'. Copy the Secret to '${theirs}', and pass the name of the copy. Also allow that namespace with Network.clients({ namespaces: ['${theirs}'] }). A pod can only mount Secrets of its own namespace.`,
     );
   }
 }

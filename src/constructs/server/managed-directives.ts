@@ -21,7 +21,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'syslog-enabled': "The server writes to the container's log.",
   include: "Put the directives directly in 'redisConfig', because the pod has no other configuration files.",
   'protected-mode':
-    "Use 'network' to restrict who can connect. Without a password, protected mode would reject all other pods.",
+    "Use 'network' to restrict who can connect. If no password is set, protected mode rejects connections from other pods.",
   requirepass: "Set 'auth' instead.",
   masterauth: "Set 'auth' instead.",
   masteruser: "Set 'auth' instead.",
@@ -41,7 +41,8 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'cluster-enabled': 'A topology uses Sentinel, not Redis Cluster.',
   'cluster-announce-hostname':
     'The agents use this setting to report how recent the data of each server is after a full outage.',
-  databases: 'A topology has the standard 16 databases. Servers with default settings cannot load data that uses more.',
+  databases:
+    'A topology has the standard 16 databases. With more, servers with default settings could not load its data.',
   maxmemory: "Set the top-level 'maxmemory' instead, which is checked against 'memory'.",
   'maxmemory-policy': "Set 'maxmemoryPolicy' instead.",
   'maxmemory-clients': "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
@@ -50,9 +51,10 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-backlog-size': "Set 'replicationBacklog' instead, which is checked against 'memory'.",
   'replica-full-sync-buffer-limit': "Increase 'memory' instead. The value is derived from the memory budget.",
   'repl-diskless-sync': "A full sync streams directly to the replica, without an RDB file on the master's disk.",
-  'repl-diskless-sync-delay': 'The delay is always 0, because no failover is possible until a replica has synced.',
+  'repl-diskless-sync-delay':
+    'A full sync must start immediately, because no failover is possible until a replica has synced.',
   'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
-  'repl-rdb-channel': 'Without it, a full sync under load may never finish.',
+  'repl-rdb-channel': 'It must stay enabled, or a full sync under load may never finish.',
   'dual-channel-replication-enabled':
     'It is enabled automatically on Valkey versions where it is safe. Without it, a full sync under load may never finish.',
   'repl-timeout': 'The agent relies on a replication timeout of 20 seconds.',

@@ -137,7 +137,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     'a setting that the agent has not restored',
     { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: false }] } } },
     'unhealthy',
-    ['quorum is 1 instead of 2 in cache-1, so the guarantees do not apply'],
+    ["quorum is 1 instead of 2 in cache-1, so the topology's guarantees do not apply"],
   ],
   [
     'a certificate that is not about to expire',

@@ -61,7 +61,7 @@ test.each([
   [
     'charts/prod.yaml',
     'charts/prod/cache.yaml',
-    "'name' is 'prod', which is also the name of the folder that contains the topology prod/cache",
+    "'name' is 'prod', but a folder with that name already contains the topology prod/cache",
   ],
 ])('%s and %s in one namespace are refused', (one, other, message) => {
   const cwd = folderWith({ [one]: 'namespace: a\n', [other]: 'namespace: a\n' });

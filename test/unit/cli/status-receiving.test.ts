@@ -28,9 +28,14 @@ test.each([
     'unhealthy',
     "the load of old failed: key 'a' was refused",
   ],
-  ['a missing feeder', judged({ attached: false }), 'healthy', 'no mover or restore Job is attached'],
+  ['a missing feeder', judged({ attached: false }), 'healthy', 'no mover or restore Job is connected'],
   ['a server that is down', judged({}, { 1: null }), 'unhealthy', 'The server of cache-1 is down'],
-  ['a replica without a link', judged({}, { 1: { linkUp: false } }), 'healthy', 'cache-1 has no link to server 0'],
+  [
+    'a replica without a link',
+    judged({}, { 1: { linkUp: false } }),
+    'healthy',
+    'cache-1 is not replicating from server 0',
+  ],
   ['a master', judged({}, { 1: { role: 'master' } }), 'unhealthy', 'cache-1 is master although'],
   ['one active member', judged({}, {}, { ...RECEIVING, phase: 'active' }), 'unhealthy', 'There is no master'],
 ])('%s is reported', (_, { verdict, findings }, expectedVerdict, message) => {

@@ -145,7 +145,7 @@ test('rejects two topologies whose object names collide, and names both', () => 
   const { status, stderr } = run(['synth'], { cwd });
   expect(status).toBe(1);
   expect(stderr).toMatch(
-    /^charts\/x(-sentinel)?\.yaml: 'x(-sentinel)?' and 'x(-sentinel)?' of charts\/x(-sentinel)?\.yaml both create the \w+ x-sentinel/,
+    /^charts\/x(-sentinel)?\.yaml: 'x(-sentinel)?' and 'x(-sentinel)?' \(in charts\/x(-sentinel)?\.yaml\) both create the \w+ x-sentinel/,
   );
   expect(contents(join(cwd, 'dist'))).toEqual({});
 

@@ -527,7 +527,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'redisConfig: { databases: 1 }',
     by: 'rules',
     message:
-      "1:27: 'redisConfig' must not set 'databases', which is managed for you. A topology has the standard 16 databases. Servers with default settings cannot load data that uses more.",
+      "1:27: 'redisConfig' must not set 'databases', which is managed for you. A topology has the standard 16 databases. With more, servers with default settings could not load its data.",
   },
   {
     topology: 'redisConfig: { replica-priority: 1 }',
@@ -917,7 +917,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { master: { replicas: 0 } }',
     by: 'rules',
     message:
-      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use 2, so that one proxy serves while the other is replaced. The maximum exists because each proxy polls every agent.",
+      "1:31: 'access.master.replicas' must be a whole number from 1 to 20, got '0'. Remove it to use the default of 2, so that one proxy serves while the other is replaced. The number is limited because each proxy polls every agent.",
   },
   {
     topology: 'access: { master: { replicas: 2 }, read: { replicas: 3 } }',

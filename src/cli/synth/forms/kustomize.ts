@@ -60,9 +60,9 @@ const REJECTED_FIELD = `  - kind: StatefulSet
     path: spec/template/spec/initContainers/restartPolicy`;
 
 const FIXED_TEXT = `# ${GENERATED_MARK}.
-# The configuration in the pods contains the names of Services and pods, and the number of servers. namePrefix, nameSuffix
-# and replicas would change only the objects, and the servers would not find each other. So if an overlay uses one of
-# them, this file deliberately makes the StatefulSets invalid, and applying them fails with:
+# Overlays must not use namePrefix, nameSuffix or replicas. These fields do not update the names and the number of
+# servers in the pods' configuration, so the servers would not find each other.
+# If an overlay uses one of them, this file deliberately makes the StatefulSets invalid, and applying them fails with:
 #   spec.template.spec.initContainers[0].restartPolicy: Unsupported value
 # Set 'name' and 'servers' in the topology instead, and run synth again.
 namePrefix:

@@ -49,7 +49,7 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
       }),
       graph({
         title: 'Latency, p99.9',
-        description: 'Each command has its own p99.9 latency, measured since the server started. This is the highest.',
+        description: 'The p99.9 latency of the slowest command type, measured since the server started.',
         width: 8,
         unit: 's',
         queries: by('pod', `max by (pod) (${latency}) / 1e6`),

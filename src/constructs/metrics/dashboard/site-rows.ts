@@ -9,7 +9,8 @@ export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
   const panels = [
     stat({
       title: 'Site state',
-      description: 'The active site shows `active`, and the standby `following`. `cdkrs status` explains other states.',
+      description:
+        'Normally `active` on the active site and `following` on the standby. For other states, run `cdkrs status`.',
       width: 6,
       showsName: true,
       none: 'no bridge',

@@ -107,7 +107,7 @@ function serverStateAlerts(
     isPerPod: true,
     summary: 'has {{ $value | humanizePercentage }} of its volume left',
     description:
-      'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. A peak of a few minutes does not trigger this alert.',
+      'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. High usage that lasts only a few minutes does not trigger this alert.',
   };
   return [
     {
@@ -141,7 +141,7 @@ function serverStateAlerts(
       forSeconds: durations.forTopology,
       isPerPod: true,
       summary: `writes {{ $value | humanize1024 }}B in ${ABSENCE_SECONDS} s, more than its backlog holds`,
-      description: `The master writes more in ${ABSENCE_SECONDS} s than the replication backlog holds${backlogSize}. A replica that is disconnected for that long, for example during a rolling update, needs a full sync.`,
+      description: `The replication backlog${backlogSize} holds less than ${ABSENCE_SECONDS} s of the master's writes. A replica that is disconnected for that long, for example during a rolling update, needs a full sync.`,
     },
     {
       name: 'ClientsDisconnected',
@@ -315,7 +315,7 @@ function agentHealthAlerts(
       forSeconds: durations.forTopology,
       summary: `is only partly monitored: fewer than ${thresholds.text('pods')} agents report`,
       description:
-        'Prometheus scrapes fewer agents than there are pods. A pod may be Pending, crash-looping or on a lost node, or Prometheus cannot reach it (network.metrics). Other alerts cannot fire for that pod.',
+        'Prometheus scrapes fewer agents than there are pods. A pod may be Pending, crash-looping or on a lost node. If all pods are running, check that network.metrics admits Prometheus. Other alerts cannot fire for a pod that is not scraped.',
     },
   ];
 }

@@ -35,7 +35,7 @@ export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
       expr: `(${closes('unconfirmed')} or ${closes('server-unavailable')}) and ${isMaster} unless ${rate('confirmation_seconds_count')}`,
       forSeconds,
       isPerPod: true,
-      summary: 'is a master whose relay cannot confirm replies',
+      summary: 'is a master whose relay gets no confirmation from the replicas',
       description:
         "The master's relay closes every connection, because it gets no confirmation from the replicas. Each reply needs that confirmation, so all reads and writes on the master fail.",
     },

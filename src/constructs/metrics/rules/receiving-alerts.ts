@@ -40,7 +40,7 @@ export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
       forSeconds: durations.forTopology,
       summary: 'is still receiving data, and is read-only',
       description:
-        'The topology has not been promoted, so it accepts no writes. That is expected until a restore has finished or a migration is cut over.',
+        'The topology is the target of a restore or a migration, and accepts no writes yet. That is expected until the restore has finished or the migration is cut over.',
     },
     {
       name: 'LoadFailed',

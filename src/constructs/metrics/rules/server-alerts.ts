@@ -43,7 +43,7 @@ export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
     isPerPod: true,
     summary: 'failed to take its last snapshot',
     description:
-      'The last snapshot of a server failed. A master rejects writes with MISCONF until a snapshot succeeds. Writes since the previous snapshot are not in any snapshot.',
+      'The last snapshot of a server failed. A master rejects writes with MISCONF until a snapshot succeeds. Recent writes are not in any snapshot.',
   };
   return [
     ...(evicts ? [] : [full]),
@@ -80,7 +80,7 @@ export function proxyAlerts(monitored: MonitoredTopology): AlertProps[] {
       isPerPod: true,
       summary: 'is a proxy without a master',
       description:
-        'No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise, it closes client connections.',
+        'No agent reports a master to this proxy. If the proxy cannot reach the agent of the last known master, it keeps routing to that server. In all other cases, it closes client connections.',
     },
   ];
 }

@@ -31,7 +31,7 @@ export function siteAlerts(monitored: MonitoredTopology): AlertProps[] {
       forSeconds: durations.forPod,
       summary: 'cannot reach its other site',
       description:
-        'The bridge (the pod that replicates between the sites) is down, or gets no reply from the other site. Nothing is replicated. After a forced promotion, the old active site cannot be fenced (made read-only).',
+        'The bridge (the pod that replicates between the sites) is down, or gets no reply from the other site. Nothing is replicated. If you force a promotion now, the old active site cannot be made read-only.',
     },
     {
       name: 'SiteNeedsDecision',
@@ -40,7 +40,7 @@ export function siteAlerts(monitored: MonitoredTopology): AlertProps[] {
       forSeconds: durations.atLeast(60),
       summary: 'is in conflict with its other site',
       description:
-        'Both sites accept writes, neither does, or their data has diverged. The sites never resolve this on their own.',
+        'Either both sites accept writes (split brain), or no site accepts writes, or their data has diverged. You must resolve the conflict manually.',
     },
   ];
 }

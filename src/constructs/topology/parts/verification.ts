@@ -61,7 +61,7 @@ function* lateAdditionRules(
   const path = ['verification'];
   if (auth.users && !(verification && verification.drill?.mode === drill?.mode)) {
     const message =
-      "addVerification() cannot be used with ACL users. Set the prop 'verification' instead, because the Job's user is part of the servers' configuration.";
+      "addVerification() cannot be used with ACL users. Set the prop 'verification' instead. The Job needs its own ACL user, and the servers are already configured when this method is called.";
     yield { path, message };
   } else if (scope.node.tryFindChild(VERIFICATION_ID)) {
     yield {

@@ -52,8 +52,8 @@ pod:
 #   verification Job uses it
 # - fullnameOverride: the topology is named after its file; if it shares a namespace with the old Redis,
 #   choose a different name so that the Services do not collide
-# - commonConfiguration (databases): A topology has the standard 16 databases. Servers with default settings
-#   cannot load data that uses more.
+# - commonConfiguration (databases): A topology has the standard 16 databases. With more, servers with default
+#   settings could not load its data.
 # - global.storageClass: several keys map to the same topology setting; the value of
 #   replica.persistence.storageClass was used
 # - image.registry, image.repository: the official image is used; set 'registry' to pull it from a mirror
