@@ -186,7 +186,7 @@ export function includesPosition(position: SitePosition | undefined, other: Site
  */
 export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | undefined {
   const [role, peerRole] = [site.record.role, peer.record.role];
-  if (peerRole === 'active' || !peer.isSettled) return 'Not all servers of the other site are known to be read-only.';
+  if (peerRole === 'active' || !peer.isSettled) return 'A server of the other site may still accept writes.';
   if (!site.isSettled) return 'Not all servers and Sentinels of this site are ready.';
   if (peerRole === 'demoted') {
     return includesPosition(site.commonPosition, peer.position)
@@ -198,5 +198,5 @@ export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | u
     return "It is unknown which site has the newest data. Choose one with 'cdkrs promote --force'.";
   }
   const isDraining = site.commonPosition !== undefined && !includesPosition(site.commonPosition, site.position);
-  return isDraining ? 'The servers of this site do not have the same writes yet.' : undefined;
+  return isDraining ? 'Some servers of this site still lack the latest writes.' : undefined;
 }

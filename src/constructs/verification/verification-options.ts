@@ -42,7 +42,7 @@ export function* verificationViolations(options: VerificationOptions): Generator
   if (options.ttl !== undefined && options.hook && ARGO_HOOK in options.hook.annotations) {
     yield {
       path: ['ttl'],
-      message: `'ttl' must not be set with the Argo CD hook, got ${options.ttl.toHumanString()}. Remove it; Argo CD deletes each Job before the next run. Before version 3.0, Argo CD waits forever for a deleted Job (argo-cd#21055).`,
+      message: `'ttl' must not be set with the Argo CD hook, got ${options.ttl.toHumanString()}. Remove it; Argo CD deletes each Job before the next run. If 'ttl' deletes the Job first, Argo CD versions before 3.0 wait for it forever (argo-cd#21055).`,
     };
   }
   if (options.drill) yield* drillViolations(options.drill, options.hook);

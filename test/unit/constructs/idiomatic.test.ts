@@ -145,7 +145,7 @@ describe('a field that is passed to Kubernetes', () => {
     ['network: { from: [{ ipBlock: { cidr: 10.0.0.0/33 } }] }', 'must be a CIDR block'],
     ['network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 }, podSelector: {} }] }', 'either an ipBlock or selectors'],
     [egress('{ port: "443" }'), 'must be a port number'],
-    [egress('{ port: 443, endPort: 80 }'), 'an endPort from that port'],
+    [egress('{ port: 443, endPort: 80 }'), 'must be a valid port range'],
   ])('is refused in %s', (text, message) => {
     expect(() => parseTopology('cache.yaml', text)).toThrow(message);
   });

@@ -349,13 +349,13 @@ export const WRONG: readonly Wrong[] = [
     topology: `memory: 4Gi\npersistence: { size: 5Gi }`,
     by: 'rules',
     message:
-      "2:22: 'persistence.size' must be at least 8Gi, got 5Gi. Increase it. A rewrite of the append-only file needs up to twice 'memory'.",
+      "2:22: 'persistence.size' must be at least 8Gi, got 5Gi. Increase it. A rewrite of the append-only file needs disk space of up to twice 'memory'.",
   },
   {
     topology: `memory: 1Gi\npersistence: { size: 1Gi }`,
     by: 'rules',
     message:
-      "2:22: 'persistence.size' must be at least 2Gi, got 1Gi. Increase it. A rewrite of the append-only file needs up to twice 'memory'.",
+      "2:22: 'persistence.size' must be at least 2Gi, got 1Gi. Increase it. A rewrite of the append-only file needs disk space of up to twice 'memory'.",
   },
   {
     topology: 'failover: { downAfter: 1000 }',
@@ -391,7 +391,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'verification: { hook: argo, ttl: 1m }',
     by: 'rules',
     message:
-      "1:34: 'ttl' must not be set with the Argo CD hook, got 1 minute. Remove it; Argo CD deletes each Job before the next run. Before version 3.0, Argo CD waits forever for a deleted Job (argo-cd#21055).",
+      "1:34: 'ttl' must not be set with the Argo CD hook, got 1 minute. Remove it; Argo CD deletes each Job before the next run. If 'ttl' deletes the Job first, Argo CD versions before 3.0 wait for it forever (argo-cd#21055).",
   },
   {
     topology: 'verification: { ttl: 1500ms }',
@@ -475,7 +475,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 95%',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync. Besides the data, a server typically needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'maxmemory: 10Mi',
@@ -498,7 +498,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'maxmemory: 2Gi',
     by: 'rules',
     message:
-      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. With a higher value, a full server would be OOM-killed during a fork or a full sync. Besides the data, a server typically needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'redisConfig: { maxmemory: 1gb }',
@@ -609,7 +609,7 @@ export const WRONG: readonly Wrong[] = [
     topology: `profile: strict\nquorum: 2`,
     by: 'rules',
     message:
-      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it. Failovers still need only a majority, because the agents run them. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.",
+      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it. With a lower quorum, the Sentinels could fail over on their own and lose confirmed writes. In this profile, the agents run failovers, and they need only a majority.",
   },
   {
     topology: `profile: strict\npersistence: { snapshots: {} }`,
@@ -802,7 +802,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'metrics: { monitor: { interval: 10m } }',
     by: 'rules',
     message:
-      "1:33: 'interval' must be whole seconds from 1 to 120 s, got 600 s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, which must leave time for one failed scrape.",
+      "1:33: 'interval' must be whole seconds from 1 to 120 s, got 600 s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, so two intervals must fit in that time in case a scrape fails.",
   },
   {
     topology: 'metrics: { monitor: { interval: 1500ms } }',

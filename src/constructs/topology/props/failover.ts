@@ -180,21 +180,21 @@ export function* failoverRules(settings: FailoverSettings): Generator<Violation>
       value: settings.pollPeriods.ping,
       min: 500,
       max: downAfter,
-      why: 'A replica is only eligible if it replied within the last 5 periods, so a shorter period can block a failover.',
+      why: 'Sentinel only promotes a replica that replied within the last 5 periods, so a very short period can block a failover.',
     },
     {
       path: ['pollPeriods', 'ask'],
       value: settings.pollPeriods.ask,
       min: 500,
       max: 1000,
-      why: 'A reply from another Sentinel expires after 5 times this period.',
+      why: "After 5 periods, a Sentinel discards another Sentinel's report that the master is down.",
     },
     {
       path: ['pollPeriods', 'info'],
       value: settings.pollPeriods.info,
       min: 300,
       max: 10_000,
-      why: "A shorter period only adds load, and 10 s is Sentinel's default.",
+      why: "A period below this range only adds load, and the maximum is Sentinel's own default.",
     },
   ];
   // Other bounds depend on downAfter. If downAfter is invalid, only that error is reported.

@@ -118,7 +118,7 @@ const networkPort = kubernetesType<NetworkPort>(
   ({ port, endPort }) =>
     endPort !== undefined &&
     !(typeof port === 'number' && port <= endPort && endPort <= MAX_PORT) &&
-    `must be a valid port range: a numeric port, and an endPort from that port to ${MAX_PORT}`,
+    `must be a valid port range: 'port' must be a number, and 'endPort' must be between 'port' and ${MAX_PORT}`,
 );
 
 export const egressRule = kubernetesType<NetworkEgressRule>(

@@ -128,7 +128,7 @@ export function* metricsRules({
     if (!Number.isInteger(interval) || interval < 1 || interval > MAX_INTERVAL) {
       yield {
         path: ['metrics', 'monitor', 'interval'],
-        message: `'interval' must be whole seconds from 1 to ${MAX_INTERVAL} s, got ${interval} s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, which must leave time for one failed scrape.`,
+        message: `'interval' must be whole seconds from 1 to ${MAX_INTERVAL} s, got ${interval} s. Use a value such as 30s. Prometheus treats a series as stale after 5 minutes, so two intervals must fit in that time in case a scrape fails.`,
       };
     }
   }

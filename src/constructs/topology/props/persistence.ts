@@ -129,7 +129,7 @@ export function* persistenceRules(
     const why =
       settings.fsync === 'none'
         ? "While a snapshot is written, the old and the new file together need up to twice 'memory'."
-        : "A rewrite of the append-only file needs up to twice 'memory'.";
+        : "A rewrite of the append-only file needs disk space of up to twice 'memory'.";
     yield* atLeast(['persistence', 'size'], settings.storage.size, 2 * bytes(settings.memory), why);
   }
   if (settings.sentinelStorage) {
@@ -137,7 +137,7 @@ export function* persistenceRules(
       ['sentinels', 'separate', 'size'],
       settings.sentinelStorage.size,
       16 * MIB,
-      "The volume must hold a file system as well as Sentinel's state file.",
+      "Sentinel's state file is small, but the file system itself also needs space.",
     );
   }
   for (const [index, save] of (snapshots?.save ?? []).entries()) {

@@ -177,7 +177,7 @@ function* budgetRules(settings: RedisSettings & ResourceSettings, props: RedisPr
   const mebibytes = (amount: number) => `${Math.floor(amount / 2 ** 20)}Mi`;
   const why =
     maxmemory > max
-      ? `With a higher value, a full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
+      ? `With a higher value, a full server would be OOM-killed during a fork or a full sync. Besides the data, a server typically needs ${describeBudget(memoryBudget(bytes(memory)))}.`
       : 'With a lower value, the replication backlog and client buffers would leave too little room for data.';
   yield {
     path: ['maxmemory'],

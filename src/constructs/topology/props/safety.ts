@@ -112,7 +112,7 @@ export function* strictRules(
   if (!settings.hasSeparateSentinels && settings.quorum < settings.sentinels) {
     yield {
       path: ['quorum'],
-      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it. Failovers still need only a majority, because the agents run them. With a lower quorum, the Sentinels could fail over on their own, without checking which writes the replicas confirmed last.`,
+      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it. With a lower quorum, the Sentinels could fail over on their own and lose confirmed writes. In this profile, the agents run failovers, and they need only a majority.`,
     };
   }
   if (!settings.storage) {

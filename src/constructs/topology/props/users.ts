@@ -84,7 +84,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     yield {
       path: ['auth', 'externalSecret', 'property'],
       message:
-        "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. Each user's password is read from the same entry of the secret store, from the field named like the user's Secret key (by default, the user's name).",
+        "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. The same entry of the secret store must also have a password field for each user. That field's name is the user's Secret key (by default, the user's name).",
     };
   }
   for (const [index, user] of users.entries()) yield* singleUserRules(user, ['auth', 'users', index]);
@@ -134,7 +134,7 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
       path,
       `'${prop}' must contain patterns of 1 to 512 characters without spaces, quotes or control characters`,
       pattern,
-      'Use the wildcard ? to match such a character.',
+      'Use the wildcard ? to match a space, a quote or a control character.',
     );
   } else if (prop === 'keys' && allowsWritingMark(pattern)) {
     yield {

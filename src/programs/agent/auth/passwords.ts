@@ -34,7 +34,7 @@ export function readSecret(path: string): MountedPassword {
 
 /** The message that is logged while the agent waits for the Secret. */
 export const NO_SECRET =
-  "the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts it within two minutes";
+  "the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes";
 
 /**
  * The password that this pod logs in with and, during a rotation, a second one that its server and Sentinel also

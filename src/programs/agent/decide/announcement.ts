@@ -130,7 +130,7 @@ function announceAgentPromotion(
     memory: {},
     orders: announceMaster(observed, plan.me, epoch, nextNumber()),
     needs: { sentinels: 100 },
-    why: "announced this server's promotion to the Sentinels, because the agent that promoted it did not",
+    why: 'another agent promoted this server without announcing it; announced the promotion to the Sentinels',
     log: [event('promotion-announced', { epoch, elected: 'agent', oldMaster: old })],
   };
 }

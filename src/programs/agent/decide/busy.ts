@@ -79,7 +79,7 @@ export function decideBusy(
       memory: { order },
       orders: [raise],
       needs,
-      why: "a long script is running; raising the Sentinels' down-after",
+      why: "a long script is running; raising the Sentinels' down-after-milliseconds to delay a failover",
       log,
       again: 50,
     };
@@ -107,7 +107,7 @@ export function decideBusy(
   }
   const of = busy >= SCRIPT_FAILOVER_AFTER_MS ? 'all' : busy >= SCRIPT_KILL_AFTER_MS ? 'own' : undefined;
   if (of === undefined || memory.leftTo === of)
-    return step([], "a long script is running; the Sentinels' down-after is raised");
+    return step([], "a long script is running; the Sentinels' down-after-milliseconds is raised to delay a failover");
   return {
     ...step([{ do: 'set-down-after', ms: plan.downAfter, of }], 'a script has run for too long', [
       event('busy-timeout', {

@@ -91,7 +91,7 @@ function waitForMaster(observed: ObservedState, memory: CandidacyState, info: Se
   const isOrdered = observed.promoteOrdered && seen.unknown.length === 0;
   if (now - waitingSince < plan.whenAbandonedAfter && !isOrdered) {
     const after = plan.whenAbandonedAfter / 1000;
-    const why = `its master ${info.master} is down, and this replica has never connected to it. It becomes a candidate for promotion after ${after} s`;
+    const why = `the master ${info.master} is down, and this replica has never connected to it. The replica becomes a candidate for promotion after ${after} s`;
     return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why, again: 500 };
   }
   const position = provenPosition(observed);
@@ -152,7 +152,7 @@ function stepCandidate(
   const required = majority(plan.servers.length);
   if (found.count < required)
     return wait(
-      `${found.count} of ${plan.servers.length} servers are up and are candidates for promotion, but ${required} are required`,
+      `only ${found.count} of ${plan.servers.length} servers are up and eligible for promotion, and ${required} are required`,
     );
   if (sentinelsView.answered < majority(plan.sentinels.length))
     return wait(`only ${sentinelsView.answered} Sentinels reply`);

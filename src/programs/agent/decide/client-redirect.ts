@@ -50,7 +50,7 @@ export function decideClientRedirect(
   const { now, plan } = observed;
   const info = runningInfo(observed);
   if (info?.role !== 'master' || plan.minReplicas === 0)
-    return idle(EMPTY_MEMORY, 'this server is not a master, or it accepts writes without replicas');
+    return idle(EMPTY_MEMORY, 'this server is not a master, or minReplicasToWrite is 0');
   const limit = plan.downAfter + REMOTE_ELECTION_MS;
   const connected = info.replicas.filter(({ online, lagMs }) => online && lagMs < limit).length;
   if (connected >= plan.minReplicas) {

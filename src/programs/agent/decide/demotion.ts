@@ -131,7 +131,13 @@ function confirmAndFollow(
   const needs = { own: 100, sentinels: 100, servers: 100 };
   const isReattaching = isDetached(info, plan.me) && master === (followed ?? master);
   if (isReattaching && now - since < REATTACH_AFTER_MS)
-    return { memory: next, orders: [], needs, why: `detached from ${master} for an election`, again: 100 };
+    return {
+      memory: next,
+      orders: [],
+      needs,
+      why: `this replica detached from ${master} for an election; waiting for the result`,
+      again: 100,
+    };
   const again = reportedMaster(observed, since + CONFIRMATION_GAP_MS);
   const isConfirmed = again.votes >= majority(plan.sentinels.length) && again.master === master;
   const isMaster = freshInfo(observed.servers.get(master), since)?.role === 'master';

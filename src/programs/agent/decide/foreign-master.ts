@@ -70,7 +70,11 @@ export function decideForeignMaster(
     const wasReported = memory.wasReported || (master === plan.me && votes >= majority(plan.sentinels.length));
     return idle({ wasReported, newReplicas }, 'no repair is needed');
   }
-  if (!memory.wasReported) return idle(memory, `${master} may have been promoted before this agent started`);
+  if (!memory.wasReported)
+    return idle(
+      memory,
+      `${master} is not a known member, but may be a new server that was promoted before this agent started`,
+    );
   if (memory.since === undefined) {
     const log = [event('foreign-master', { master })];
     return { ...idle({ ...memory, since: now }, `${master} is not a member`, { servers: 0 }), log, again: 50 };
@@ -102,7 +106,9 @@ function repairBlocker(observed: ObservedState, since: number, notBefore = since
   if (replies.some(({ master }) => master !== plan.me))
     return 'at least one other server is not a replica of this server';
   const linked = replies.filter(({ linkUp }) => linkUp).length;
-  return linked + 1 < majority(plan.servers.length) ? 'too few servers replicate from this server' : undefined;
+  return linked + 1 < majority(plan.servers.length)
+    ? 'this server and its connected replicas are not a majority of the servers'
+    : undefined;
 }
 
 function repair(

@@ -102,13 +102,16 @@ function whileIsolated(
     freshInfo(observed.servers.get(address), now - ISOLATION_TIMEOUT_MS),
   );
   const hasBetterServer = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
-  if (hasBetterServer) return stayIsolated('was isolated, and another server is more up to date');
+  if (hasBetterServer) return stayIsolated('this replica was isolated, and another server is more up to date');
   if (plan.strict && isMasterUntrusted(observed, info))
     return stayIsolated('its master is running, but a certificate error prevents a connection');
   const reconnectedSince = cutOff.reconnectedSince ?? now;
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
   if (!isBest && now - reconnectedSince < REJOIN_WAIT_MS)
-    return stayIsolated('was isolated, and is waiting for servers that may be more up to date', reconnectedSince);
+    return stayIsolated(
+      'this replica was isolated, and is waiting for servers that may be more up to date',
+      reconnectedSince,
+    );
   const why = isBest ? 'most-up-to-date' : 'no-better-replica-reachable';
   if (!isInfoCurrent)
     return { ...idle({ cutOff: { orderedAt, reconnectedSince }, durable }, why), again: ISOLATION_POLL_MS };

@@ -103,7 +103,9 @@ function renew(
   const stalledMs = realNow - now;
   if (lease.stalledMs === undefined || stalledMs - lease.stalledMs > STALL_THRESHOLD_MS) {
     const memory = { lease: { ...lease, verifiedAt: now - 1, stalledMs }, mustFence: false };
-    return idle(memory, 'waiting for a new confirmation from the replicas', { confirmed: 0 });
+    return idle(memory, 'the agent has just started or stalled; waiting for the replicas to confirm a new write', {
+      confirmed: 0,
+    });
   }
   const confirmedAt = confirmed && confirmed.replicas >= plan.minReplicas ? confirmed.askedAt : -Infinity;
   const verifiedAt = Math.max(confirmedAt, fence.sentinelsRepliedAt ?? -Infinity);

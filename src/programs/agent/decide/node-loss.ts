@@ -79,7 +79,7 @@ export function decideNodeLoss(
   if (memory.probeResult) return idle(memory, memory.probeResult);
   const heldSince = Math.max(lease.steadySince, since ?? now);
   if (lease.renewedAt - heldSince < LEASE_TRUST_AFTER_MS)
-    return idle(memory, 'the master has not held its lease for long enough');
+    return idle(memory, "the master's lease is too new to be used for node loss detection");
   return probeNode(observed, memory, master, now - lease.renewedAt, nextNumber);
 }
 
@@ -103,7 +103,7 @@ function probeNode(
   const result = probes.map(({ number }) => results.get(number)).find((outcome) => outcome !== undefined);
   if (result !== undefined) {
     const probeResult =
-      result === 'done' ? "the master's node responds" : "the network returned an error for the master's node";
+      result === 'done' ? "the master's node responds" : "probing the master's node failed with a network error";
     return idle({ ...memory, probeResult }, probeResult);
   }
   const unanswered = probes.filter(({ at }) => now - at >= PROBE_TIMEOUT_MS).length;

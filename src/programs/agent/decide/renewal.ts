@@ -141,7 +141,8 @@ export function decideRenewal(observed: RenewalObservation, memory: RenewalMemor
       why: 'in use',
     };
   }
-  if (own.id === undefined) return { memory: polled, orders, log, why: "the local Sentinel's certificate is unknown" };
+  if (own.id === undefined)
+    return { memory: polled, orders, log, why: 'it is not known yet which certificate the local Sentinel uses' };
   const { killedAt } = memory;
   if (killedAt !== undefined && now - killedAt < MIN_RESTART_INTERVAL_MS)
     return { memory: polled, orders, log, why: 'the local Sentinel is restarting' };
@@ -171,7 +172,7 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
   const unhealthy = sentinels.find((one, ordinal) => !isHealthy(one) && !isExempt(ordinal));
   if (unhealthy && isAccepted) return `waiting until ${unhealthy.address} replies and reports no member as down`;
   const before = sentinels.slice(0, own).find(({ id, away }) => id !== current && (isAccepted || !away));
-  return before && `waiting for its turn to restart, after ${before.address}`;
+  return before && `the local Sentinel is waiting for ${before.address} to restart first`;
 }
 
 /**

@@ -101,7 +101,7 @@ function wait(memory: SentinelSupervision, why: string, needs: PollNeeds): Step<
 }
 
 function delay(memory: SentinelSupervision): Step<SentinelSupervision> {
-  return wait(memory, 'delaying the start, because this Sentinel may have lost the record of a vote', {
+  return wait(memory, 'delaying the start, so that this Sentinel cannot vote twice in one election', {
     sentinels: DELAYED_POLL_MS,
   });
 }

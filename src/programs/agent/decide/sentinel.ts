@@ -151,7 +151,9 @@ function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
   draft.durable = { ...draft.durable, patient: false };
   draft.sentinel = { ...draft.sentinel, graceSince: undefined, reconnectAfter: undefined };
-  draft.why = view.met ? 'the local Sentinel has reached the master' : "the local Sentinel's grace period has expired";
+  draft.why = view.met
+    ? 'the local Sentinel has reached the master'
+    : 'the local Sentinel did not reach the master within its startup grace period';
 }
 
 /** Resets the Sentinel's connections if the master replies to this agent but not to the Sentinel. */

@@ -76,7 +76,7 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
     if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
     const { site } = record;
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
-      return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only if the data has the ID of the other site's data set.";
+      return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
     }
   }
   if (order.id !== record.id) return 'The order is for another data set of the topology.';
@@ -107,7 +107,7 @@ function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
     if (load.source !== source) {
       return reply(
         order,
-        `The topology holds a complete copy of ${load.source}. Replacing it needs an explicit order to discard it.`,
+        `The topology holds a complete copy of ${load.source}. Another source can only be imported if you explicitly discard that copy.`,
       );
     }
   } else if (load?.state !== 'loading' || load.source !== source) return saveLoad(record, { source, state: 'loading' });

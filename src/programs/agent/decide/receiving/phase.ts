@@ -65,7 +65,7 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
   const missing = unconfirmedMembers(observed);
   if (missing.length > 0)
     return wait(
-      `the volume is empty, and the agents at ${missing.join(' ')} must report whether the topology already has data`,
+      `the volume is empty; waiting for the agents at ${missing.join(' ')} to report whether the topology already has data`,
     );
   if (!isHead(plan))
     return (

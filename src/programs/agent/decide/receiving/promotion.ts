@@ -75,7 +75,7 @@ export function decidePromotion(
   // Become active at once, because a master needs the normal decisions, especially if it has just been isolated.
   if (info?.role === 'master') return activate('promoted');
   if (!isRecordedByMajority(observed)) {
-    return idle(memory, 'a majority of the members must record the promotion', WATCH_PEERS);
+    return idle(memory, 'waiting for a majority of the members to record the promotion', WATCH_PEERS);
   }
   if (observed.server.state !== 'running') return activate('promoted-without-local-server');
   const since = now - VIEW_MAX_AGE_MS;

@@ -46,7 +46,7 @@ function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
     return isFirst ? store({ ...record, site }) : reply(order, 'An active site can only be demoted or fenced.');
   }
   if (record.phase !== 'receiving' || !isHead(observed.plan)) {
-    return reply(order, 'Only the agent of server 0 changes the role of a read-only site.');
+    return reply(order, 'Only the agent of server 0 can change the role of a read-only site.');
   }
   if (site.role === 'active') return detach(context, order) ?? store(asPromoting(record, site));
   // The time of the last sync changes every 10 s, which is not worth a line in the log.

@@ -79,7 +79,7 @@ describe('a replica whose master stops renewing its lease', () => {
       return false;
     };
     expect(scenario.run(10_000).orders('set-down-after')).toEqual([]);
-    expect(scenario.why).toBe("the network returned an error for the master's node");
+    expect(scenario.why).toBe("probing the master's node failed with a network error");
   });
 
   it('restores a down-after that a previous agent lowered', () => {
