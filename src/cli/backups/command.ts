@@ -4,7 +4,7 @@ import { IN_CLUSTER } from '../shared/in-cluster.js';
 
 export const backups: Command = {
   name: 'backups',
-  summary: 'Lists the backups, recovery windows and flushes of each data set',
+  summary: 'Lists backups, recovery windows, and FLUSHALL and FLUSHDB times',
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT]',
   notes: [
     "The topology must have 'backup'. A temporary Job reads the bucket, because the credentials are in the cluster. The list includes earlier data sets (from before a restore or a reinstallation), and topologies of the same name that share the bucket.",

@@ -38,10 +38,11 @@ function incarnationLines({ backups, windows, flushes, invalid }: CatalogEntry, 
       ? ['No valid backup.']
       : alignColumns([['BACKUP', 'AGE', 'SIZE', 'KEYS', 'ENGINE', 'TEST'], ...rows])),
     ...windows.map(({ from, to }) => `Recovery window: ${from} to ${to}`),
-    ...(hidden > 0 ? [`${hidden} earlier flushes are not shown. Use --json to list them.`] : []),
+    ...(hidden > 0 ? [`${hidden} earlier FLUSHALL or FLUSHDB commands are not shown. Use --json to list them.`] : []),
     ...flushes.slice(-MAX_FLUSHES).map(({ command, time }) => `${command} at ${time}`),
     ...protectedCollapses(backups).map(
-      ({ before, after }) => `Size collapse: ${before.name} is kept, because ${after.name} is less than half its size.`,
+      ({ before, after }) =>
+        `Size collapse: ${after.name} is less than half the size of ${before.name}, so the older backup is kept.`,
     ),
     ...backups.flatMap(({ name, tested }) => (tested?.problem ? [`Failed test of ${name}: ${tested.problem}`] : [])),
     ...invalid.map((reason) => `Warning: ${reason}.`),

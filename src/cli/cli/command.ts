@@ -6,7 +6,7 @@ export const cli: Command = {
   summary: 'Opens redis-cli on the master of a running topology, or runs one command',
   usage: 'FILE|NAME [--pod POD] [--sentinel] [--user USER] [-n NAMESPACE] [-- COMMAND…]',
   notes: [
-    "Runs redis-cli or valkey-cli inside the pod, with the pod's certificate. The password stays in the pod and appears on no command line. Everything after -- is passed to redis-cli. Without COMMAND, the session is interactive or reads commands from standard input.",
+    "Runs redis-cli or valkey-cli inside the pod, with the pod's TLS certificate, if any. The password stays in the pod and appears on no command line. Everything after -- is passed to redis-cli. Without COMMAND, the session is interactive or reads commands from standard input.",
     'Uses your kubectl (or KUBECTL) and needs permission to list pods and statefulsets, and to create pods/exec. The exit status is 1 if COMMAND returns an error.',
   ],
   operands: { kind: 'topology', min: 1, max: Number.POSITIVE_INFINITY },
@@ -17,8 +17,7 @@ export const cli: Command = {
       name: '--user',
       value: 'USER',
       example: 'shop',
-      meaning:
-        "one of auth.users; default: the default user, or the read-only 'exporter' if the default user is disabled",
+      meaning: "a user from auth.users; default: 'default', or the read-only 'exporter' if 'default' is disabled",
     },
     ...IN_CLUSTER,
   ],

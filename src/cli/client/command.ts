@@ -11,7 +11,7 @@ export const client: Command = {
   usage: 'FILE|NAME|MANIFESTS|- [--cluster] [--format FORMAT] [--prefix PREFIX] [--user NAME]',
   notes: [
     'NAME is a topology in charts/. The output never contains a password, only the name of its Secret.',
-    "--format env prints environment variables. --format values prints Helm values for the application's pod, under common keys. --format sidecar prints Helm values that add a proxy from 127.0.0.1:6379 to the master, for applications without Sentinel support.",
+    '--format env prints environment variables. --format values prints Helm values for the application: podLabels, env, volumeMounts and volumes. --format sidecar prints Helm values that add a proxy from 127.0.0.1:6379 to the master, for applications without Sentinel support.',
     MANIFESTS_NOTE,
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
@@ -34,7 +34,7 @@ export const client: Command = {
   examples: [
     { command: 'client production', meaning: 'environment variables' },
     { command: 'client shop --cluster -n caches', meaning: 'the settings of a running topology' },
-    { command: 'client charts/production.yaml --format values', meaning: "for the values of an application's chart" },
+    { command: 'client charts/production.yaml --format values', meaning: 'Helm values for an application' },
     { command: 'client charts/production.yaml --format sidecar', meaning: 'Helm values that add a sidecar proxy' },
   ],
   async run(call) {

@@ -31,7 +31,7 @@ export function sidecarText(settings: TopologySettings, client?: ClientFacts): s
       ? [`# The Secret ${OWN_CERTIFICATE} must contain the application's client certificate (tls.crt and tls.key).`]
       : []),
     `${encode([values])}---`,
-    "# Apply this ConfigMap only if the application is not in the topology's namespace. The variable NAMESPACE above must always be the topology's namespace.",
+    "# Apply this ConfigMap only if the application is not in the topology's namespace. Either way, the variable NAMESPACE above must name the topology's namespace.",
     String(encode([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: place, data }])).trimEnd(),
   ].join('\n');
 }

@@ -54,8 +54,7 @@ const preset: ConversionRule = (draft, value, key) => {
 const PERSISTENCE: RuleTable = {
   ...VOLUME,
   storageClass: (draft, value, key) => {
-    if (value === '-')
-      return 'volumes without a storage class are not supported; set the storage class of your volumes';
+    if (value === '-') return 'volumes without a storage class are not supported; set `persistence.storageClass`';
     return text('persistence.storageClass')(draft, value, key);
   },
   path: is('/data', 'not needed: the mount path is fixed'),

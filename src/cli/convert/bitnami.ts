@@ -18,7 +18,7 @@ function prepare(draft: TopologyDraft): void {
   else if (!hasSentinel && replicas === 3)
     draft.drop(
       '$replicas',
-      "the value is the chart's default (a master and 3 replicas), so the topology's default applies (a master and 2 replicas)",
+      "unchanged from the chart's default of 3 replicas, so not converted; the topology has a master and 2 replicas by default",
     );
   else if (replicas !== undefined) draft.move('$replicas', 'servers', hasSentinel ? replicas : replicas + 1);
   if (!hasSentinel) draft.setDefault('$wantsMaster', true);
@@ -32,9 +32,9 @@ function differences(draft: TopologyDraft, settings: TopologySettings): string[]
     ...downAfterDifference(draft, settings, 'the chart waited 60s'),
     ...draft.unlessSet(
       'spread',
-      'each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart',
+      'each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart',
     ),
-    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB are enabled; the chart disabled them'),
   ];
 }
 

@@ -66,7 +66,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
     const bytes = bytesInConf(String(value));
     if (Number.isNaN(bytes)) return "the value is not a size; set 'maxmemory' to a size or a percentage of 'memory'";
     if (bytes === 0)
-      return "0 (no limit) is not supported, as a full server would be OOM-killed; the default depends on 'memory'";
+      return "0 (no limit) is not supported, because the server could be OOM-killed; the limit is derived from 'memory' instead";
     draft.put('$maxmemory', bytes, key);
     return undefined;
   },

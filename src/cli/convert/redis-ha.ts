@@ -133,9 +133,11 @@ function differences(draft: TopologyDraft, settings: TopologySettings): string[]
   const usesAof = settings.fsync !== 'none' && !draft.isSet('persistence.snapshots.save');
   return [
     ...memoryDifference(draft, settings, 'the chart set no limit'),
-    ...(usesAof ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
+    ...(usesAof
+      ? ['every write is logged to an append-only file; the chart only saved a snapshot every 15 minutes']
+      : []),
     ...downAfterDifference(draft, settings, 'the chart waited 10s'),
-    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB are enabled; the chart disabled them'),
   ];
 }
 

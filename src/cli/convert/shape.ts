@@ -44,7 +44,7 @@ function members(draft: TopologyDraft): void {
   }
   if (servers === 2) draft.setDefault('writeSafety.minReplicasToWrite', 0);
   if (draft.get('writeSafety.minReplicasToWrite') === 0)
-    draft.drop('writeSafety.maxLag', 'has no effect, because the master accepts writes without any replica');
+    draft.drop('writeSafety.maxLag', 'has no effect, because `writeSafety.minReplicasToWrite` is 0');
   const quorum = draft.get<number>('quorum');
   if (quorum !== undefined && (quorum < majority(sentinels) || quorum > sentinels)) {
     draft.drop(
@@ -152,7 +152,7 @@ function password(draft: TopologyDraft, defaultKey: string): void {
     draft.drop('$plainPassword', 'has no effect, because the chart uses the existing Secret');
     draft.setDefault('auth.secret.key', defaultKey);
   } else {
-    draft.drop('auth.secret.key', 'the Secret that you create uses the key `password`');
+    draft.drop('auth.secret.key', 'not needed: store the password under the key `password` of the new Secret');
   }
   if (draft.get('$sentinelAuth') !== 'none') return;
   draft.moveBelow('auth.sentinels', undefined, 'the Sentinels require no password');

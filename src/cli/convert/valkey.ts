@@ -110,7 +110,7 @@ const TABLE: RuleTable = {
   'auth.enabled': ifTrue('$auth', 'password'),
   'auth.usersExistingSecret': text('auth.secret.name'),
   'auth.aclUsers': aclUsers,
-  'auth.aclConfig': not("the value may hold passwords; add each user to 'auth.users'"),
+  'auth.aclConfig': not("not copied, because the value may contain passwords; add each user to 'auth.users'"),
   'replica.enabled': ifTrue('$replicated'),
   'replica.replicas': count('$replicas'),
   'replica.minReplicasToWrite': count('writeSafety.minReplicasToWrite'),
@@ -165,7 +165,7 @@ function differences(draft: TopologyDraft, settings: TopologySettings): string[]
   const isColocated = draft.get('$sentinel') && !settings.hasSeparateSentinels;
   return [
     ...memoryDifference(draft, settings, 'the chart set no limit'),
-    ...(draft.get('$replicated') ? [] : [`there are ${settings.servers} servers; the chart ran one`]),
+    ...(draft.get('$replicated') ? [] : [`the topology runs ${settings.servers} servers; the chart ran only one`]),
     ...(isColocated ? ["the Sentinels run in the servers' pods; the chart gave them separate pods"] : []),
     ...draft.unlessSet('spread', 'each server needs a node of its own; `spread: preferred` lets servers share a node'),
   ];

@@ -10,7 +10,7 @@ export const cutover: Command = {
   summary: "Moves the writes from a migration's source to its target, or back",
   usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE]',
   notes: [
-    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. An interrupted cutover is undone or completed, depending on how far it got. You can repeat the command.",
+    "The topology must have 'migrateFrom' or 'migrateTo'. The command runs the preflight checks, prints the context and namespace, and asks for confirmation. It then pauses writes until the target has caught up, makes the source read-only, and lets the target accept writes. An interrupted cutover is undone or completed, depending on how far it got. You can repeat the command.",
     "After the cutover, the mover (the migration's pod) copies new writes to the source, so that --back can roll back.",
     'Uses your kubectl (or KUBECTL). You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
@@ -34,7 +34,7 @@ export const cutover: Command = {
     },
     {
       name: '--writers-stopped',
-      meaning: 'do not pause writes; verify that you have stopped all writers (for managed services)',
+      meaning: 'instead of pausing writes, check that none arrive; stop all writers first (for managed services)',
     },
     {
       name: '--ignore-clients',
@@ -42,8 +42,7 @@ export const cutover: Command = {
     },
     {
       name: '--force',
-      meaning:
-        'continue even if the side that accepts writes is lost, or differs from the other side; this can lose writes',
+      meaning: 'continue even if the writable side is unreachable, or the two sides differ; this can lose writes',
     },
     {
       name: '--discard',

@@ -152,7 +152,9 @@ class Cutover {
       const writer = await this.outcome(signal);
       const { message } = error as Error;
       if (writer === undefined)
-        throw new Error(`${message} It is unknown which side accepts writes. Repeat this command when the mover runs.`);
+        throw new Error(
+          `${message} It is unknown which side accepts writes. Repeat this command once the mover (the migration's pod) is running.`,
+        );
       if (writer !== request.to) throw new Error(`${message} The writes stay on the ${writer}.`);
       report(`${message} The ${writer} accepts writes.`);
     }

@@ -24,7 +24,7 @@ export const CLIENTS: readonly DiffRule[] = [
   ),
   variableRule('REDIS_TLS_CLIENTS', (to, from) =>
     to && from
-      ? `Client certificates are \`${to}\` instead of \`${from}\`${to === 'required' ? '. Clients without one are rejected' : ''}`
+      ? `\`tls.clients\` changes from \`${from}\` to \`${to}\`${to === 'required' ? '. Clients without a certificate are rejected' : ''}`
       : undefined,
   ),
   {
@@ -69,7 +69,7 @@ export const CLIENTS: readonly DiffRule[] = [
     describe: (to, from) => {
       if (to === undefined) return `Clients outside the cluster can no longer connect to ${from}`;
       if (from === undefined) return `Clients outside the cluster can connect to the Sentinels; the first is at ${to}`;
-      return `The external host and first port change from ${from} to ${to}. Reconfigure the clients outside the cluster`;
+      return `The external address of the first Sentinel changes from ${from} to ${to}. Reconfigure the clients outside the cluster`;
     },
   },
   ...(['master', 'read'] as const).map(

@@ -13,7 +13,7 @@ export const DURABLE: readonly DiffRule[] = [
     describe: ifBoth((to) =>
       to === 'yes'
         ? 'Once the last pod is replaced, acknowledged writes survive any single failure, even without `WAIT`. Every reply waits for a replica'
-        : 'Acknowledged writes can be lost again, unless the application confirms them with `WAIT`',
+        : 'A failure can now lose acknowledged writes, unless the application confirms them with `WAIT`',
     ),
   },
   {
@@ -40,7 +40,7 @@ function switchedOff(after: TopologyManifest): RuleFinding {
     return {
       kind: 'danger',
       message:
-        'The Services lose the ports that the old pods use, so clients and Sentinels cannot reach these pods during the update',
+        'The Services no longer expose the ports of `profile: durable`. During the update, clients and Sentinels cannot reach the pods that have not been replaced yet',
       advice: 'Switch to `profile: strict` first, and wait until every pod is replaced',
     };
   }

@@ -17,7 +17,7 @@ export const GUARANTEES: readonly DiffRule[] = [
   rule(
     'agent MIN_REPLICAS, MAX_LAG',
     isolationLoss,
-    (to, from) => `An isolated master may lose ${to}, instead of ${from}`,
+    (to, from) => `In a network partition, an isolated master may lose ${to}, instead of ${from}`,
   ),
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
@@ -45,7 +45,7 @@ export const GUARANTEES: readonly DiffRule[] = [
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
     describe: ifBoth((to, from, { after }) => {
-      const message = `A server holds ${roundedSize(Number(to))} at most, instead of ${roundedSize(Number(from))} (\`maxmemory\`)`;
+      const message = `A server holds up to ${roundedSize(Number(to))} of data, instead of ${roundedSize(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return message;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it evicts keys';
       return {
@@ -91,7 +91,7 @@ function writeCondition(topology: TopologyManifest): string | undefined {
   const replicas = topology.setting('MIN_REPLICAS');
   if (replicas === undefined) return undefined;
   if (replicas === '0') return 'accepts writes without any replica';
-  return `refuses writes unless ${replicas === '1' ? '1 replica has' : `${replicas} replicas have`} acknowledged within ${topology.setting('MAX_LAG')} s`;
+  return `refuses writes unless ${replicas === '1' ? '1 replica has' : `${replicas} replicas have`} replied in the last ${topology.setting('MAX_LAG')} s`;
 }
 
 function powerFailureLoss(topology: TopologyManifest): string | undefined {
@@ -103,7 +103,9 @@ function powerFailureLoss(topology: TopologyManifest): string | undefined {
 }
 
 function evictionText(policy: string): string {
-  return policy === 'noeviction' ? 'A full server refuses writes' : `A full server evicts keys with \`${policy}\``;
+  return policy === 'noeviction'
+    ? 'A full server refuses writes'
+    : `A full server evicts keys with the policy \`${policy}\``;
 }
 
 function seconds(milliseconds: string | undefined): string | undefined {

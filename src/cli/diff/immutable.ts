@@ -11,7 +11,8 @@ export interface ImmutableField {
   readonly remedy: (name: string) => Pick<RuleFinding, 'advice' | 'commands'>;
 }
 
-const KEEP_PODS = 'Delete the StatefulSet without its pods, and apply. The new StatefulSet adopts the pods';
+const KEEP_PODS =
+  'Delete the StatefulSet but keep its pods, then apply the change. The new StatefulSet adopts the pods';
 const deleteKeepingPods = (name: string) => ({
   advice: KEEP_PODS,
   commands: [`kubectl delete statefulset ${name} --cascade=orphan`],
@@ -57,17 +58,17 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
     kind: 'ConfigMap',
     field: 'data',
     when: (before) => before.immutable === true,
-    remedy: recreate('configmap', 'pods that start in between wait until it exists again'),
+    remedy: recreate('configmap', 'new pods that use it cannot start until it is recreated'),
   },
   {
     kind: 'Secret',
     field: 'type',
-    remedy: recreate('secret', 'pods that start in between wait until it exists again'),
+    remedy: recreate('secret', 'new pods that use it cannot start until it is recreated'),
   },
   {
     kind: 'RoleBinding',
     field: 'roleRef',
-    remedy: recreate('rolebinding', 'the permissions that it grants are missing in between'),
+    remedy: recreate('rolebinding', 'the permissions that it grants are missing until it is recreated'),
   },
 ];
 

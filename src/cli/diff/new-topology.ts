@@ -72,8 +72,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      message: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, they restart without the data`,
-      advice: 'Take a backup, and apply this change as a rolling update, never with downtime',
+      message: `At startup, servers load ${to} instead of ${from}. Existing files are not converted, so if all pods stop before the update has finished, they restart without the data`,
+      advice: 'Take a backup, and apply this change as a rolling update. Do not stop all servers to apply it',
     })),
   },
   {
@@ -101,7 +101,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (removed.length === 0) return;
       return {
         kind: 'danger',
-        message: `Servers no longer load ${listed(removed)}. If the data still contains a type of a removed module, they cannot load it`,
+        message: `Servers no longer load ${listed(removed)}. A server cannot load data that still contains a removed module's data types`,
         advice: "First delete the module's keys and indexes, and run `BGREWRITEAOF` on every server",
       };
     },

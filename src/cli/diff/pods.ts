@@ -65,14 +65,14 @@ function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
   const times = `${inSeconds(gap)} (the median of ${runs} test runs${after.setting('TLS_DIR') ? ' without TLS' : ''}; the longest was ${inSeconds(maxGap)})`;
   const fullSyncNote = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
-  return `There is one switchover if the master is ${first}, otherwise usually two. Writes pause for ${times}. No write is lost${fullSyncNote}`;
+  return `If ${first} is the master, there is one switchover; otherwise there are usually two. Writes pause for ${times}. No write is lost${fullSyncNote}`;
 }
 
 function resized(before: TopologyManifest, after: TopologyManifest): string {
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
   if (to > from) return `${listed(others)} start at once, and copy the data`;
-  return `${listed(others)} stop; if one is the master, it switches over first. Their Services and volumes stay until you delete them`;
+  return `${listed(others)} stop. If the master is among them, a switchover happens first. Their Services and volumes stay until you delete them`;
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */

@@ -14,7 +14,7 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
     describe: (to, from) => ({
       kind: 'danger',
-      message: `The namespace changes from ${from} to ${to}. Unless both mean the same namespace, a new, empty topology is created, and pruning deletes the old topology`,
+      message: `The namespace changes from ${from} to ${to}. If the objects end up in a different namespace, a new, empty topology is created there, and pruning (Argo CD, Flux) deletes the old one`,
       advice: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
     }),
   },
@@ -112,7 +112,7 @@ function engineOf(topology: TopologyManifest): string | undefined {
 function describeEngineChange(to: string, from: string): string | RuleFinding {
   const [kind = '', version = ''] = to.split(' ');
   const [oldKind = '', old = ''] = from.split(' ');
-  const message = `The engine becomes ${to} instead of ${from}`;
+  const message = `The engine changes from ${from} to ${to}`;
   const isOlder = kind === oldKind && !isAtLeast(lineOf(version), lineOf(old));
   const isIncompatible = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, FIRST_INCOMPATIBLE_REDIS));
   if (!isOlder && !isIncompatible) return message;

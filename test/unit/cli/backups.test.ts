@@ -43,7 +43,7 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
     '  BACKUP AGE SIZE KEYS ENGINE TEST',
     '  2026-12-21T03-00-00Z-abcd AGE 3.0 MiB 0 Redis 8.2.10 -',
     '  2026-12-20T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 FAILED AGE ago',
-    '  Size collapse: 2026-12-20T03-00-00Z-abcd is kept, because 2026-12-21T03-00-00Z-abcd is less than half its size.',
+    '  Size collapse: 2026-12-21T03-00-00Z-abcd is less than half the size of 2026-12-20T03-00-00Z-abcd, so the older backup is kept.',
     '  Failed test of 2026-12-20T03-00-00Z-abcd: The checksum is wrong.',
     '  Warning: x.json is ignored because it is not JSON.',
     '',

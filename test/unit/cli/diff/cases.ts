@@ -18,7 +18,7 @@ export const CASES: readonly Case[] = [
     '',
     'topology',
     'change',
-    /becomes redis [\d.]+ instead of redis 8\.0\.5$/,
+    /changes from redis 8\.0\.5 to redis [\d.]+$/,
   ],
   ['an older engine', '', 'engine: { redis: 8.0.5 }', 'topology', 'danger', /cannot read the existing data files/],
   ['Valkey after a compatible Redis', 'engine: { redis: 7.2.9 }', 'engine: valkey', 'topology', 'change', /valkey/],
@@ -40,7 +40,7 @@ export const CASES: readonly Case[] = [
   ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /acknowledged writes survive any/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
   ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
-  ['durable back to default', DURABLE, '', 'clients', 'danger', /lose the ports that the old pods use/],
+  ['durable back to default', DURABLE, '', 'clients', 'danger', /no longer expose the ports/],
   // Changes that only work for a new topology.
   ['a restore', '', 'restore: { from: s3:a }', 'topology', 'danger', /only load data into a new topology/],
   ['a migration', '', 'migrateFrom: { server: old }', 'topology', 'danger', /only load data into a new topology/],
@@ -201,7 +201,7 @@ export const CASES: readonly Case[] = [
     'change',
     /loses nothing, instead of the last second/,
   ],
-  ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with `allkeys-lru`/],
+  ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with the policy `allkeys-lru`/],
   [
     'less memory',
     'memory: 2Gi',
@@ -237,7 +237,7 @@ export const CASES: readonly Case[] = [
     'tls: { secret: {}, clients: required }',
     'clients',
     'change',
-    /Clients without one are rejected/,
+    /Clients without a certificate are rejected/,
   ],
   [
     'clients: another Secret',
@@ -270,7 +270,7 @@ export const CASES: readonly Case[] = [
     'network: open\naccess: { external: { host: a.example, firstPort: 30200 } }',
     'clients',
     'change',
-    /change from a.example:30100 to a.example:30200/,
+    /changes from a.example:30100 to a.example:30200/,
   ],
   [
     'clients: the master behind a node port',

@@ -2,7 +2,7 @@
 # Defaults that differ:
 # - the memory limit of a server is 1Gi (`memory`); the chart set no limit
 # - failover starts when the master has not replied for 3s; the chart waited 10s
-# - FLUSHALL and FLUSHDB work; the chart disabled them
+# - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 masterName: argocd
 persistence: none

@@ -1,6 +1,6 @@
 # Converted from the values of Bitnami's Redis chart.
 # Defaults that differ:
-# - each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart
+# - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 namespace: caches
 clusterDomain: example.local

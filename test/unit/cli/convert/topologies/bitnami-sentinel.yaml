@@ -2,8 +2,8 @@
 # Defaults that differ:
 # - the memory limit of a server is 1Gi (`memory`); the chart's limit was 192Mi, or none in older versions
 # - failover starts when the master has not replied for 3s; the chart waited 60s
-# - each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart
-# - FLUSHALL and FLUSHDB work; the chart disabled them
+# - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
+# - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 masterName: redis-master
 persistence: none

@@ -1,8 +1,8 @@
 # Converted from the values of Bitnami's Redis chart.
 # Defaults that differ:
 # - failover starts when the master has not replied for 3s; the chart waited 60s
-# - each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart
-# - FLUSHALL and FLUSHDB work; the chart disabled them
+# - each server needs its own node; set `spread: preferred` for soft anti-affinity, as in the chart
+# - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 memory: 768Mi
 access: { master: { type: LoadBalancer, loadBalancerClass: tailscale } }

@@ -1,6 +1,6 @@
 # Converted from the values of the redis-ha chart.
 # Defaults that differ:
-# - FLUSHALL and FLUSHDB work; the chart disabled them
+# - FLUSHALL and FLUSHDB are enabled; the chart disabled them
 # - only pods with the label redis-sentinel.cdk8s.io/client-cache: "true" may connect
 # - the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces:
 #   [monitoring] } }`
