@@ -23,7 +23,7 @@ export function allowsPublish(commands: readonly string[]): boolean {
  * Returns ACL rules that allow PUBLISH on all channels except `CONTROL_CHANNELS`.
  *
  * ACLs cannot deny a channel, so the rules list patterns that match all other channels. An ACL selector applies these
- * patterns only to PUBLISH. The user can still subscribe to all channels (`&*`), which `PSUBSCRIBE` needs.
+ * patterns only to PUBLISH. Other commands keep `&*`, because `PSUBSCRIBE` needs it to accept arbitrary patterns.
  */
 export function publishExceptControlChannels(): string[] {
   const patterns = complementOf(CONTROL_CHANNELS, '').map((pattern) => `&${pattern}`);

@@ -47,9 +47,9 @@ export interface UserSecret {
 }
 
 /**
- * The state of the Redis `default` user if there are ACL users. `closed` disables it, and `open` enables it. With
- * `used`, the topology's own components also log in as `default`. To add users to a running topology, roll out `used`,
- * then `open`, then `closed`.
+ * The state of the Redis `default` user if there are ACL users. `closed` disables it. `open` enables it. `used` enables
+ * it, and makes the topology's components log in with it. To add users to a running topology, roll out `used`, then
+ * `open`, then `closed`.
  * @useDeclaredType
  */
 export type DefaultUser = (typeof DEFAULT_USERS)[number];

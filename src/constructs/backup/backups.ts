@@ -19,8 +19,8 @@ import { restoreTestTemplate, type TestServer } from './restore-test.js';
 /** How late a CronJob may still start a run that it missed, for example while the cluster was down. */
 const CATCH_UP_SECONDS = 12 * 3600;
 /**
- * The number of times that a failed Job is retried. rclone itself retries each request for about four minutes, so the
- * Job's three attempts outlast a bucket outage of ten minutes.
+ * The number of retries of a failed Job. In each of the three attempts, rclone keeps retrying for about four minutes,
+ * so the Job survives a bucket outage of ten minutes.
  */
 const RETRIES = 2;
 /** The deadline of a restore test. It is long, because the pod may have to wait for a node with enough free memory. */

@@ -24,8 +24,8 @@ export interface BackupLocation {
   /** The options for the pods' ServiceAccount. If undefined, `<name>-backup` is created with default settings. */
   readonly serviceAccount?: BackupServiceAccountOptions;
   /**
-   * The NetworkPolicy egress rules for reaching the bucket. If undefined, all egress is allowed. Backups on a PVC
-   * (`claim`) need no such rule, so none is added by default.
+   * The NetworkPolicy egress rules for reaching the bucket. If undefined, all egress is allowed, unless the backups are
+   * on a PVC (`claim`).
    */
   readonly egress?: readonly NetworkEgressRule[];
 }

@@ -9,10 +9,10 @@ import { sharesRemote } from './rclone.js';
 import type { BackupLocation, ResolvedRestore } from './resolved.js';
 
 /**
- * Returns the template of the pod that loads a backup into a topology that is waiting for its data.
+ * Returns the template of the pod that loads a backup into a topology that is waiting for its data. Server 0 replicates
+ * the backup from this pod.
  *
- * Unlike the other backup pods, this pod needs the topology's password. Server 0 replicates the backup from this pod,
- * and the pod signs its requests to the agent with the password.
+ * Unlike the other backup pods, this pod needs the topology's password, to sign its requests to the agent.
  * @param own the location of the topology's own backups, which the pod checks for newer data
  */
 export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {

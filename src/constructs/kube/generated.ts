@@ -89,8 +89,8 @@ export function verbatim<T extends object>(value: T): T {
 /**
  * Renders a manifest with the generated cdk8s-plus class of its kind.
  *
- * Wrap the result in a plain `ApiObject`, not in the generated class. That class would render the manifest again after
- * the user's JSON patches, and silently drop any quantities and newer fields that they added.
+ * Callers must pass the result to a plain `ApiObject`. An instance of the generated class would render it a second
+ * time, and silently drop quantities and newer fields that the user added with JSON patches.
  *
  * @throws Error if the class drops or changes a field that is not in `PATCHED_FIELDS`.
  */
@@ -117,8 +117,8 @@ function toProps(value: unknown, path: string): unknown {
 }
 
 /**
- * Adds fields that the generated class dropped back to `rendered`: those in `PATCHED_FIELDS` or marked by `verbatim()`.
- * Throws if the class dropped or changed any other field of `source`.
+ * Copies the fields that are in `PATCHED_FIELDS` or marked by `verbatim()` from `source` to `rendered`. Throws if the
+ * generated class dropped or changed any other field.
  */
 function patch(rendered: Record<string, unknown>, source: object, parent: string, kind: string): void {
   for (const [key, value] of Object.entries(source)) {

@@ -20,9 +20,11 @@ export function withCpuLimit(pod: PodSpec, limit: string | undefined): PodSpec {
 }
 
 /**
- * Adds an ephemeral storage request and limit that cover the pod's disk-backed `emptyDir` volumes. Otherwise, the pod
- * would be evicted for exceeding a default limit from a LimitRange or GKE Autopilot. The amount includes the logs of
- * all containers, because the kubelet compares the usage of the whole pod with the sum of its containers' limits.
+ * Adds an ephemeral storage request and limit to one container, so that the pod is not evicted for exceeding a default
+ * limit from a LimitRange or GKE Autopilot.
+ *
+ * The amount covers the disk-backed `emptyDir` volumes and the logs of all containers, because the kubelet counts the
+ * usage of the whole pod against it.
  */
 export function withEphemeralStorage(pod: PodSpec): PodSpec {
   const onDisk = pod.volumes.filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');

@@ -52,13 +52,11 @@ export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'extraCon
  * Returns the redis_exporter container for a server or Sentinel pod.
  *
  * It is a regular container instead of a native sidecar, so that the server starts even if the exporter's image cannot
- * be pulled. It has no probes, so it is ready whenever it runs. While the exporter is down, the pod is not ready, but
- * stays reachable through its per-pod Service.
+ * be pulled. While the exporter is down, the pod is not ready, but stays reachable through its per-pod Service.
  *
- * Passwords come from a file, because arguments and environment variables are visible to anyone who can read pods, and
- * cannot change after the start. The exporter expects a map from addresses to passwords, so the Secret cannot be
- * mounted directly. The agent writes the file, and makes the exporter reload it after a change. The exporter sends a
- * password only to an address in that file, even if a scrape names another target.
+ * The exporter reads passwords from a file, which keeps them out of the pod spec and allows rotation. The file maps
+ * addresses to passwords, so a scrape of any other address sends no password. The Secret does not have this format, so
+ * the agent writes the file, and makes the exporter reload it after a change.
  * @see https://github.com/oliver006/redis_exporter/blob/master/README.md
  */
 function exporterContainer(props: ExporterProps): ContainerSpec {

@@ -63,8 +63,8 @@ export function thresholdSeries(name: ThresholdName): string {
 }
 
 /**
- * Restricts a cluster-wide (shared) rule to the topologies that publish the setting `name`. Topologies that have their
- * own alert rules publish no settings.
+ * Restricts a cluster-wide (shared) rule to the topologies that publish the setting `name` as a metric. Only topologies
+ * that use the shared rules publish settings.
  */
 export function onlyWith(expr: string, name: ThresholdName): string {
   return `(${expr}) and on ${BY_TOPOLOGY} ${thresholdSeries(name)}`;

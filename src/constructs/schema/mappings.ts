@@ -84,8 +84,8 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
 }
 
 /**
- * Finds keys that the user forgot to indent, and maps each one to its intended parent. Such a key is unknown at its own
- * level, but would be valid inside the empty key above it.
+ * Finds keys that the user forgot to indent, and maps each one to its intended parent. It looks for an unknown key that
+ * follows a key without a value, and would be valid as a child of that key.
  */
 function keysOfEmptyMappings(
   entries: AnyEntries,

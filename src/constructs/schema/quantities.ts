@@ -73,8 +73,8 @@ export function size(example: string): ValueKind<Size> {
 }
 
 /**
- * Converts bytes to a `Size` with a whole number of units. It uses the unit given in `preferred` if possible, and
- * otherwise the largest binary unit that fits exactly.
+ * Converts bytes to a `Size` whose amount is an integer. It uses the unit `preferred` if possible, and otherwise the
+ * largest binary unit that gives an integer.
  */
 function sizeOf(bytes: number, preferred = ''): Size {
   const units = [...UNITS].sort(([a], [b]) => Number(b === preferred) - Number(a === preferred));

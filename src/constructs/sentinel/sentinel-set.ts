@@ -11,8 +11,8 @@ import { exporterParts } from '../metrics/exporter-container.js';
 /**
  * The StatefulSet of Sentinels that run in their own pods, each with an agent.
  *
- * A Sentinel stores its vote and the current master on its volume. Without a volume, a recreated pod asks the other
- * Sentinels for the master.
+ * A Sentinel stores its vote and the master's address on its volume. If the Sentinels have no volumes, a recreated pod
+ * gets the master's address from the other Sentinels.
  */
 export class SentinelSet extends Construct {
   constructor(scope: Construct, id: string, props: MemberSetProps) {

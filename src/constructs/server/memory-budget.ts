@@ -22,13 +22,13 @@ const BACKLOG_SHARE = 1 / 32;
  */
 const AMPLE_BACKLOG = 64 * MIB;
 /**
- * The minimum default size of the replication backlog, as a fraction of the memory limit. On a large server, this
- * minimum exceeds `AMPLE_BACKLOG`. That is intended, because a full sync of a large data set is expensive.
+ * The default replication backlog of a large server, as a fraction of the memory limit. It applies if it is larger than
+ * `AMPLE_BACKLOG`, because a full sync of a large data set is expensive.
  */
 const MIN_BACKLOG_SHARE = 0.01;
 /**
- * The largest replication backlog, as a fraction of `maxmemory`. Client buffers take at least 10% of `maxmemory`, and
- * the backlog may take half of the rest.
+ * The largest replication backlog, as a fraction of `maxmemory`. This is half of the 90% that remains after the minimum
+ * budget for client buffers.
  */
 const MAX_BACKLOG_SHARE = 0.45;
 /**
@@ -37,11 +37,9 @@ const MAX_BACKLOG_SHARE = 0.45;
  */
 const MIN_MAXMEMORY = 64 * MIB;
 /**
- * The fraction of the memory limit that must stay free for a fork. With less free memory, a full sync or AOF rewrite
- * would exceed the limit.
+ * The fraction of the memory limit that must stay free for the fork of a full sync or an AOF rewrite.
  *
- * The largest allowed `maxmemory` leaves this fraction free for the fork, and the same amount again for the replicas'
- * buffers.
+ * `maxmemoryBounds()` reserves this fraction twice: once for the fork, and once for the replicas' buffers.
  */
 const MIN_FORK_SHARE = 0.05;
 /** The minimum budget for client buffers, as a fraction of `maxmemory`. */
@@ -105,11 +103,10 @@ export const MIN_MEMORY = 128 * MIB;
  *     memory    = maxmemory + replicas + fork + process
  *     maxmemory = data + backlog + clients
  *
- * Redis counts the backlog and client buffers towards `maxmemory`. It does not count the part of the replicas' buffers
- * that exceeds the backlog.
+ * `replicas` is outside `maxmemory`, because Redis counts the replicas' buffers only up to the size of the backlog.
  *
- * The server enforces every part except `fork` and `process`. During an AOF rewrite or a full sync, the kernel copies
- * each 4 KiB page that a write changes, so writes across a large data set can exceed `fork`.
+ * The server enforces a limit for every part except `fork` and `process`. Copy-on-write can use more than `fork` if
+ * writes change many different 4 KiB pages during an AOF rewrite or a full sync.
  */
 export interface MemoryBudget {
   readonly memory: number;
@@ -124,9 +121,8 @@ export interface MemoryBudget {
   /**
    * The limit in bytes for the buffers of all clients except replicas (`maxmemory-clients`).
    *
-   * Above this limit, Redis disconnects the clients with the largest buffers. If the buffers are equal in size, the
-   * oldest connections go first, and those are the Sentinels'. To protect them, the limit has room for many clients
-   * that reconnect at once.
+   * The limit has room for many clients that reconnect at once. Otherwise, Redis would disconnect the Sentinels: among
+   * clients with equally large buffers, it evicts the oldest connections first.
    */
   readonly clients: number;
   /** The bytes by which the replicas' output buffers may exceed the backlog. */

@@ -99,11 +99,11 @@ export class RedisConfig {
   }
 
   /**
-   * Returns the directives that make the server free memory in a background thread. Redis counts the memory as used
-   * until that thread has freed it.
+   * Returns the directives that make the server free memory in a background thread. Memory counts as used until it is
+   * freed.
    *
-   * Without them, freeing a key with ten million members blocks the server for 3 s. In the strict and durable profiles,
-   * the agent would treat that as a hang. A failover would not help, because the next master has the same key.
+   * Freeing a key with ten million members in the main thread would block the server for 3 s. In the strict and durable
+   * profiles, the agent would treat that as a hang. After a failover, the same key would block the new master.
    */
   private lazyFree(): Directive[] {
     return [
@@ -140,8 +140,8 @@ export class RedisConfig {
   }
 
   /**
-   * The limit of the output buffer that all replicas share, in bytes. It is the backlog size plus the budget for
-   * replicas, because Redis ignores a limit that is smaller than the backlog.
+   * The limit of the output buffer that all replicas share, in bytes. The replicas' budget is added to the backlog
+   * size, because Redis ignores a limit that is smaller than the backlog.
    */
   private get replicaLimit(): number {
     return this.budget.backlog + this.budget.replicas;
@@ -188,13 +188,11 @@ export class RedisConfig {
   /**
    * Returns the directives that make a full sync use two connections: one for the dump, and one for new writes.
    *
-   * With one connection, the master buffers all writes until the dump is loaded, and restarts the sync if they exceed
-   * its buffer limit. Under a steady load, that repeats endlessly. With two connections, the replica buffers the writes
-   * too, so more of them fit. Redis can buffer `replica-full-sync-buffer-limit` plus the master's limit, and Valkey
-   * twice the master's limit. docs/sizing.md has the figures.
+   * A full sync restarts if the new writes overflow their buffer, so under a steady load it may never finish. With two
+   * connections, the replica buffers writes as well as the master, so more writes fit. docs/sizing.md has the figures.
    *
-   * The replica's buffer uses the `fork` and `replicas` parts of the memory budget. They are free, because a syncing
-   * replica does not fork and has no replicas of its own.
+   * The replica's buffer uses the `fork` and `replicas` parts of the memory budget. A syncing replica needs neither,
+   * because it does not fork and has no replicas of its own.
    */
   private fullSync(): Directive[] {
     return [

@@ -8,9 +8,9 @@ export interface Recovery {
   /** How long a master without data waits for another server with data, before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
   /**
-   * The action if the last master does not return after a full outage. `promote` promotes the most up-to-date server
-   * once a majority of the servers is back. `promote-if-certain` does so only if that server is certain to have every
-   * write that `WAIT` confirmed.
+   * The action if the previous master does not return after a full outage. With `promote`, the most up-to-date server
+   * becomes master once a majority of the servers is back. With `promote-if-certain`, that server must also be certain
+   * to have every write that `WAIT` confirmed.
    */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   /** The time for which the servers wait for the last master before `whenAbandoned` applies. */

@@ -172,12 +172,14 @@ export class RedisSentinel extends Construct {
    * mounts the password. A workload's pods also get `clientLabels`, which the NetworkPolicy requires. If you pass only
    * a container, add these labels to its pod yourself.
    *
-   * If the workload's egress is already restricted, also call its `connections.allowTo()`. Otherwise do not, because
-   * that blocks all other egress, including DNS.
+   * Call the workload's `connections.allowTo()` if, and only if, its egress is already restricted. On an unrestricted
+   * workload, that call blocks all other egress, including DNS.
+   *
+   * A workload in another namespace needs the option `secret` for a password, and `caSecret` for TLS.
    *
    * @param target A workload or a container from cdk8s-plus.
    * @throws `Error` if the container or the ACL user does not exist, or if the container is already bound with the same
-   * `prefix`. A workload in another namespace also needs `secret` for a password, and `caSecret` for TLS.
+   * `prefix`.
    *
    * @example
    * cache.bind(deployment, { prefix: 'CACHE', sidecar: true });

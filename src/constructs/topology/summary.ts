@@ -15,8 +15,8 @@ export const SUMMARY_ANNOTATION = 'redis-sentinel.cdk8s.io/summary';
 export const SUMMARY_VERSION = 1;
 
 /**
- * The settings that the CLI needs when it reads manifests or a cluster instead of a topology file. Each field is copied
- * explicitly, so that a literal password or a value in `redisConfig` cannot end up in the annotation.
+ * The settings that the CLI reads from an annotation if it has manifests or a cluster, but no topology file. Only
+ * selected fields are copied, so that the annotation cannot leak a literal password or a value from `redisConfig`.
  */
 export interface TopologySummary {
   readonly version: number;

@@ -25,8 +25,8 @@ export class TopologyValidationError extends Error {
 }
 
 /**
- * Formats a validation error as a list item. For a nested prop, it adds the path (such as `writeSafety.maxLag`) unless
- * the message includes it, because there is no line number to locate the error.
+ * Formats a validation error as a list item. The item starts with the path of a nested prop, such as
+ * `writeSafety.maxLag`, unless the message already names that prop.
  */
 function lineOf({ path, message }: Violation): string {
   const dotted = path.join('.');

@@ -16,7 +16,8 @@ export interface AlertProps {
   readonly severity: AlertSeverity;
   readonly expr: string;
   /**
-   * Limits the cluster-wide (shared) version of this alert to topologies that publish this threshold as a metric.
+   * The name of a setting, such as `append_only`. With cluster-wide (shared) rules, the alert applies only to
+   * topologies that publish this setting as a metric.
    * @default - all topologies that use the shared rules
    */
   readonly requires?: ThresholdName;

@@ -52,8 +52,8 @@ function limitOf(name: ThresholdName): string {
 }
 
 /**
- * Returns PromQL that finds overdue CronJobs across all topologies. A CronJob is overdue if the time since its last
- * success exceeds its topology's threshold. `name` selects the threshold.
+ * Returns PromQL that finds overdue CronJobs across all topologies.
+ * @param name the threshold that sets the maximum time since a CronJob's last success
  */
 function sharedTooOld(name: ThresholdName): string {
   const age = `time() - max by ${BY_CRON_JOB} (kube_cronjob_status_last_successful_time or kube_cronjob_created)`;

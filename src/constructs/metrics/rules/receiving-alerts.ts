@@ -25,8 +25,8 @@ export function unlessReceiving(expr: string, monitored: MonitoredTopology): str
 /**
  * Returns the alerts for a migration or restore that is unfinished or has failed.
  *
- * Every topology without `standbyOf` gets these alerts, even if it has neither `migrateFrom` nor `restore`. If a user
- * removes those props too early, the topology stays read-only, because that state is stored on the volumes.
+ * Every topology without `standbyOf` gets these alerts, because a user may remove `migrateFrom` or `restore` too early.
+ * The topology then stays read-only, because its volumes record that it is still receiving data.
  */
 export function receivingAlerts(monitored: MonitoredTopology): AlertProps[] {
   // A standby is read-only by design, and has its own alerts.

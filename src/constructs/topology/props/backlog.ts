@@ -12,9 +12,9 @@ const MIN_BACKLOG = MIB;
 /** The prop that sizes the replication backlog. */
 export interface BacklogProps {
   /**
-   * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that misses more writes
-   * than this needs a full sync. The backlog counts towards `maxmemory`, so a larger backlog leaves less room for data.
-   * The size must be at least 1Mi, and at most 45% of `maxmemory`.
+   * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that falls further
+   * behind than this needs a full sync. The backlog counts towards `maxmemory`, so a larger backlog leaves less room
+   * for data. The size must be at least 1Mi, and at most 45% of `maxmemory`.
    * @default - 1/32 of `memory` up to 64Mi, or 1% of `memory` if that is larger
    */
   readonly replicationBacklog?: Size;

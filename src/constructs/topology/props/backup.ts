@@ -132,8 +132,8 @@ export interface RestoreOptions extends BackupStoreOptions {
    */
   readonly beforeFlush?: string;
   /**
-   * Restores the backup even if this topology has newer backups of its own. By default, the restore fails in that case,
-   * so that a `restore` key left in the file cannot bring back old data after a later disaster.
+   * Restores the backup even if this topology has newer backups of its own. By default, such a restore fails, so that a
+   * forgotten `restore` key cannot load outdated data after the volumes are lost.
    * @default false
    */
   readonly ignoreNewerBackups?: boolean;

@@ -23,7 +23,7 @@ export interface PollPeriods {
   readonly ask?: Duration;
   /**
    * The interval between PING commands to each server and Sentinel. The minimum is 500 ms. A shorter interval could
-   * block a failover, because Sentinel skips replicas that have not replied for five intervals.
+   * block a failover, because Sentinel promotes only replicas that replied within the last five intervals.
    * @default Duration.millis(500)
    */
   readonly ping?: Duration;
@@ -54,9 +54,9 @@ export interface FailoverOptions {
    */
   readonly parallelSyncs?: number;
   /**
-   * If the master's node is lost, replaces the master after one second instead of after `downAfter`. In return, the
-   * master accepts writes only while its agent keeps renewing a lease. If the agent stalls for 0.7 s, the master
-   * briefly rejects writes. Requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
+   * Fails over after one second instead of after `downAfter` if the master's node is lost. With this option, the master
+   * accepts writes only while its agent renews a lease, so it briefly rejects writes if the agent stalls for 0.7 s.
+   * Requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
    * @default false
    */
   readonly detectNodeLoss?: boolean;

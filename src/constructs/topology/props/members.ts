@@ -66,9 +66,10 @@ export function majority(sentinels: number): number {
 }
 
 /**
- * Returns the number of replicas that the master needs for a majority: 1 with 3 servers, 2 with 5. If this many
- * replicas have confirmed a write, every majority that can elect a new master includes a server with that write. A
- * master with fewer replicas is on the minority side of a partition.
+ * Returns the number of replicas that form a majority together with the master: 1 with 3 servers, 2 with 5.
+ *
+ * Any two majorities overlap. If this many replicas have confirmed a write, the majority that elects the next master
+ * therefore includes a server with that write.
  */
 export function majorityOfReplicas(servers: number): number {
   return Math.floor(servers / 2);

@@ -38,9 +38,9 @@ export interface ContainerResourceOptions extends ResourceAmounts {
    */
   readonly limits?: ResourceAmounts;
   /**
-   * The request and limit of the container's ephemeral storage. The pod is evicted if it uses more than the sum of its
+   * The request and limit of the container's ephemeral storage. The pod is evicted if it exceeds the sum of its
    * containers' limits.
-   * @default - none. With disk-backed `emptyDir` volumes, one container gets their size plus 50Mi per container
+   * @default - none. One container gets the size of any disk-backed `emptyDir` volumes, plus 50Mi per container
    */
   readonly ephemeralStorage?: Size;
 }
