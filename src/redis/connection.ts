@@ -71,8 +71,8 @@ export class Connection {
   /**
    * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user.
    *
-   * This also keeps the `maxclients` error from being lost. A full server sends that error and closes the connection at
-   * once, so writing a command after `AUTH` would fail before the error is read.
+   * Waiting also preserves the `maxclients` error. A full server sends that error and closes the connection at once. If
+   * another command were written right after `AUTH`, that write would fail first and hide the error.
    */
   private held = false;
   private subscribed = false;

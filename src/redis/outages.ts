@@ -10,10 +10,11 @@ export interface Gap extends Window {
 }
 
 /**
- * Measures an outage: the longest gap between two acknowledged writes. Only gaps that overlap `window` count, including
- * their parts outside the window. If no write was acknowledged before the window, the first gap starts at the window's
- * start. If none was acknowledged after the window, the last gap ends at the window's end, so an ongoing outage is
- * counted too.
+ * Measures an outage: the longest gap between two acknowledged writes. A gap that overlaps `window` counts with its
+ * full length, and other gaps are ignored.
+ *
+ * If there is no write before the window, the window's start counts as one. Likewise, its end counts as a write if none
+ * follows, so that an ongoing outage is measured too.
  * @param acknowledgedAt the times of the acknowledgements, in any order
  */
 export function longestGap(acknowledgedAt: readonly number[], window: Window): Gap {

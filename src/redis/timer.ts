@@ -3,7 +3,8 @@ const STALL_THRESHOLD_MS = 50;
 
 /**
  * A timeout that is extended if this process stalls, to leave time to read the replies that arrived during the stall.
- * If the timer fires late, it waits again for as long as it was late, up to the length of the original timeout.
+ *
+ * For example, a timer that fires 300 ms late waits another 300 ms. The extension is at most the original timeout.
  */
 export class Timer {
   private readonly dueAt: number;

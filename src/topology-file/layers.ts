@@ -15,8 +15,8 @@ type Values = Readonly<Record<string, unknown>>;
  */
 const MAX_FILES = 20;
 /**
- * The mapping that is never merged with an `extends` base file, but replaced as a whole. Merging `engine` would combine
- * a new version with the old version's `image` or `digest`.
+ * The key whose value replaces the value in an `extends` base file, instead of being merged with it. Merging `engine`
+ * would combine a new version with the old version's `image` or `digest`.
  */
 const REPLACED_KEY = 'engine';
 

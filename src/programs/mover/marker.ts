@@ -18,8 +18,9 @@ export interface MarkerScope extends Migration {
 }
 
 /**
- * Signs and verifies the checkpoint (the position from which copying resumes) in the Redis key `MARKER_KEY`. The
- * checkpoint never determines the direction of the copy. The agents store the direction.
+ * Signs and verifies the checkpoint (the position from which copying resumes) in the Redis key `MARKER_KEY`.
+ *
+ * The checkpoint does not determine which side is copied to which. Only the agents store that.
  */
 export class Marker {
   /** @param secret returns the signing key, which changes with the topology's password */

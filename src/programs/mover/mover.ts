@@ -214,8 +214,10 @@ export class Mover {
   }
 
   /**
-   * Asks the agents again which side accepts writes, and throws if that has changed. The result has the current version
-   * number of the agents' record. That number can be higher than in `before`, because an aborted cutover raises it.
+   * Asks the agents again which side accepts writes, and throws if that has changed.
+   *
+   * Use the result instead of `before`. It has the current version number of the agents' record, which increases with
+   * each aborted cutover.
    */
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.ledger.read();

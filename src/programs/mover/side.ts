@@ -78,8 +78,9 @@ export class SideConnection {
 
   /**
    * Chooses the server for the mover to replicate from. Successive calls rotate through the replicas that are in sync.
-   * If there is no such replica, this returns the master, or throws if the side has Sentinels. Sentinels would treat
-   * the mover as a failover candidate if it replicated from the master.
+   *
+   * If no replica is in sync, a side without Sentinels falls back to its master. For a side with Sentinels, this method
+   * throws instead, because they would treat the mover as a failover candidate.
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {

@@ -11,7 +11,7 @@ export class Independent extends Error {
 
 /**
  * Returns the mover's status for the CLI and for the metrics.
- * @param failure why the previous attempt to sync has ended. Undefined if it was ended on purpose.
+ * @param failure the error that ended the previous attempt to sync. Undefined if the mover stopped it on purpose.
  */
 export function statusOf(attempt: Attempt, failure: Error | undefined): MoverStatus {
   const { session, measured } = attempt;

@@ -13,8 +13,10 @@ import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /**
- * How often `heldReplies` repeats its test. A single test can pass by chance even if replies are not held. This many in
- * a row cannot, because replicas would then acknowledge only about five times a second.
+ * How many times `heldReplies` repeats its test.
+ *
+ * If replies are not held, replicas acknowledge only about five times a second. One test can then pass by chance, but
+ * not this many in a row.
  */
 const READS = 20;
 
@@ -46,9 +48,10 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
 }
 
 /**
- * Checks that the master's replies are held back until the replicas confirm them. The check asks for the master's
- * replication offset over an application's connection. By the time the reply arrives, `minReplicas` replicas must have
- * acknowledged an offset beyond the one in the reply.
+ * Checks that the master's replies are held back until the replicas confirm them.
+ *
+ * The check reads the master's replication offset over an application's connection. When the reply arrives,
+ * `minReplicas` replicas must already have acknowledged a higher offset.
  */
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');

@@ -224,8 +224,8 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
   // Incoming notifications.
 
   /**
-   * Closes this agent's connections to `process`, but not those that were opened after a later restart.
-   * @param life how many times the process had started when it dropped the connections
+   * Closes this agent's connections to `process`, after the process has dropped them.
+   * @param life The process's start count (`Process.life`) at that time. Connections to a later run stay open.
    */
   closed(process: Process, life: number): void {
     this.take(() => {

@@ -136,9 +136,10 @@ export class Checks {
   }
 
   /**
-   * Exempts all earlier writes from the check for lost writes, if a majority of the servers is unavailable when
-   * `newMaster` is promoted. Those writes may exist only on the unavailable servers. This applies only to runs whose
-   * faults exceed the guarantees (severity `beyond`).
+   * Allows all earlier writes to be lost if `newMaster` is promoted while most servers are unavailable. Those writes
+   * may exist only on the unavailable servers.
+   *
+   * Does nothing unless the run's faults exceed the guarantees (severity `beyond`).
    */
   private checkPresence(newMaster: SimulatedServer): void {
     const { servers, setting } = this.world;
@@ -160,13 +161,13 @@ export class Checks {
   }
 
   /**
-   * Records that a Sentinel's promotion command has reached the selected replica. A late promotion is not a violation
-   * in two cases:
+   * Records that a Sentinel's promotion command has reached the selected replica. Relaxes the checks in two cases:
    *
-   * - The command was delayed, for example by a partition. It cannot be recalled, so it promotes the replica even if
-   *   another replica has been selected since.
-   * - The faults exceed the guarantees (severity `beyond`), and the Sentinel reached the replica late. Sentinel keeps
-   *   trying for up to `failover-timeout`, and promotes the replica even if the master has recovered.
+   * - The command was delayed, for example by a partition. It cannot be recalled, so the resulting failover is not
+   *   reported as unnecessary.
+   * - The promotion comes long after the election, in a run whose faults exceed the guarantees (severity `beyond`).
+   *   Split brain and lost writes are then allowed, because Sentinel promotes the replica even if the master has
+   *   recovered.
    */
   promotes(orderedAt: number, electedAt: number): void {
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
@@ -202,8 +203,10 @@ export class Checks {
   }
 
   /**
-   * Updates the checks after a pod has lost its volume. If fewer than a quorum of Sentinels still have their state
-   * file, the Sentinels may use an epoch again, so the masters recorded for earlier epochs are forgotten.
+   * Updates the checks after a pod has lost its volume.
+   *
+   * If fewer than a quorum of Sentinels still have their state file, they may reuse an epoch number. The check for two
+   * masters in one epoch is then reset.
    */
   volumeLost(): void {
     const { pods } = this.world;
@@ -225,8 +228,8 @@ export class Checks {
   }
 
   /**
-   * Called when a server resumes after a stall. Relaxes the checks if the pod's agent was also stalled or down, because
-   * it may then have had no chance to kill the server. The guarantees do not cover that case.
+   * Called when a server resumes after a stall. Relaxes the checks if the pod's agent was also stalled or down. The
+   * guarantees do not cover that case, because they rely on the agent to kill a stalled server.
    */
   onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
@@ -243,8 +246,10 @@ export class Checks {
   }
 
   /**
-   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case. Split brain is
-   * allowed for the rest of the run. Writes accepted up to `REPLY_WITHIN_MS` from now may be lost, even if confirmed.
+   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case.
+   *
+   * Split brain is allowed for the rest of the run. Even confirmed writes may be lost, if they were accepted earlier or
+   * are accepted within the next `REPLY_WITHIN_MS`.
    */
   excuseStall(): void {
     this.stalled = true;

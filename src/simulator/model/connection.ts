@@ -11,8 +11,9 @@ import type { Process } from './process.js';
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
- * Sends a reply to the agent. `take` runs in the agent when the reply arrives, and returns `'same'` if the reply
- * changed nothing. Pass `false` instead to send an error reply.
+ * Sends a reply to the agent.
+ * @param take A function that runs in the agent when the reply arrives, or `false` for an error reply. The function
+ *   returns `'same'` if the reply changed nothing.
  */
 export type Respond = (take: (() => unknown) | false) => void;
 /** A simulated request: a function that runs in the server or Sentinel that receives it. */
@@ -82,8 +83,9 @@ export class SimulatedConnection implements DriversLine<SimulatedQuery> {
   }
 
   /**
-   * Closes this connection after the remote process has exited or disconnected its clients. `session` is the process's
-   * start count (`Process.life`) at that time. A connection to another run of the process stays open.
+   * Closes this connection after the remote process has exited or disconnected its clients.
+   * @param session The process's start count (`Process.life`) at that time. If the process has restarted and the agent
+   *   has reconnected since, the new connection stays open.
    */
   closed(process: Process, session: number): void {
     if (this.session && process === this.process && this.session.process === session)

@@ -51,8 +51,10 @@ export class Feeder {
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
   /**
-   * The one-time token (nonce) that server 0's agent returned when it accepted the last order. If the agent now reports
-   * another token, its status may have changed, so the migration connects server 0 to the source again.
+   * The one-time token (nonce) that server 0's agent returned with the last accepted order.
+   *
+   * If the agent later reports a different nonce, its state may have changed. The migration then repeats the `attach`
+   * order, which connects server 0 to the source.
    */
   private nonce?: string;
   private isSourcePaused = false;

@@ -75,8 +75,8 @@ export function holds(dataset: Dataset, branch: Branch, index: number): boolean 
 
 /**
  * Returns the last epoch and offset that an agent wrote to a dataset, and the number of bytes written since.
- * @param hidden how many of the dataset's first entries to ignore. They are in the AOF base file, which the agent
- * cannot read.
+ * @param hidden how many entries to ignore at the start of the dataset. They are in the AOF base file, which the agent
+ *   cannot read.
  */
 export function lastMark(
   dataset: Dataset,

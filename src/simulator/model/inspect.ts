@@ -13,8 +13,10 @@ import type { World } from './world.js';
 /** The pod's in-memory volume. It survives container restarts, but is deleted with the pod. */
 export interface RunDir {
   /**
-   * The agent's saved state (`durable`). `server` and `sentinel` are the two containers' `changes` counters at the time
-   * of the save. If a counter differs later, that container has changed state since, for example by a restart.
+   * The agent's saved state (`durable`).
+   *
+   * `server` and `sentinel` count each container's state changes up to the save. They show whether a container has
+   * restarted or exited since then.
    */
   remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
   handOverAsked: boolean;

@@ -209,9 +209,9 @@ export class MasterLink {
 /**
  * Returns how long a replica waits after loading its data before it connects to the master, in milliseconds.
  *
- * The replica connects when Redis's replication cron next runs: on ticks 0, 10, 20 and so on of a 100 ms timer. Loading
- * counts as one tick per started 100 ms. The wait is therefore 0 with nothing to load, and 0.9 s after a short load.
- * This was observed in the logs of restarted servers (docs/simulated-and-measured.md).
+ * The replica connects when Redis's replication cron next runs, which is at every full second after the start. The load
+ * time is rounded up to 100 ms. The wait is therefore 0 if there is nothing to load, and 0.9 s after a short load. The
+ * logs of restarted servers show this (docs/simulated-and-measured.md).
  */
 export function firstCron(loadMs: number): number {
   const turns = Math.ceil(loadMs / 100) % 10;

@@ -38,9 +38,10 @@ const POD_LATENCY = 0.05;
 const DATA_RTO_MS = 200;
 const SYN_RTO_MS = 1000;
 /**
- * The retransmission timeout above which a packet is no longer lost, in milliseconds. It limits injected packet loss to
- * three losses per packet. More would be unrealistic, because in this model one late packet delays all connections
- * between two hosts.
+ * The longest retransmission timeout at which a packet can be lost again, in milliseconds. In effect, a packet is lost
+ * at most three times.
+ *
+ * More losses would be unrealistic, because in this model one late packet delays all connections between two hosts.
  */
 const MAX_RTO_MS = 1000;
 

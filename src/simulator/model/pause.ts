@@ -28,8 +28,8 @@ export class Pause {
 
   /**
    * Blocks a command until the pause ends. The command is discarded if its client is disconnected before then.
-   * @param clients The value of `SimulatedServer.clients` when the client connected. Omit it for an agent or Sentinel,
-   * whose connection stays open.
+   * @param clients The server's disconnect counter (`SimulatedServer.clients`) when the client connected. Omit it for
+   *   an agent or Sentinel, whose connection stays open.
    */
   hold(run: () => void, clients = Number.POSITIVE_INFINITY): void {
     this.held.push({ run, clients });

@@ -21,11 +21,13 @@ export interface ContainerState {
 }
 
 /**
- * The range of delays from pod creation to the start of the agent's container, in milliseconds. The next two constants
- * are the further delays until the Sentinel starts, and then until the server starts. All were observed on a cluster.
+ * The range of delays from pod creation to the start of the agent's container, in milliseconds. This range and the next
+ * two were observed on a cluster.
  */
 const AGENT_START_MS = [500, 1200] as const;
+/** The range of delays from the agent's start to the Sentinel's start, in milliseconds. */
 const SENTINEL_START_MS = [800, 1400] as const;
+/** The range of delays from the Sentinel's start to the server's start, in milliseconds. */
 const SERVER_START_MS = [100, 1100] as const;
 /**
  * How long packets to a deleted pod are dropped silently, in milliseconds. After that, the pod's Service refuses

@@ -99,8 +99,9 @@ export abstract class Process {
   }
 
   /**
-   * Handles input now, or queues it if the process is stalled or busy. If the process has exited or restarted, it calls
-   * `refused` instead. To detect a restart, pass the value that `life` had when the sender connected.
+   * Handles input by calling `run`, now or later if the process is stalled or busy. Calls `refused` instead if the
+   * process has exited, or has restarted since the sender connected.
+   * @param life The process's start count (`Process.life`) when the sender connected.
    */
   receive(run: () => void, refused?: () => void, life = this.life, channel: Channel = COMMANDS): void {
     if (!this.alive || life !== this.life) refused?.();

@@ -8,10 +8,11 @@ export type WriteReply =
 /** The size of a write in the replication stream and the append-only file. */
 const WRITE_BYTES = 60;
 /**
- * The size of a mark: the transaction with which an agent records the epoch and offset in the append-only file. It sets
- * a key to these values and deletes the key again. Its last `AFTER_MARK_BYTES` bytes come after the values.
+ * The size of a mark. A mark is the transaction with which an agent records the epoch and offset in the append-only
+ * file: it writes both to a key, and then deletes the key.
  */
 const MARK_BYTES = 140;
+/** How many bytes of a mark come after the epoch and offset. */
 const AFTER_MARK_BYTES = 59;
 const MARK_CHANGES = 2;
 

@@ -42,8 +42,8 @@ export class SimulatedVolume {
   }
 
   /**
-   * The state of an append-only file that the agent flagged as older than the last full sync: `outdated` until the file
-   * is rewritten, then `written`. Undefined if the file is not flagged.
+   * Whether the append-only file contains the last full sync: `outdated` if it does not yet, and `written` once it has
+   * been rewritten. Undefined unless the agent has flagged the file as outdated.
    */
   get copied(): 'outdated' | 'written' | undefined {
     if (!this.facts.has('outdated')) return undefined;

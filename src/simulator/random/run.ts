@@ -13,10 +13,10 @@ const MASTER_WITHIN_MS = 45_000;
 /** The deadline for the topology to be healthy, in milliseconds from the start of the recovery period. */
 const HEALTHY_WITHIN_MS = 75_000;
 /**
- * The deadline for all processes to use the new password or certificate, and for Sentinels to clear their stale "master
- * down" votes, in milliseconds after recovery.
+ * How long after recovery all processes must be using the new password or certificate, in milliseconds. By then, the
+ * Sentinels must also have cleared their stale "master down" votes.
  *
- * It is long because Sentinels restart one at a time, each after the others have been healthy for a while.
+ * The time is long because Sentinels restart one at a time, each after the others have been healthy for a while.
  */
 const CHANGED_WITHIN_MS = 600_000;
 /**

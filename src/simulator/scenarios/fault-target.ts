@@ -137,7 +137,8 @@ export class FaultTarget extends FaultInjector {
    * Starts a client on the same node as the given pod. Call this before the node is cut off, so that the client can
    * still find the master.
    *
-   * The client sends `WAIT` only if the scenario requires it after every write, because `WAIT` blocks in a partition.
+   * `WAIT` blocks in a partition, so this client does not use it, unless the scenario requires `WAIT` after every
+   * write.
    */
   startClientOnNode(host: number): void {
     const { world } = this;

@@ -88,8 +88,8 @@ export function measure(
 }
 
 /**
- * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. `at` is
- * the time of the fault, and intervals that end before it are ignored.
+ * Returns the longest time without an acknowledged write, in milliseconds. Only clients outside the pods count.
+ * @param at The time of the fault. Gaps that end earlier are ignored.
  */
 function longestGap({ world, now }: ScenarioRun, at: number): number {
   let longest = 0;

@@ -10,8 +10,10 @@ import type { UrlState } from './url-state.js';
 /** The file name assumed for a topology that is pasted into the page. It determines the topology's default name. */
 const FILE = 'topology.yaml';
 /**
- * The default time at which the clients start writing at the full rate, in milliseconds. The page shows only later
- * times. The value is fixed, so that adding a fault does not change earlier events.
+ * The default time at which the clients start writing at the full rate, in milliseconds. The page does not show the
+ * simulation before this time.
+ *
+ * The time does not depend on the faults, so that adding a fault does not change earlier events.
  */
 const FULL_RATE_AT_MS = 7000;
 

@@ -48,8 +48,8 @@ export class ChangedKeys {
   }
 
   /**
-   * Subscribes to changed keys. Throws if the server does not report every write.
-   * @param server another connection to the same server
+   * Starts collecting the names of changed keys. Throws if the server does not report every write.
+   * @param server a second connection to the server, for the test writes
    * @param mayProbe whether the mover may write a key to test keyspace notifications. True once a user has run
    *   `cutover`.
    */
@@ -66,8 +66,10 @@ export class ChangedKeys {
   }
 
   /**
-   * Throws if changes are tracked with keyspace notifications, and the server does not send them for every write. Call
-   * this again before a cutover, because the server's setting can change.
+   * Tests that the server sends a keyspace notification for every kind of write, and throws if it does not. Does
+   * nothing if `CLIENT TRACKING` is used instead.
+   *
+   * Call this again before a cutover, because the server's setting can change.
    */
   async assertNotified(server: ByteClient): Promise<void> {
     if (!this.usesNotifications) return;

@@ -17,8 +17,8 @@ export class DirtyKeys {
   }
 
   /**
-   * A position in the replication stream at which every dirty key was still correct. It is the position of the first
-   * key, because keys are added in stream order.
+   * A position in the replication stream at which every dirty key was still correct. This is the position stored for
+   * the key that has been dirty the longest.
    */
   get oldestPosition(): StreamPosition | undefined {
     return this.positions.values().next().value;

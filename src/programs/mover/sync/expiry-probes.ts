@@ -15,8 +15,8 @@ export class ExpiryProbes {
   constructor(private hasFieldTtls: boolean) {}
 
   /**
-   * Returns the `EXISTS` and `HEXISTS` commands to run just before a write. A reply of 0 means that the key or field
-   * may have expired in the copy, so the write's keys have to be copied again.
+   * Returns the `EXISTS` and `HEXISTS` commands to run just before a write. If one returns 0, the key or field may have
+   * expired in the copy. All keys of that write must then be copied again.
    */
   before({ frame, database, keys }: StreamWrite): Argument[][] {
     const { name, args } = frame;

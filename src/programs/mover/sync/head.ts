@@ -95,8 +95,10 @@ export class ReceivingFollower implements Follower {
   }
 
   /**
-   * Returns the position up to which the replication stream has been sent to server 0. `database` is a placeholder:
-   * once promoted, server 0 sends `SELECT` before the first write that it replicates.
+   * Returns the position up to which the replication stream has been sent to server 0.
+   *
+   * The result's `database` is always 0. The real value is not needed, because server 0 sends `SELECT` before the first
+   * write that it replicates after its promotion.
    */
   async position(): Promise<StreamPosition> {
     return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };

@@ -43,8 +43,9 @@ export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
   /**
-   * The replication link to server 0. Set only if the mover translates the source's commands. Translation changes the
-   * replication offsets, so copying cannot resume once this link has closed.
+   * The replication link to server 0, if the mover translates the source's commands.
+   *
+   * Once this link has closed, a new full sync is needed, because the offsets of server 0 do not match the source's.
    */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
   /** The last known position in the source's replication stream up to which the copy is complete. */
@@ -198,8 +199,10 @@ export class Inbound {
   }
 
   /**
-   * Sends a dump to server 0 as a full sync. Server 0 keeps its old data until the whole dump has arrived, so the mover
-   * reports the state `loading` to the agents only at the end of the transfer.
+   * Sends a dump to server 0 as a full sync.
+   *
+   * The state `loading` is reported to the agents only at the end of the transfer. Until then, server 0 still has its
+   * old data.
    */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
     const { head } = this;

@@ -82,8 +82,8 @@ export class MasterFollower implements Follower {
 }
 
 /**
- * Makes the servers that hold the copy read-only for applications. Throws if their master has restarted or changed
- * since `client` connected, because the new master may hold unrelated data.
+ * Removes the applications' write permissions on the servers that hold the copy. Throws if the master of those servers
+ * has restarted or changed since `client` connected, because it may now hold unrelated data.
  * @param client the connection on which the mover verified that the master holds the copy
  */
 export async function fenceFollower({ follower, fence }: Roles, client: ByteClient): Promise<void> {

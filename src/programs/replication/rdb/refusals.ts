@@ -20,9 +20,10 @@ export function refuseKey(target: RunningEngine, key: Buffer, reason: string): U
 }
 
 /**
- * Throws `Untranslatable` if the target has no module that could load the data type `type`. A dump does not name the
- * module of a type, so this only distinguishes vector sets from all other module types. If the target has the wrong
- * module, the check passes and loading the data fails later.
+ * Throws `Untranslatable` if the target has no module that could load the data type `type`.
+ *
+ * The check is approximate, because a dump does not name the module that a type belongs to. A vector set requires the
+ * vector set module. For every other type, any other module passes the check, so loading may still fail later.
  * @param key the key that holds the data, or undefined for a module's global data
  */
 export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {

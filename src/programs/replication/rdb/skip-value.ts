@@ -92,10 +92,10 @@ export function* skipModuleFields(reader: Reader): Parsing<void> {
 }
 
 /**
- * A callback that handles one section of a stream value that older versions of the RDB format lack.
+ * A callback for the newer sections of a Redis stream's RDB encoding, which older RDB versions lack.
  * @param since the first RDB value type that has this section
- * @param section a parser that skips the section. It returns true if the section holds data that applications need, and
- * therefore must not be dropped.
+ * @param section a parser that skips the section. It returns true if the section holds data that must not be dropped,
+ *   because applications need it.
  */
 export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
