@@ -58,8 +58,10 @@ async function catalog(where = shell): Promise<Catalog & { running: string }> {
 
 /** Waits until `status` prints the text, and checks its exit status. */
 async function statusShows(expected: RegExp, exitCode: number, where = shell): Promise<void> {
+  // With four topologies on two cores, the agents can take longer to reply than the default timeout allows.
+  const status = example('docs/backups.md', 'cdkrs status', { 'status cache': 'status cache --timeout 20s' });
   const code = await until(`status shows ${expected}`, 150, async () => {
-    const { code, text } = await where.run(example('docs/backups.md', 'cdkrs status'));
+    const { code, text } = await where.run(status);
     return expected.test(text) ? { code } : new Pending(text);
   });
   expect(code).toEqual({ code: exitCode });
