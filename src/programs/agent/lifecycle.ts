@@ -169,9 +169,11 @@ export class Lifecycle {
   }
 
   /**
-   * Moves back the data files that the agent took for damaged. Called if the server also fails to start without them,
-   * which shows that the cause is something else, such as a missing module or an unknown command in an ACL rule. The
-   * agent cannot know this earlier, because such errors make the server exit in the same way as a damaged file.
+   * Moves back the data files that the agent set aside as damaged. Called if the server also fails to start without
+   * them.
+   *
+   * The real cause is then something else, such as a missing module or an unknown command in an ACL rule. Such errors
+   * make the server exit in the same way as a damaged file does.
    */
   private async restoreSetAside(): Promise<void> {
     const { server } = this.saved;

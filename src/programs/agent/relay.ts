@@ -49,9 +49,8 @@ export class RelayAccessWriter {
 }
 
 /**
- * Returns the server's `bind` directive. In the durable profile, it lists each address instead of a wildcard. A
- * wildcard would include the loopback addresses that the gateway connects from. `RELAY_SOURCE_PREFIX` explains why the
- * server must not listen on those.
+ * Returns the server's `bind` directive. In the durable profile, it lists each address, because a wildcard would
+ * include the gateway's loopback source addresses. The server must not listen on those (see `RELAY_SOURCE_PREFIX`).
  */
 export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
   return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);

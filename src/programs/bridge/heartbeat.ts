@@ -6,9 +6,10 @@ import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
 /**
- * The number of replication IDs for which the latest heartbeat is kept. Each failover or restart of the master creates
- * a new ID. If a standby is disconnected for so long that its ID is dropped, a user must decide whether it may
- * replicate again.
+ * The maximum length of the heartbeat list, which holds the latest heartbeat for each replication ID. Each failover or
+ * restart of the master adds an ID.
+ *
+ * If a standby is disconnected until its ID has left the list, a user must decide whether it may replicate again.
  */
 const MAX_STREAMS = 16;
 const STREAM_ID_LENGTH = 8;
@@ -19,9 +20,10 @@ export async function readHeartbeats(server: PolledConnection): Promise<SiteHear
 }
 
 /**
- * Adds the current time to the heartbeats in the master's data. The list is read and written back over one connection,
- * so that the write fails if the master restarts in between. Otherwise, a master that restarted with older data would
- * get heartbeats that hide the loss.
+ * Adds the current time to the list of heartbeats in the master's data.
+ *
+ * The list is read and written back over one connection, so the write fails if the master restarts in between. Writing
+ * the list to a master that restarted with older data would hide its data loss.
  */
 export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   const stream = infoIn(await master.ask('INFO', 'replication'))

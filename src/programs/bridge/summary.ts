@@ -72,8 +72,10 @@ function isActive({ role }: SiteRecord): boolean {
 }
 
 /**
- * Whether the site is a standby that must still wait for the Sentinel in this agent's pod. A demoted site does not wait
- * for its Sentinels, because their restart would delay the promotion of the other site.
+ * Whether the site is a standby, and the Sentinel in this agent's pod is not ready to start. A promotion of the site
+ * would have to wait for that Sentinel.
+ *
+ * Always false for a demoted site, because waiting for its Sentinels would delay the promotion of the other site.
  */
 function needsSentinel({ role }: SiteRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
   return role === 'standby' && lacksSentinel;

@@ -61,7 +61,7 @@ export class Ledger {
 
   /**
    * Commits the cutover by recording that the other side accepts writes. If the topology is still receiving its data,
-   * promotes it instead. The commit may have taken effect even if this method throws.
+   * the commit is the promotion of the topology instead. The commit may have taken effect even if this method throws.
    * @param offset the replication offset that the topology must have reached to be promoted
    */
   async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
@@ -107,9 +107,11 @@ export class Ledger {
   }
 
   /**
-   * Reads an agent's status, and sends it the request `order`. Throws if the status has changed since the mover last
-   * read the record. The request includes the nonce from that status, and the agent refuses outdated nonces. An old
-   * mover that is still running therefore cannot undo a decision of its replacement.
+   * Sends `order` to an agent. First reads the agent's status, and throws if another process has changed the record,
+   * the data set ID or the phase.
+   *
+   * The order includes the nonce from that status, and the agent refuses outdated nonces. An old mover that is still
+   * running therefore cannot undo a decision of its replacement.
    */
   private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {

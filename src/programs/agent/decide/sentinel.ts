@@ -10,9 +10,10 @@ import { freshView } from './views.js';
 /** The `down-after-milliseconds` that a newly started Sentinel uses until it has reached the master. */
 const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
- * How long a newly started Sentinel waits for an unreachable master before its normal `down-after-milliseconds` is
- * restored. The Sentinel can then fail over to a replica that has started. If the topology has never had data, the
- * Sentinel waits indefinitely.
+ * How long a newly started Sentinel keeps its raised `down-after-milliseconds` if it cannot reach the master. The agent
+ * then restores the normal value, so that a failover becomes possible.
+ *
+ * If the topology has never had data, the value stays raised until the Sentinel reaches the master.
  */
 export const STARTUP_GRACE_MS = 10_000;
 /**
@@ -40,7 +41,7 @@ const STUCK_LINK_MS = 3000;
  * | The Sentinel has saved a master | Start with the saved master and epochs |
  * | No other Sentinel replies, and some reject the password or a certificate | Wait |
  * | Another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
- * | Another Sentinel is silent | Wait until it replies, at most that long. Its network may be starting |
+ * | Another Sentinel is silent | Wait for its reply, at most as long as an election can last |
  * | Other Sentinels reply | Adopt the newest configuration and start |
  * | No other Sentinel is running | Start with server 0 as master, in epoch 0 |
  *
@@ -55,7 +56,7 @@ const STUCK_LINK_MS = 3000;
  * | The running Sentinel has not reached the master yet | Raise its down-after. A failover while the pods start would fail, and delay the next attempt |
  * | For 3 s, the master has replied to the agent but not to the Sentinel | Reset the Sentinel's connections, which may date from when the master's pod was down |
  * | The Sentinel has reached the master | Restore the normal down-after |
- * | After 10 s, the master replies to neither of them, and the topology has had data or a failover | Restore the normal down-after |
+ * | After 10 s, neither agent nor Sentinel reaches the master, and the topology has had data or a failover | Restore the normal down-after |
  * | The Sentinel has not replied for 60 s | Kill it, so that it restarts |
  */
 export function decideSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {

@@ -4,7 +4,7 @@ import { idle, type Step } from './orders.js';
 
 /**
  * How often the agent polls its Sentinel's list of replicas while the local master is fenced (isolated, with writes
- * paused). The other members need much longer than this to promote a replica.
+ * paused). The interval is much shorter than a failover on the other side of the partition.
  */
 const FENCED_POLL_MS = 200;
 
@@ -16,13 +16,15 @@ export interface StaleRoleMemory {
 }
 
 /**
- * Restarts the local Sentinel if it could wrongly demote a new master after a partition. The risk exists while the
- * local master is fenced, if the Sentinel lists an unreachable replica that it last saw in the master role.
+ * Restarts the local Sentinel during a partition, if its outdated state could make it demote the new master afterwards.
  *
- * If a listed replica reports the master role, a Sentinel waits 8 s for news of a failover, and then demotes it. The 8
- * s also run while the server is unreachable. Suppose that a switchover demotes server A, and a partition starts before
- * the local Sentinel sees A's new role. The other side then promotes A again. When the partition heals, the Sentinel
- * demotes A at once, and confirmed writes are lost. A restarted Sentinel waits the full 8 s.
+ * Sentinel demotes a replica that has reported the master role for 8 s, even if that replica was unreachable for most
+ * of that time. This can lose confirmed writes:
+ * 1. A switchover demotes server A. A partition starts before the local Sentinel sees A's new role.
+ * 2. The other side of the partition promotes A again.
+ * 3. The partition heals, and the local Sentinel demotes A at once.
+ *
+ * A restarted Sentinel first waits the full 8 s, which gives it time to learn of the failover.
  *
  * | Condition | Action |
  * |---|---|

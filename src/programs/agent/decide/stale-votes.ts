@@ -14,8 +14,8 @@ export interface StaleVotesObservation {
 
 export interface StaleVotesMemory {
   /**
-   * The start of the current period in which the master is up, but the local Sentinel still counts another Sentinel's
-   * report that the master is down (the `master_down` flag).
+   * The time since which the local Sentinel has had a stale vote: another Sentinel's report that the master is down
+   * (the `master_down` flag), although the master is up.
    */
   readonly since?: number;
   readonly killedAt?: number;

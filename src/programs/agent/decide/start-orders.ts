@@ -44,8 +44,8 @@ export function startMaster(
 }
 
 /**
- * Returns an order to store a new data set ID, or no order if the starting master has data. With a new ID, the master's
- * backups cannot be mistaken for backups of the lost data.
+ * Returns an order to store a new data set ID if the master starts empty, and no order otherwise. The new ID keeps
+ * future backups separate from the backups of the lost data.
  */
 function newIncarnation(observed: ObservedState): Order[] {
   const { incarnation } = observed;

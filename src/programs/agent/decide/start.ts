@@ -21,8 +21,8 @@ import { freshInfo, majority, reportedMaster } from './views.js';
  */
 const SILENT_PEER_WAIT_MS = 5000;
 /**
- * How long the other servers get to elect a new master, once `whenAbandonedAfter` has passed. After that, the old
- * master starts even though its data file is outdated.
+ * How long a master with an outdated data file delays its start, in addition to `whenAbandonedAfter`. This gives the
+ * other servers time to elect a new master.
  */
 const PEER_ELECTION_MS = 20_000;
 /**

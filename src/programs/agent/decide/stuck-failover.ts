@@ -9,17 +9,18 @@ import { freshView, runningInfo } from './views.js';
 /**
  * Unblocks a failover that keeps failing although the local replica is promotable.
  *
- * A Sentinel does not promote a replica whose link has been down for too long. The limit is ten times down-after, plus
- * the time since the Sentinel noticed the outage. A Sentinel that stalled or restarted may notice it so late that every
- * replica is over the limit. It then logs `-failover-abort-no-good-slave` forever. Raising down-after above a tenth of
- * the link's downtime makes the replica eligible again.
+ * A Sentinel does not promote a replica whose link went down more than ten times down-after before the Sentinel noticed
+ * the outage. A Sentinel that stalled or restarted can notice so late that it rejects every replica, and logs
+ * `-failover-abort-no-good-slave` forever.
+ *
+ * Raising down-after above a tenth of the link's downtime makes the replica eligible again.
  *
  * | Condition | Action |
  * |---|---|
  * | The link has been down for twice the failover timeout plus down-after, and the master is objectively down | Raise down-after on all Sentinels by a tenth of the link's downtime. Repeat periodically, because a Sentinel may restart |
  * | The server is a candidate, or its link was never up | None |
  * | A master is available, and this agent raised down-after | Restore down-after on all Sentinels |
- * | A master is available, the server has run for 10 s, and a previous agent process may have raised down-after | Restore it, unless already normal or raised for a script |
+ * | A master is available, the server has run for 10 s, and a previous agent process may have raised down-after | Restore down-after, unless it was raised for a script |
  */
 export function decideStuckFailover(
   observed: ObservedState,

@@ -35,13 +35,14 @@ const SHUTDOWN_RESERVE_MS = 10_000;
 const MIN_REMAINING_PAUSE_MS = 3000;
 
 /**
- * Performs a switchover before the master's pod stops, without losing an acknowledged write. SENTINEL FAILOVER by
- * itself lets the old master accept writes until it is demoted, and those writes are lost. Sentinel also notices the
- * promotion up to a second late.
+ * Performs a switchover before the master's pod stops, without losing an acknowledged write. A plain SENTINEL FAILOVER
+ * would lose the writes that the old master accepts until it is demoted, and would be up to a second slower.
  *
- * Clients are unaffected until writes are paused. No data changes until the promotion, and by then the chosen replica
- * has every write. Every phase has a timeout. If the switchover fails after the pause, writes stay paused. On SIGTERM,
- * the server then waits for its replicas (`shutdown-timeout`). This costs availability but no data.
+ * Clients are unaffected until writes are paused. A replica is promoted only once it has every write. Every phase has a
+ * timeout.
+ *
+ * If the switchover fails after the pause, writes stay paused, and the server waits for its replicas when it shuts down
+ * (`shutdown-timeout`). This costs availability but no data.
  *
  * | Phase | Action | If that fails |
  * |---|---|---|
@@ -49,7 +50,7 @@ const MIN_REMAINING_PAUSE_MS = 3000;
  * | `elect` | Win an election among the Sentinels | Continue, and use `by-sentinel` instead of `promote` |
  * | `pause` | Pause writes | Stop without a switchover |
  * | `catch-up` | Wait up to 5 s for a replica to reach the master's offset. Prefer the lowest ordinal, which a rolling update replaces last | Stop with writes paused |
- * | `promote` | Promote that replica | Use `by-sentinel`. An agent stall since the election also counts as failure |
+ * | `promote` | Promote that replica, unless the agent has stalled since the election | Use `by-sentinel` |
  * | `agree` | Announce the new master, reconfigure all servers, disconnect clients, and wait up to 15 s for a majority of the Sentinels | Stop with writes paused |
  * | `by-sentinel` | With writes still paused, request a Sentinel failover every 2 s for up to 15 s, unless the chosen replica is already master | Stop with writes paused |
  *

@@ -46,7 +46,7 @@ const SILENT_REPLICA_WAIT_MS = 3000;
  * |---|---|
  * | This agent has promoted a replica | Announce it until a majority of the Sentinels reports it |
  * | The local server is not a promotable replica | None |
- * | It received data from its master within 2 s, and the master's node has not been declared lost | None |
+ * | The master sent it data within 2 s, and the master's node is not declared lost | None |
  * | A Sentinel has been elected for a failover | Leave the failover to that Sentinel |
  * | No majority of the Sentinels considers the master down | Wait |
  * | Another replica has already become master | None, because it may have accepted writes |

@@ -30,9 +30,8 @@ export interface ReportedMaster {
  * Returns the master that the Sentinels report, using their replies since the time `since`. The Sentinel at `except` is
  * ignored. The highest epoch wins. If two masters are reported in that epoch, `master` is undefined.
  *
- * A Sentinel that is running a failover reports the new epoch with the old master, and can do so for a long time if the
- * promoted replica is gone. Its report is therefore ignored if another Sentinel in the same epoch is not running a
- * failover.
+ * Within that epoch, Sentinels that are not running a failover take precedence. A Sentinel that is running one still
+ * reports the old master, and can do so for a long time if the promoted replica is gone.
  */
 export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
   let answered = 0;

@@ -11,8 +11,8 @@ import { otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
 /**
- * The delay before the next status request to another agent. It applies if the last request failed, or if the reply
- * lacked the nonce that long polling needs.
+ * The delay between status requests to another agent if long polling is not possible: the last request failed, or its
+ * reply had no nonce.
  */
 const REQUEST_RETRY_MS = 250;
 

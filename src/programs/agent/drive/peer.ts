@@ -24,8 +24,8 @@ interface PollEntry<Query> {
   attemptAt: number;
   inFlight: boolean;
   /**
-   * The time at which this query should be sent again. A reply that arrives after this time always triggers a run of
-   * the main loop, so that the overdue query is sent.
+   * The time at which this query should be sent again. If the previous reply arrives later than this, it wakes the main
+   * loop, which then sends the overdue query.
    */
   dueAt: number;
 }

@@ -62,8 +62,9 @@ export class PeerPollers<Query> {
 
   /**
    * The time at which the local server began to reply BUSY because of a script, or undefined if no script is running.
-   * The agent polls the server on two connections. If the one that was polled last reports BUSY, the result is the
-   * earliest time at which either did.
+   *
+   * The agent polls the server on two connections. The most recent poll decides whether the server is busy. If both
+   * connections report BUSY, the earlier start time is returned.
    */
   get busySince(): number | undefined {
     const { own, confirmSeen } = this;

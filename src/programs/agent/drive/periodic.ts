@@ -15,10 +15,10 @@ const MAX_EARLY_MS = 250;
 const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
- * The longest time that the agent sleeps while it waits for a reply from the local server. By waking up regularly, the
- * agent can detect that its own process has stalled, and does not blame the server for the delay. An agent polls its
- * local master at this interval anyway. A shorter value would add wake-ups, even if the reply arrives in time and the
- * timer is reset.
+ * The longest time that the agent sleeps while it waits for a reply from the local server. Regular wake-ups let the
+ * agent tell a stall of its own process from a slow server.
+ *
+ * The value equals the interval at which the agent polls its local master, so it causes no extra wake-ups.
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
 

@@ -1,8 +1,8 @@
 import type { EngineProcess } from '../decide/observed-state.js';
 
 /**
- * The minimum interval between polls of the local server. The other servers are polled just after it, and this interval
- * gives them time to reply before the next poll.
+ * The minimum interval between polls of the local server. The agent polls the other servers right after the local one,
+ * and this interval lets their replies arrive before the next round of polls.
  */
 export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 /**
@@ -12,8 +12,8 @@ export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
 export const LOCAL_SENTINEL_DELAY_MS = 50;
 
 /**
- * The interval between attempts to connect to the local server just after its start. This and the following intervals
- * are short, so that the agent notices at once when the server exits or returns.
+ * The interval between attempts to connect to a local server that has just started. All `DELAY_*` intervals are short,
+ * so that the agent notices at once when the server exits or returns.
  */
 const DELAY_AFTER_START_MS = 10;
 const DELAY_AFTER_EXIT_MS = 50;

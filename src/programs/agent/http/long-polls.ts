@@ -16,9 +16,10 @@ export type ProxyState =
 export const HOLD_MS = 250;
 
 /**
- * Replaces `HOLD_MS` for the health checks with which a proxy tracks the last known master (query `unsure=404`). These
- * checks need not detect a dead agent quickly, so a long delay is safe and saves requests. The value must stay below
- * the HTTP server's idle timeout of 5 s.
+ * The longest time that the agent delays its reply to a health check with `unsure=404`. Proxies use these checks only
+ * to remember the last known master, not to detect a dead agent, so a long delay is safe and saves requests.
+ *
+ * The value must stay below the HTTP server's idle timeout of 5 s.
  */
 export const LONG_HOLD_MS = 4000;
 

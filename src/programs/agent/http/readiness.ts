@@ -36,7 +36,7 @@ export function whyNotReady(
 
 /**
  * Checks readiness while the topology imports data. Returns why the pod is not ready, or undefined if it is.
- * - The kubelet's probes need no data to succeed, so that the Services have endpoints before the cutover.
+ * - The kubelet's probes succeed even without data, so that the Services have endpoints before the cutover.
  * - A proxy's check for a master always fails.
  * - A proxy's check for a replica succeeds only on a standby site.
  */

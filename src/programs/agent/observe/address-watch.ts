@@ -6,9 +6,10 @@ import { readText, remove, replaceFile, writePrivate } from '../files.js';
 import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
 
 /**
- * How often the agent resolves the Services' DNS names to detect a new ClusterIP. The goal is to handle a change within
- * a minute. DNS caching takes up to 30 s of that minute and two lookups take 10 s, which leaves 20 s to reconfigure the
- * server and Sentinel.
+ * How often the agent resolves the Services' DNS names to detect a new ClusterIP.
+ *
+ * The goal is to handle a change within a minute. DNS caching takes up to 30 s. A new address must then appear in two
+ * lookups in a row, which takes 10 s. That leaves 20 s to reconfigure the server and Sentinel.
  */
 const LOOKUP_INTERVAL_MS = 5000;
 

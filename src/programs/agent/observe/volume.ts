@@ -130,9 +130,10 @@ export class DataDirectory {
   }
 
   /**
-   * Undoes `setAside()`: gives the `*.damaged` data its original name, and returns that path. Returns undefined if
-   * there is no such data, or if the server has written new data since. As an exception, new data from an unfinished
-   * first sync is replaced.
+   * Undoes `setAside()`: gives the `*.damaged` data its original name, and returns that path.
+   *
+   * Does nothing and returns undefined if there is no such data, or if the server has written new data since. Data from
+   * an unfinished first sync does not count as new data, and is deleted.
    */
   async restoreSetAside(): Promise<string | undefined> {
     const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);

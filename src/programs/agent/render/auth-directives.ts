@@ -8,10 +8,11 @@ export interface ActivePasswords {
 }
 
 /**
- * Returns the configuration lines that set the passwords of the `default` user. `requirepass` takes only one password,
- * so a second one needs a `user` line. That line starts from full permissions, because without them the server would
- * silently drop transactions when it loads its AOF.
- * @param rules ACL rules that then remove permissions. They must not remove any that are needed to load an AOF.
+ * Returns the configuration lines that set the passwords of the `default` user.
+ *
+ * A second password needs a `user` line, because `requirepass` takes only one. That line grants all permissions, or the
+ * server would silently drop transactions when it loads its AOF.
+ * @param rules ACL rules that remove some of these permissions. They must keep those that are needed to load an AOF.
  */
 export function authDirectives({ used, accepted }: ActivePasswords, rules: readonly string[] = []): string[] {
   const user = (...passwords: string[]) => ['user default on', ...passwords, '~* &* +@all', ...rules].join(' ');

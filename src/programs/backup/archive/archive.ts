@@ -17,8 +17,10 @@ import { WindowKeeper } from './window.js';
 const FIRST_RETRY_MS = 250;
 const MAX_RETRY_MS = 5000;
 /**
- * How often the archiver checks whether it must take a dump, and how long it waits before the first check. A dump can
- * come from a replica that lags by 2 s, so an earlier dump could end before the first archived write.
+ * How often the archiver checks whether it must take a dump.
+ *
+ * The first check also waits this long, because the dump can come from a replica that lags by 2 s. A dump taken sooner
+ * could leave a gap before the first archived write.
  */
 const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;

@@ -61,8 +61,8 @@ export function windowStart(
 }
 
 /**
- * Returns the earliest time to which `chain` can be restored, in seconds since 1970. That is the time of its first
- * dump. Only the dump's offset is known exactly, so the result is the end time of the segment with that offset.
+ * Returns the earliest time to which `chain` can be restored, in seconds since 1970. A dump's exact time is unknown, so
+ * the result is the end time of the first segment that contains a dump's offset.
  */
 function firstSecond(chain: readonly Segment[], bases: readonly BaseDump[]): number | undefined {
   return chain.find((segment) => bases.some(isIn(segment)))?.end;

@@ -35,7 +35,8 @@ export class WindowKeeper {
   }
 
   /**
-   * Recomputes `start`, and takes a backup if the archived writes have no dump to start from.
+   * Recomputes `start`, the earliest restorable time. Takes a backup if there is none on which the archived writes can
+   * be replayed.
    * @param flush uploads everything that was recorded, and returns the last segment
    */
   async update(flush: () => Promise<Segment | undefined>): Promise<void> {

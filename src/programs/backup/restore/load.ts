@@ -105,10 +105,11 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
 }
 
 /**
- * Prepares a backup's dump for the target server, and converts it to another RDB version if necessary. A server exits
- * on data that it cannot load, so the dump is parsed and checked first if it has no manifest, or if its manifest lists
- * a module that the target lacks. Otherwise, a dump that needs no conversion is passed on unparsed, and the target
- * checks its CRC.
+ * Prepares a backup's dump for the target server, and converts it to another RDB version if necessary.
+ *
+ * A server exits on data that it cannot load. The dump is therefore parsed and checked if it has no manifest, or if its
+ * manifest lists a module that the target lacks. A dump that needs neither conversion nor this check is passed on
+ * unparsed, and the target verifies its CRC.
  */
 function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));

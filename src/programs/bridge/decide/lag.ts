@@ -29,8 +29,8 @@ export function withSample({ syncedAt, pending }: LagMemory, sample: LagSample):
 }
 
 /**
- * Updates the lag after this site has replicated up to `position`. The pending samples up to that position are removed,
- * and the time of the newest one becomes `syncedAt`.
+ * Updates the lag after this site has replicated up to `position`. Removes the samples that this site has reached from
+ * `pending`, and sets `syncedAt` to the time of the newest removed sample.
  */
 export function withPosition(memory: LagMemory, position: SitePosition | undefined): LagMemory {
   const reached = memory.pending.findLastIndex((sample) => includesPosition(position, sample.position));

@@ -17,9 +17,9 @@ const BOTH_ACTIVE =
  * Decides the next step of a user's command. For a planned switch of sites, the user runs `promote` on one site and
  * `demote` on the other, in any order.
  *
- * Each site has a term, a counter that orders promotions. `demote` makes a site read-only and raises its term. The
- * higher term permits the other site to be promoted. `promote` waits for it and then adopts it, so each demotion
- * permits only one promotion.
+ * Each site has a term, a counter that orders promotions. `demote` makes a site read-only and raises its term.
+ * `promote` waits until the other site has the higher term, and then adopts that term. Each demotion therefore permits
+ * only one promotion.
  *
  * | Request | Condition | Action |
  * |---|---|---|

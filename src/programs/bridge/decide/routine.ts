@@ -20,8 +20,8 @@ export interface RoutineStep {
 }
 
 /**
- * The largest data loss on the active site that the standby tolerates, by discarding the same writes. After a larger
- * loss, the standby stops replicating to protect its own copy.
+ * How many seconds of writes the active site may lose before the standby stops replicating to protect its own copy.
+ * After a smaller loss, the standby continues, and loses the same writes.
  *
  * The value covers the 2 s that a failover or crash can lose (`appendfsync everysec`), plus a measurement error of up
  * to 1.5 s.

@@ -1,9 +1,9 @@
 import type { ServerInfo } from '../../../contract/agent-status.js';
 
 /**
- * Counts the replicas in `peers` that have acknowledged data beyond `offset`, the master's offset when the confirmation
- * began. Requiring a higher offset prevents stale reads: it proves that the replica still followed this master after
- * the confirmation began.
+ * Counts the replicas in `peers` that have acknowledged more than `offset`, the master's offset when the confirmation
+ * began. Only a higher offset proves that a replica still followed this master after that moment. This prevents stale
+ * reads.
  *
  * The count that `WAIT` returns is not used, because it includes replicas that a failover never promotes, such as the
  * archiver and the mover.

@@ -5,8 +5,8 @@ import type { Session } from './session.js';
 
 const MIN_INTERVAL_MS = 1000;
 /**
- * The interval between `CLIENT LIST` commands, per client. The command blocks the server for microseconds per client,
- * so this interval keeps it far below 1% of the server's time.
+ * Multiplied by the number of clients, this gives the interval between `CLIENT LIST` commands. The command blocks the
+ * server for microseconds per client, so it takes far less than 1% of the server's time.
  */
 const INTERVAL_PER_SESSION_MS = 10;
 /** The size limit for the reply to `CLIENT LIST`. It is enough for 10,000 clients at about 500 bytes each. */

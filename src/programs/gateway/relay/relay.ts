@@ -79,8 +79,9 @@ export class Relay implements SessionOwner {
 
   /**
    * Briefly stops forwarding requests, and resolves once all outstanding replies have been released to the clients.
-   * Call this before a switchover pauses the master. A paused master cannot confirm writes, so the clients' last writes
-   * would appear to fail without this call.
+   *
+   * Call this before a switchover pauses the master. A paused master cannot confirm writes, so writes that are still
+   * unconfirmed at the pause would appear to fail.
    */
   async drain(): Promise<void> {
     this.suspend(true);

@@ -5,9 +5,11 @@ const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
- * How long the relay waits before it confirms output for a replica or a `MONITOR` client. Each confirmation sends
- * commands to the server, which copies them to these clients as new output. Without the delay, this would be a busy
- * loop. The delay is skipped once `ECHO_BYTES` are buffered, for example during a full sync.
+ * How long the relay waits before it confirms output for a replica or a `MONITOR` client.
+ *
+ * These clients receive a copy of the commands that each confirmation sends. That copy must be confirmed too, so
+ * without a delay the relay would loop at full speed. The delay is skipped once `ECHO_BYTES` are buffered, as in a full
+ * sync.
  */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;

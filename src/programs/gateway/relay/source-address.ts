@@ -3,9 +3,11 @@ import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
 /**
  * How many connections the relay opens from one loopback source address before it moves on to the next address.
  *
- * With a single address, the ports would run out at 470 connections per second, because a bound socket cannot reuse a
- * port in TIME_WAIT. The value is high so that the address changes rarely: if a replica connects through the relay, the
- * Sentinels register it again for each new address.
+ * A single address would run out of ports at 470 connections per second, because a bound socket cannot reuse a port in
+ * TIME_WAIT.
+ *
+ * The address should still change rarely. The Sentinels register a replica that connects through the relay once for
+ * each address.
  */
 const CONNECTIONS_PER_ADDRESS = 5000;
 const ADDRESSES = 128;

@@ -35,8 +35,8 @@ export interface ResolvedOwnership {
   readonly record: WriterRecord;
   readonly isReceiving: boolean;
   /**
-   * The ordinals of the agents that must reply before a pending cutover can be aborted. Any of these agents could be
-   * the only one that has stored the commit.
+   * The ordinals of the agents that must reply before a pending cutover can be aborted. If one of them did not reply,
+   * the mover could miss a commit that only that agent has stored.
    */
   readonly witnesses: readonly number[];
 }
