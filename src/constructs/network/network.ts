@@ -75,7 +75,7 @@ export class Network {
     return new Network('clients', props);
   }
 
-  /** Allows all clients. The NetworkPolicies still restrict the pods' egress and metrics scraping. */
+  /** Allows all clients. The NetworkPolicies still restrict egress and access to the metrics. */
   static open(props: OpenNetworkOptions = {}): Network {
     return new Network('open', props);
   }

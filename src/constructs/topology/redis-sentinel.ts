@@ -193,8 +193,8 @@ export class RedisSentinel extends Construct {
    * users, set the prop `verification` instead.
    *
    * @returns The Job.
-   * @throws {@link TopologyValidationError} if the options are invalid, the Job already exists, or the topology has ACL
-   * users.
+   * @throws {@link TopologyValidationError} if the options are invalid, the Job was already added, or the topology has
+   * ACL users.
    *
    * @example
    * cache.addVerification({ hook: VerificationHook.argoPostSync() });
@@ -205,7 +205,7 @@ export class RedisSentinel extends Construct {
 
   /**
    * Moves the ConfigMaps with the pods' minified code into another chart, so that cdk8s writes them to a separate file.
-   * Apply both files. Several topologies can share the chart. If you use `addVerification()`, call it first, so that
+   * Apply both files. Several topologies can share the chart. Call any `addVerification()` before this method, so that
    * the Job's code is moved too.
    *
    * @throws `Error` if `chart` has a namespace and the topology has none.
@@ -230,8 +230,8 @@ export class RedisSentinel extends Construct {
 
   /**
    * Lets cdk8s-plus create a NetworkPolicy for the topology's pods. Do not call it directly.
-   * @throws `Error` if the topology uses `Network.none()`. Without the topology's own NetworkPolicies, a policy that
-   * allows only one client would block replication.
+   * @throws `Error` if the topology uses `Network.none()`. The client's NetworkPolicy would then be the only one,
+   * and would block replication.
    */
   toPodSelector(): PeerSelector {
     if (this.settings.network.mode === 'none') {

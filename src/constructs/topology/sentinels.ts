@@ -25,8 +25,8 @@ export interface SeparateSentinelsOptions {
  */
 export class Sentinels {
   /**
-   * Runs a Sentinel in each server's pod. The number of servers must be odd. The Sentinels and servers share pods, so
-   * if a majority of the Sentinels survives a failure, a server survives too.
+   * Runs a Sentinel in each server's pod. The number of servers must be odd. Any failure that leaves a majority of the
+   * Sentinels running also leaves a server running.
    */
   static withServers(): Sentinels {
     return new Sentinels(undefined);
@@ -34,7 +34,7 @@ export class Sentinels {
 
   /**
    * Runs the Sentinels in their own StatefulSet. Use this if the number of servers is even, or if there are more zones
-   * than servers. The `strict` and `durable` profiles do not allow this.
+   * than servers. The `strict` and `durable` profiles do not allow separate Sentinels.
    */
   static separate(props: SeparateSentinelsOptions): Sentinels {
     return new Sentinels(props);

@@ -2,7 +2,7 @@
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
 
 /**
- * Makes Argo CD or Flux rerun the verification Job. Without a hook, the Job runs only when its spec changes.
+ * Controls how Argo CD or Flux reruns the verification Job. Without a hook, the Job runs only when its spec changes.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { verification: { hook: VerificationHook.argoPostSync() } });

@@ -34,7 +34,7 @@ const OFFICIAL_IMAGE: Record<EngineKind, string> = {
 export const OLDEST_VERSION: Record<EngineKind, string> = { redis: '7.2', valkey: '8.0' };
 
 /**
- * The server software, Redis or Valkey, and its version. `RedisSentinel` validates the version and the digest.
+ * The server software (Redis or Valkey) and its version. `RedisSentinel` validates the version and any image digest.
  *
  * @example
  * new RedisSentinel(chart, 'Cache', { engine: Engine.valkey('8.1') });

@@ -81,7 +81,7 @@ function inShort(outcomes: readonly Outcome[], beyond: readonly Beyond[]): strin
   const confirmed = grouped(sumOf(outcomes, ({ confirmed }) => confirmed));
   return [
     `[Measurements](${INDEX}) records ${outcomes.length + beyond.length} fault trials on the test cluster.`,
-    `In ${outcomes.length} trials, replicas confirmed ${confirmed} writes, of which ${grouped(lost)} were lost.`,
+    `In ${outcomes.length} of those trials, replicas confirmed ${confirmed} writes, of which ${grouped(lost)} were lost.`,
     ...(beyond.length === 0 ? [] : [beyondInShort(beyond)]),
   ].join('\n');
 }

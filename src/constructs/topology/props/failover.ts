@@ -8,7 +8,7 @@ import type { MemberSettings } from './members.js';
 import type { ProfileSettings } from './profile.js';
 import type { SafetySettings } from './safety.js';
 
-/** The Sentinels' polling intervals. The defaults are shorter than Redis's defaults. */
+/** The Sentinels' polling intervals. The defaults are shorter than Sentinel's built-in intervals. */
 export interface PollPeriods {
   /**
    * The interval between INFO commands to each server. The reply shows Sentinel whether a replica has become the
