@@ -17,7 +17,7 @@ export function withDurabilityTables(page: string, record: string): string {
   const failed = trials.filter(({ error }) => error !== undefined);
   const loads = trials.map(({ load }) => load);
   const sections = [
-    `The record has ${trials.length} trials. The machine's load average was ${Math.min(...loads)} to ${Math.max(...loads)}.`,
+    `We ran ${trials.length} trials. The machine's load average was ${Math.min(...loads)} to ${Math.max(...loads)}.`,
     '### Results by client',
     byClient(completed),
     '### Results by fault',
