@@ -4,9 +4,8 @@
  * The key in which the master's agent records the replication position. It is needed to compare the servers'
  * append-only files (AOFs), which contain no replication offset.
  *
- * In every second that had writes, the agent writes the epoch and offset to this key. Such a write is called a mark.
- * Marks are replicated like all other writes, so the AOF with the newest mark has the most data. If several AOFs have
- * that mark, the one with the most bytes after it wins.
+ * While clients write, the agent stores the epoch and offset in this key once a second. Each such write (a mark) is
+ * replicated, so the AOF with the newest mark has the most data. If AOFs tie, the bytes after that mark decide.
  */
 export const MARK_KEY = 'redis-sentinel:agent:mark';
 

@@ -41,8 +41,9 @@ export function labels(topology: string, component?: Component): Labels {
 /**
  * Returns the name of the topology that an object belongs to, given the object's labels.
  *
- * Reads the `TOPOLOGY` label. PVCs lack it, because `volumeClaimTemplates` is immutable, so the fallback is the
- * `INSTANCE` label. GitOps tools may overwrite `INSTANCE` on other objects, but not on PVCs.
+ * Reads the `TOPOLOGY` label, and falls back to `INSTANCE` for PVCs. `TOPOLOGY` cannot be added to PVCs, because
+ * `volumeClaimTemplates` is immutable. `INSTANCE` is reliable only on PVCs, because GitOps tools may overwrite it on
+ * other objects.
  */
 export function topologyOf(objectLabels: Labels = {}): string | undefined {
   return objectLabels[TOPOLOGY] ?? objectLabels[INSTANCE];

@@ -15,7 +15,7 @@ export interface MoverStatus {
    * The state of the migration.
    *
    * - `following`: the source accepts writes, and the target is in sync.
-   * - `moved`: the target accepts writes, and the source is in sync.
+   * - `moved`: the cutover is done. The target accepts writes, and the source is kept in sync with it.
    * - `independent`: the topology has its own data, so the mover is idle.
    * - `waiting`: the mover cannot copy data, for the reason in `text`.
    */

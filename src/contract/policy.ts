@@ -20,9 +20,9 @@ export interface Policy {
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
   /**
-   * How a new master is chosen if all servers were stopped and the last master is not back within `whenAbandonedAfter`.
-   * `promote` promotes the most up-to-date server. `promote-if-certain` does so only if that server is certain to have
-   * every write that `WAIT` confirmed.
+   * How a new master is chosen after a full outage, if the last master does not return within `whenAbandonedAfter`.
+   * - `promote`: promote the most up-to-date server.
+   * - `promote-if-certain`: promote that server only if it certainly has every write that `WAIT` confirmed.
    */
   readonly whenAbandoned: 'promote' | 'promote-if-certain';
   readonly whenAbandonedAfter: number;

@@ -50,8 +50,8 @@ export const EXPORTER_PORT = 9121;
  * The ports of a proxy pod: for connections to the master, for connections to the replicas, and for probes and metrics.
  *
  * A proxy must not listen on a Redis port such as 6379. If a replica connects through a proxy, the master lists it as
- * `PROXY_IP:6379`. Sentinel would connect to that address, reach the master instead of the replica, and make the master
- * replicate from itself.
+ * `PROXY_IP:6379`. If the proxy listened there, Sentinel would mistake the master behind it for that replica, and make
+ * the master replicate from itself.
  */
 export const MASTER_PROXY_PORT = 8402;
 export const READ_PROXY_PORT = 8403;

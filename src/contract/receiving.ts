@@ -124,8 +124,8 @@ export interface OrderReply extends IncarnationStatus {
 /**
  * A request to an agent from the program that loads data into the topology.
  *
- * Once the topology is writable (phase `active`), agents refuse the orders `attach` and `record`. They accept `promote`
- * only if it is a retry of the successful promotion.
+ * Once the topology is writable (phase `active`), agents refuse the `attach`, `record` and `promote` requests. The
+ * exception is a retry of the `promote` that made the topology writable.
  */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {

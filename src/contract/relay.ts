@@ -23,16 +23,16 @@ export const DRAIN_PATH = '/drain';
 /**
  * The prefix of the name that the relay (the durable profile's proxy) has in `CLIENT LIST`. A random token follows it.
  *
- * Another pod needs that token to drain the relay, with a POST to `DRAIN_PATH/TOKEN`. This limits draining to pods that
- * may run `CLIENT LIST`.
+ * To drain the relay, another pod sends a POST to `DRAIN_PATH/TOKEN`. It must first read the token from `CLIENT LIST`,
+ * so only pods that may run that command can drain the relay.
  */
 export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
 
 /**
  * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
  *
- * The server must not listen on these addresses, because the master lists them for replicas that connect through the
- * relay. Sentinel would connect to such a replica, reach the master instead, and make the master replicate from itself.
+ * The server must not listen on these addresses. If a replica connects through the relay, the master lists it under one
+ * of them. Sentinel would then reach the master at the replica's address, and make it replicate from itself.
  */
 export const RELAY_SOURCE_PREFIX = '127.0.2.';
 

@@ -30,8 +30,8 @@ export interface SiteRecord {
   /** A counter that increases with each promotion of a site, and never decreases. */
   readonly term: number;
   /**
-   * The ID of a pair of sites, which both hold once one has replicated from the other. The `term` values of two sites
-   * are compared only if their `pair` is the same.
+   * The ID that two sites share once one of them has replicated from the other. The `term` values of two sites are
+   * compared only if the sites have the same ID.
    */
   readonly pair?: string;
   /** The ID of the other site's data set. Only data with that ID may replace this site's data. */

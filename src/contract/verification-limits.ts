@@ -8,8 +8,8 @@ export const WAIT_TIMEOUT_MS = 2000;
 export const POLL_INTERVAL_MS = 500;
 
 /**
- * How long a check retries before it reports a problem that may be temporary. For example, an agent may make a Sentinel
- * reconnect at any time. Reconnecting takes only 0.1 s, but the Sentinel checks each connection only once a second.
+ * How long a check retries before it reports a problem that may be temporary. For example, a Sentinel that is
+ * reconnecting can appear disconnected for a second, because it checks each connection only once a second.
  */
 export const SETTLE_MS = 2000;
 

@@ -112,11 +112,10 @@ export interface Collapse {
 }
 
 /**
- * Returns the sharp drops in backup size (collapses) that are still protected, newest first. Retention must keep the
- * last backup before each of them.
+ * Returns the sharp drops in backup size (collapses) for which retention must keep the preceding backup, newest first.
  *
- * A drop is protected until a later drop starts from at least as much data. If only the newest drop were protected,
- * flushing the almost empty topology again would allow the last large backup to be deleted.
+ * That backup is kept until a later drop starts from at least as much data. Protecting only the newest drop is not
+ * enough: a second flush of the almost empty topology would let retention delete the last large backup.
  */
 export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   const sorted = backups.toSorted(newestFirst);
@@ -133,9 +132,8 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
 /**
  * Whether the `later` drop in size supersedes the `earlier` one, so that the backup kept for `earlier` may be deleted.
  *
- * `later` must have started from at least as much data. If `earlier` is sudden (no backups are missing between `before`
- * and `after`), `later` must be sudden too. Otherwise, `later` could be a slow decline whose intermediate backups were
- * deleted.
+ * `later` must have started from at least as much data. Also, a drop across a gap in the backups never supersedes a
+ * drop between consecutive backups, because the gap may hide a slow decline.
  */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;

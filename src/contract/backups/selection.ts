@@ -31,9 +31,10 @@ export function isUtcSecond(text: string): boolean {
 }
 
 /**
- * Chooses the data set to restore from. A topology begins a new data set whenever it starts empty. If several data sets
- * match, the user must choose, because some of them could belong to a topology with the same name in another cluster.
- * Other namespaces are considered only if the selector names a data set.
+ * Chooses the data set to restore from. A topology begins a new data set whenever it starts empty.
+ *
+ * Unless `selector` names a data set, only the requester's namespace is searched. If several data sets match, the user
+ * must choose, because some could belong to a topology with the same name in another cluster.
  * @throws Error that lists the data sets, unless exactly one matches
  */
 export function chooseIncarnation<T extends IncarnationBackups>(

@@ -6,9 +6,9 @@ export const STALL_THRESHOLD_MS = 50;
  * CPU. Without this, a stall would count as a server's failure to reply, and a healthy server could be killed on a busy
  * node.
  *
- * Before sleeping, the caller passes the time by which it should wake up to `expect()`. If the clock is next read more
- * than `STALL_THRESHOLD_MS` after that time, the excess counts as a stall. A stall that ends before the wake-up time is
- * not detected, so the agent must wake up often while a timeout is running.
+ * Before it sleeps, the caller passes its planned wake-up time to `expect()`. If it wakes up late, any delay beyond
+ * `STALL_THRESHOLD_MS` counts as a stall. A stall that ends before the wake-up time is not detected, so the agent must
+ * wake up often while a timeout is running.
  */
 export class Clock {
   /** The number of stalls so far. Exported as a metric, together with their total and longest duration. */

@@ -23,8 +23,8 @@ export interface AddressRepairHooks {
  * Points this pod's server and Sentinel at the new ClusterIPs after the Services' ClusterIPs have changed. It runs only
  * in pods that have seen such a change. `decideAddressRepair` chooses the steps.
  *
- * This class queries the server and the Sentinel itself. The agent's regular polls cannot show that an old address is
- * still in use, because they translate old addresses to current ones.
+ * This class runs its own queries to find out whether an old address is still in use. The agent's regular polls hide
+ * that, because they translate old addresses to current ones.
  */
 export class AddressRepair {
   private readonly schedule = new Periodic(REPAIR_POLL_MS);

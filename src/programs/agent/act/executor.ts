@@ -23,8 +23,8 @@ import type { VolumeFacts } from './volume-facts.js';
 const COMMAND_TIMEOUT_MS = 1000;
 
 /**
- * Performs the actions (orders) that the decision functions return, each with a timeout. If an order has a number, its
- * result is recorded under that number.
+ * Performs the actions (orders) that the decision functions return, each with a timeout. If an order has a `number` (an
+ * ID), its result is stored under that number for the decision functions to read.
  */
 export class Executor {
   /**

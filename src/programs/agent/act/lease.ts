@@ -11,8 +11,8 @@ import { serverLink } from '../observe/servers.js';
  */
 const UNREACHABLE_REPLICA_COUNT = 999;
 /**
- * The margin added to the release timer, which unblocks writes some time after the master's lease has expired. The
- * margin lets one timer last for several lease renewals, because each new timer needs a new connection.
+ * Extra time for the release timer, which allows writes again some time after the master's lease has expired. With this
+ * extra time, the timer need not be replaced at every renewal, which would take a new connection.
  */
 const RELEASE_STEP_MS = 2500;
 
@@ -29,13 +29,13 @@ interface LeaseTerm {
 /**
  * Implements the master's lease: the local server blocks writes by itself unless the agent renews the lease in time.
  *
- * The timers run in the server, so they work even if the agent hangs. Each timer is a WAIT that can only time out,
- * followed by a pipelined command. One timer blocks writes. A longer timer on another connection allows them again. If
- * the agent's process exits, its connections close and neither command runs.
+ * The timers run in the server, so they work even if the agent hangs. A timer is a WAIT that always times out, with a
+ * command pipelined after it. The lease timer's command blocks writes. A longer release timer, on another connection,
+ * allows them again. If the agent's process exits, its connections close and neither command runs.
  *
- * To renew the lease, the agent starts a new blocking timer, and queues a command that allows writes behind the old
- * one. The old timer still fires, but the server undoes its block before it serves any other client. This keeps the
- * connection reusable. A new connection for each renewal would take twice the CPU time, plus any TLS handshake.
+ * To renew the lease, the agent starts a new lease timer. It neutralizes the old timer by appending a command that
+ * allows writes to its pipeline. When the old timer fires, the server runs both commands before it serves other
+ * clients. Closing the old connection instead would mean reconnecting for every renewal, which doubles the CPU time.
  */
 export class Lease {
   private term?: LeaseTerm;
@@ -61,8 +61,8 @@ export class Lease {
   /**
    * Cancels the lease by closing its connections.
    *
-   * @param mayWrite whether to allow writes again if an expired lease has blocked them. Pass true for a replica,
-   *   because it may be promoted later.
+   * @param mayWrite whether to also undo the write block of an expired lease. Pass true for a replica, so that it
+   *   accepts writes if it is promoted later.
    */
   end(mayWrite: boolean): void {
     for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();

@@ -10,10 +10,10 @@ const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECO
  * Checks whether a node is up by opening a TCP connection, which the node's kernel answers even if its processes are
  * busy. The callback is not called if the attempt times out. Otherwise it gets:
  *
- * - `'done'` if the node is up: it accepted the connection or rejected it, for example with ECONNREFUSED. With
- *   kube-proxy, a Service without endpoints gives the same result.
- * - `'refused'` if the attempt did not reach the node: no route, an unknown name, or a Service without endpoints behind
- *   Cilium's socket load balancer (EPERM).
+ * - `'done'` if the connection was accepted or rejected (for example with ECONNREFUSED), so the node counts as up. With
+ *   kube-proxy, a Service without endpoints also rejects connections.
+ * - `'refused'` if the attempt never reached the node. Possible causes are a missing route, an unknown name, or EPERM,
+ *   which Cilium's socket load balancer returns for a Service without endpoints.
  */
 export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });

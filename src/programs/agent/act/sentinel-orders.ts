@@ -28,7 +28,7 @@ export class SentinelOrders {
 
   /**
    * Asks every Sentinel to vote for this agent as the leader of a failover, and stores the votes in the observed state.
-   * `old` is the master to replace. If it is undefined, each request names the master that the Sentinel reports.
+   * @param old the master to replace. Defaults to the master that each Sentinel currently reports.
    */
   requestVotes(old: MemberAddress | undefined, epoch: number, number: number): void {
     this.askForLeader(old, epoch, this.context.plan.electorId, number);

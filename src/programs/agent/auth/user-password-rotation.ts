@@ -12,8 +12,8 @@ const SECRET_POLL_MS = 1000;
 const REQUEST_TIMEOUT_MS = 1000;
 
 /**
- * Applies password changes of users that have their own Secret to this pod's server and Sentinel. The new password is
- * accepted in addition to the previous one. No further step is needed, because the pod never logs in as these users.
+ * Updates this pod's server and Sentinel when the password in a user's own Secret changes. Both then accept the new and
+ * the previous password. The pod never logs in as such a user, so it has no login of its own to switch.
  */
 export class UserPasswordRotation {
   private readonly schedule = new Periodic(SECRET_POLL_MS);

@@ -76,8 +76,8 @@ export interface AgentSettings extends Policy {
    */
   readonly passwordsDir: string;
   /**
-   * The directory with the password files of users that have their own Secret. The `backup` user is such a user, so the
-   * directory can be set even without `users`.
+   * The directory with the password files of users that have their own Secret. It can be set even if the topology has
+   * no `users`, because the built-in `backup` user also has its own Secret.
    */
   readonly usersDir?: string;
 }

@@ -19,9 +19,10 @@ export function serverAddressesPath(dataDir: string): string {
 }
 
 /**
- * The path of the server's PID file. The server writes this file after it parses its configuration and before it loads
- * its data, so the file helps to explain a failed start. If the file is missing, the data files were not the cause. If
- * it exists, the cause may be the data files, a module, or a command in an ACL rule.
+ * The path of the server's PID file, which also shows how far a failed start got.
+ *
+ * The server writes the file after it parses its configuration, and before it loads its data. If the file is missing,
+ * the data files did not cause the failure. If it exists, the cause may be the data files, a module or an ACL rule.
  */
 export function pidFilePath(runDir: string): string {
   return join(runDir, 'redis.pid');

@@ -1,6 +1,6 @@
 /**
- * If DNS returns an address that a Service used to have, the pod waits this long before it switches back to that
- * address. The DNS reply may be stale, because CoreDNS caches replies for up to 30 s.
+ * How long the pod waits before it switches back to a Service's former address when DNS returns that address again.
+ * Such a reply may be stale, because CoreDNS caches replies for up to 30 s.
  */
 const STALE_DNS_MS = 45_000;
 /**

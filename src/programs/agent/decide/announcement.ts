@@ -17,15 +17,12 @@ const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
 const ANNOUNCE_DEADLINE_MS = 3000;
 
 /**
- * Announces the local server as master when another process has promoted it. This notifies clients sooner: the Sentinel
- * that leads a failover sees the promotion only in its next INFO, up to a second later.
+ * Announces the local server as master to the Sentinels after a Sentinel or another agent has promoted it. Clients then
+ * find the new master up to a second sooner, because Sentinel notices a promotion only at its next INFO poll.
  *
- * The agent only announces the result of an election that has already been held. The winner, called the leader, is a
- * Sentinel or another agent:
- * - A majority has elected a Sentinel, and that Sentinel lists this server as promoted. The Sentinel would make the
- *   same announcement later.
- * - A majority has elected another agent, which has promoted this server but died before announcing it. An agent
- *   promotes only one server per epoch.
+ * The agent announces only the result of a finished election. This is safe for either kind of winner (leader):
+ * - A Sentinel that lists this server as promoted would make the same announcement later.
+ * - An agent that died before its announcement cannot have promoted any other server in that epoch.
  *
  * The first matching row applies.
  *

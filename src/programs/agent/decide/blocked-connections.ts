@@ -11,13 +11,11 @@ import { localServer } from './views.js';
 const CLOSE_INTERVAL_MS = 500;
 
 /**
- * Keeps the Sentinels from considering the master down while its writes are paused, by closing their blocked
- * connections.
+ * Closes the Sentinels' blocked connections to the master while its writes are paused, to prevent a failover.
  *
- * Sentinels publish their hello messages on the master, and the pause blocks PUBLISH. The PINGs on that connection then
- * get no reply either. After down-after, the Sentinels would promote a replica that may lack writes. Writes were lost
- * in this way on Redis 8.0 and Valkey 8.1, when all replicas hung while the master was stopping. A Sentinel reopens a
- * closed connection at once and sends PING first.
+ * The pause blocks the PUBLISH of a Sentinel's hello message, and with it all later PINGs on that connection. After
+ * down-after, the Sentinels would promote a replica that may lack writes (seen on Redis 8.0 and Valkey 8.1). Closing
+ * the connection helps because the Sentinel reconnects at once and sends a PING first, which the master answers.
  *
  * | Condition | Action |
  * |---|---|

@@ -11,14 +11,13 @@ export const BUSY_LOOP_CPU_PERCENT = 25;
 /**
  * Detects a Sentinel in a busy loop by its CPU usage, and resets its connections.
  *
- * While a pod is down, its Service has no endpoint, and an ICMP message rejects connection attempts. Linux queues that
- * error on the socket. If the pod returns before the attempt times out, the next SYN succeeds, but the socket keeps
- * reporting the error. Sentinel never reads the error, so its event loop spins and uses a whole core. This was seen
- * after most pod replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
+ * The cause is a socket error that Sentinel never reads, so its event loop spins and uses a whole core. While a pod is
+ * down, connection attempts to its Service get an ICMP error, which Linux queues on the socket. If the pod returns
+ * before the attempt times out, the socket connects but keeps reporting that error. This was seen after most pod
+ * replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
  *
- * A reset takes about 100 ms, far less than down-after. The sampling interval doubles after each reset, so that a
- * Sentinel that is busy for another reason is not reset all the time. A starting Sentinel is busy too, but not for two
- * samples in a row.
+ * A reset takes about 100 ms, far less than down-after. The sampling interval doubles after each reset, in case the
+ * Sentinel is busy for another reason. One busy sample is ignored, because a starting Sentinel is briefly busy too.
  *
  * | CPU usage | Action |
  * |---|---|

@@ -49,7 +49,7 @@ export function busyDownAfter({ downAfter }: Pick<PodConfig, 'downAfter'>): numb
  * | The server is not a master that replies BUSY | None |
  * | The master starts to reply BUSY | Raise down-after by 20 s on all Sentinels |
  * | `strict`: busy for `maxLag`, and not all Sentinels have confirmed the higher down-after | Kill the server before another master can be elected |
- * | Busy for 10 s | Restore down-after on the local Sentinel only. It then sends SCRIPT KILL, which works unless the script has written |
+ * | Busy for 10 s | Restore only the local Sentinel's down-after. That Sentinel then sends SCRIPT KILL, which fails if the script has written data |
  * | Busy for 13 s, `strict` | Kill the server. Nothing from the script has been replicated |
  * | Busy for 13 s, other profiles | Restore down-after on all Sentinels, which then consider the master down |
  *

@@ -21,16 +21,16 @@ export interface CandidacyState {
 }
 
 /**
- * Elects a new master when the last master does not return and no replica is promotable, as after a full outage. The
- * servers run as candidates: they serve no clients, and publish their position (how up to date their data is). Once a
- * majority of the servers are candidates, the most up-to-date one promotes itself. A running replica that has never
- * synced with its master becomes a candidate too, once there has been no master for `whenAbandonedAfter`.
+ * Elects a new master when the last master does not return and no replica is promotable, as after a full outage.
+ *
+ * The servers run as candidates: they serve no clients, and publish their position (how up to date their data is). Once
+ * a majority of the servers are candidates, the most up-to-date one promotes itself.
  *
  * With `promote-if-certain`, which the `strict` profile uses, the new master must have every write that WAIT confirmed.
- * Any majority of the servers includes at least one server that has a given confirmed write. A promotion therefore
- * requires exact positions from a majority, and the best position must be in the latest epoch that the Sentinels
- * report. A position is not exact if the server's data file predates a full sync. If these conditions cannot be met, an
- * operator decides.
+ * An operator must decide unless both of these conditions hold:
+ * - A majority of the servers know their exact position. This is enough because each confirmed write is on at least one
+ *   server of any majority. A position is not exact if the data file predates a full sync.
+ * - The best position is in the latest epoch that the Sentinels report.
  *
  * The first matching row applies.
  *

@@ -5,9 +5,10 @@ import { infoAt, majority, reportedMaster, runningInfo } from './views.js';
 const MAX_OBSERVATION_AGE_MS = 5000;
 
 /**
- * Decides whether the agent may forward client connections to the local server. The agent acts as a proxy while TLS is
- * being turned on or off. If it is then down or stalled, its server is unreachable, so a failover may happen. If the
- * agent later forwarded clients to the old master, their writes would be lost.
+ * Decides whether the agent may forward client connections to the local server.
+ *
+ * While TLS is being turned on or off, the server is reachable only through the agent. A crash or stall of the agent
+ * can therefore cause a failover. If the agent then forwarded clients to the old master, their writes would be lost.
  *
  * The first matching row applies.
  *

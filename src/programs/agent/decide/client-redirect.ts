@@ -25,12 +25,12 @@ const MIN_RESTART_INTERVAL_MS = 600_000;
 const SENTINEL_POLL_MS = 500;
 
 /**
- * Makes the clients of an isolated master look for the master on the other side of a network partition. The agent does
- * so by stopping the local Sentinel and disconnecting the clients. Otherwise, that Sentinel would keep sending clients
- * to this master, which rejects their writes, even if they can reach both sides.
+ * Makes the clients of an isolated master look for a new master, by disconnecting them and stopping the local Sentinel.
+ * Some clients can reach both sides of a network partition. If the local Sentinel kept running, it would send them back
+ * to this master, which rejects their writes.
  *
- * The agent cannot tell a partition from dead nodes, so it stops the local Sentinel for only a few seconds. A client
- * that reaches another Sentinel in that time keeps using that Sentinel. All other clients come back and can still read.
+ * The Sentinel stays down for only a few seconds, because the other nodes may be dead instead of partitioned. Clients
+ * that find another Sentinel in that time keep using it. All other clients come back and can still read.
  *
  * The first matching row applies.
  *

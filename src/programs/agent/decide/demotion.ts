@@ -32,11 +32,11 @@ const REPLICAOF_RETRY_MS = 1000;
  * |---|---|
  * | A switchover is in progress | None |
  * | The Sentinels have no majority, or their majority reports this server or its current master | None |
- * | The reported master is not a member, unless this server is a replica that last followed it | None (see `decideForeignMaster`) |
+ * | The reported master is neither a member nor the master that this replica last followed | None (see `decideForeignMaster`) |
  * | This server was just promoted, and the Sentinels still report its previous master with no newer epoch | Wait for the announcement, up to the failover timeout |
  * | This replica was detached from the reported master for an election | Wait 5 s, then reattach it, because the election has failed |
  * | A second poll 200 ms later agrees, and the reported master replies as master | Replicate from it. A former master also disconnects its clients |
- * | `strict`: this server is master, and a majority has reported another master for 3 s | Replicate from the reported master even without its reply. It may have accepted writes, and cannot restart while this server is master |
+ * | `strict`: this server is master, and a majority has reported another master for 3 s | Replicate from that master, even if it is silent. It may have accepted writes, and cannot restart until this server is demoted |
  * | Otherwise | Poll again |
  */
 export function decideDemotion(

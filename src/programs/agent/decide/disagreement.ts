@@ -124,8 +124,8 @@ function countReportedMasters(observed: ObservedState): Map<MemberAddress, numbe
 }
 
 /**
- * Returns another server that may be master. A server that replies as master is returned first. Otherwise, the result
- * is the first of `suspects` that is not known to replicate from the local server.
+ * Returns another server that replies as master. If there is none, returns the first of `suspects` that could be
+ * master, because it is not known to replicate from the local server.
  */
 function findPossibleMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
   const { plan, now, servers } = observed;

@@ -73,9 +73,8 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stall
  * Advances an election by one step. The agent requests the Sentinels' votes in a new epoch, as a Sentinel does before a
  * failover. Each Sentinel votes once per epoch, so at most one replica is promoted per epoch.
  *
- * The agent requests the votes under its own ID, which differs from every Sentinel's ID. Every Sentinel that votes,
- * including the local one, then leaves the failover to the agent for twice the failover timeout. One crash therefore
- * causes one promotion.
+ * The agent requests the votes under its own ID, not that of its local Sentinel. A Sentinel that has voted for another
+ * ID starts no failover for twice the failover timeout. One crash therefore causes only one promotion.
  *
  * An election has two phases. In `views`, the agent asks each Sentinel which master it reports. In `votes`, it counts
  * the votes.
@@ -87,7 +86,7 @@ export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { stall
  * | Views | No majority of the Sentinels replies within 1 s | Lost |
  * | Views | The Sentinels no longer report the old master, and the election is not resolving a disagreement | Lost |
  * | Views | A Sentinel has been elected for a failover | Lost: that failover continues |
- * | Views | Otherwise, even if a Sentinel is requesting votes itself | Request votes in a higher epoch. A tie with that Sentinel would block failover for seconds |
+ * | Views | Otherwise | Request votes in a higher epoch, even if a Sentinel is requesting votes. A tie in its epoch would block failover for seconds |
  * | Votes | A Sentinel has been elected, or has started a failover and has a majority of the votes | Lost |
  * | Votes | A majority voted for this agent, and the agent has not stalled | Elected |
  * | Votes | Outstanding replies may still change the result | Wait up to 1 s |

@@ -194,8 +194,10 @@ export function newCompletedPromotion(
 
 /**
  * Repeats the announcement of a new master until a majority of the Sentinels reports the new epoch, or the timeout
- * expires. Returns `promoted` for as long as it must be called again. Nothing is resent to the servers, because they
- * would obey an outdated REPLICAOF, whereas Sentinels ignore an outdated announcement.
+ * expires. Call it again as long as its result contains `promoted`.
+ *
+ * Only the Sentinels get the repeats, because they ignore an outdated announcement. A server would obey an outdated
+ * REPLICAOF.
  */
 export function repeatAnnouncement(
   observed: ObservedState,

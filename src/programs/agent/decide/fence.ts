@@ -18,9 +18,11 @@ const CONFIRM_TIMEOUT_MS = 500;
 /**
  * How much longer than `down-after-milliseconds` the CLIENT PAUSE of an isolated master lasts.
  *
- * If the agent dies or hangs, the pause must last until the master has been replaced. If writes resumed earlier, the
- * master's remaining replicas could confirm writes that the failover then loses. Up to 2.5 s of the margin is needed
- * because a Sentinel that still reaches the master notices the pause only when its next hello message blocks.
+ * The pause must last until the master has been replaced, even if the agent dies or hangs. If writes resumed earlier,
+ * the master's remaining replicas could confirm writes that the failover then loses.
+ *
+ * The margin includes 2.5 s for a Sentinel that still reaches the master. That Sentinel's down-after timer starts only
+ * when the pause blocks its next hello message.
  */
 const PAUSE_MARGIN_MS = 6000;
 const PAUSE_RENEWAL_MS = 1000;
@@ -44,12 +46,12 @@ export interface FenceState {
 
 /**
  * Fences an isolated master: pauses its writes before a new master can be elected. Fencing applies with `strict` or
- * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` also stops writes, but a second
- * or two later, and the writes acknowledged in between are lost when the partition heals.
+ * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` would stop writes a second or
+ * two later, and the writes acknowledged in that time would be lost.
  *
- * A master is isolated if too few replicas confirm its writes and no majority of the Sentinels replies. One condition
- * is not enough: a replica may only be busy, or Sentinels may be down. In both cases, the agent would notice any
- * election.
+ * A master is isolated if too few replicas confirm its writes, and no majority of the Sentinels replies. Both must
+ * hold, because a busy replica or a Sentinel outage is no reason to fence. While the agent reaches either the replicas
+ * or the Sentinels, it would notice an election.
  *
  * | State | Condition | Action |
  * |---|---|---|
@@ -57,7 +59,7 @@ export interface FenceState {
  * | Not fenced | `strict`: enough replicas confirm, but the master has answered no Sentinel's PING for half of `downAfter` | Fence |
  * | Not fenced | Enough replicas confirm, in any other case | None |
  * | Not fenced | Too few replicas confirm, but a majority of the Sentinels replies | None |
- * | Not fenced | Too few replicas confirm twice, or the check hangs for 500 ms, and no majority of the Sentinels replies within 250 ms | Fence |
+ * | Not fenced | Too few replicas confirm (in two checks, or a 500 ms timeout), and no Sentinel majority replies within 250 ms | Fence |
  * | Fenced | A requested switchover is still unresolved | Renew the pause |
  * | Fenced | A majority of the Sentinels reaches the master, their highest epoch names it as master, and no failover is in progress | Lift the fence |
  * | Fenced | Enough replicas have been back for 5 s, and no Sentinel reports this master as down, another master, or a failover | Lift the fence |
@@ -122,15 +124,14 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
 }
 
 /**
- * Fences a `strict` master if no Sentinel reaches it, although its replicas still confirm writes.
+ * Fences a `strict` master that no Sentinel can reach, even if its replicas still confirm writes. For example, after a
+ * certificate expires, the replicas stay connected but the Sentinels cannot reconnect.
  *
- * An expired certificate can cause this: the replicas' connections keep working, while Sentinels that reconnect fail.
- * In `strict`, the Sentinels fail over by themselves only if all of them agree, including the local one. Unlike an
- * agent, the Sentinels do not first disconnect the replicas from the old master. Without the fence, a replica would
- * therefore confirm writes that the failover loses.
+ * Once all Sentinels consider the master down, they fail over without first disconnecting its replicas. Without the
+ * fence, those replicas would confirm writes that the failover loses.
  *
- * The agent fences the master half of `downAfter` before the last Sentinel would mark it as down. Waiting longer is
- * unsafe: the promotion can follow within 200 ms, before a slow agent reacts.
+ * The fence starts early, when every Sentinel is within `downAfter / 2` of marking the master as down. Waiting longer
+ * is unsafe: the promotion can follow within 200 ms, before a slow agent reacts.
  */
 function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
   const { plan, now, sentinels, server } = observed;
@@ -181,12 +182,11 @@ function fenceMaster(
 /**
  * Returns how many replicas confirm the master's writes according to WAIT, and when that was measured.
  *
- * A WAIT that is pending for too long counts as zero replicas. Otherwise, a master that hangs on its disk would not be
- * fenced until seconds after a new master was elected. Such a hang is likely if a partition also cuts off network
- * storage.
+ * A WAIT that is pending for too long counts as zero replicas, so that a master that hangs on its disk is fenced in
+ * time. Such a hang is likely if a partition also cuts off network storage.
  *
- * If WAIT cannot be sent, the replicas are counted by their lag in INFO instead. This happens if the connection is lost
- * while the server is at its client limit. The lag is in whole seconds, so an isolated master is detected later.
+ * If WAIT cannot be sent, for example because the server is at its client limit, the replicas are counted by their lag
+ * in INFO. INFO reports the lag in whole seconds, so this method detects isolation later.
  */
 function confirmingReplicas(
   observed: ObservedState,
@@ -248,8 +248,9 @@ function liftFence(memory: FenceState, why: string): Step<FenceState> {
 
 /**
  * Counts the Sentinels that recently had a reply from the master and consider it up. A Sentinel that considers the
- * master down is excluded, because it may just have voted for a failover that the agent has not seen yet. A Sentinel
- * that rejects the agent, for example because of its password, is included because it is reachable.
+ * master down may just have voted for a failover, so a recent reply is not enough.
+ *
+ * A Sentinel that rejects the agent, for example because of its password, is also counted, because it is reachable.
  */
 function countSentinelsSeeingUp(observed: ObservedState, since: number): number {
   const maxReplyAgeMs = Math.max(RECENT_PING_MS, observed.plan.downAfter / 2);

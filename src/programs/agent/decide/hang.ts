@@ -27,7 +27,7 @@ const STALL_THRESHOLD_MS = 20;
  * killed server cannot resume, and is replaced at once.
  *
  * The agent measures how long a request on an established connection has had no reply, excluding the agent's own
- * stalls. A late reply, from a slow disk or a busy node, is still a reply.
+ * stalls. Any reply ends the wait, even if a slow disk or a busy node has delayed it.
  *
  * | Condition | Action |
  * |---|---|

@@ -26,7 +26,7 @@ export interface IncarnationIdMemory {
  * |---|---|
  * | A replica has connected to its master, or last compared IDs 60 s ago | Adopt the master's ID |
  * | The master has no ID, and another server has one | Adopt that ID |
- * | The master has no ID, and all other servers report none or 5 s have passed | Create an ID |
+ * | The master has no ID, and finds none after all servers reply or 5 s pass | Create an ID |
  */
 export function decideIncarnationId(observed: ObservedState, memory: IncarnationIdMemory): Step<IncarnationIdMemory> {
   const { incarnation, now } = observed;

@@ -24,24 +24,25 @@ export interface IsolationState {
 }
 
 /**
- * Makes an isolated replica unpromotable, because it misses writes. Otherwise, if the master died, the Sentinel in this
- * pod could promote this outdated replica before it has discovered any other. The replica may also be the last
- * survivor, which looks the same as isolation. The agent therefore reconsiders the priority once it reaches the other
- * members again.
+ * Sets the `replica-priority` of an isolated replica to 0, because the replica misses writes. If the master died, the
+ * local Sentinel could otherwise promote this replica before it has discovered a better one.
  *
- * A replica that cannot connect to a live master falls behind in the same way. If the cause is an expired certificate,
- * the Sentinels also consider that master down, and would promote any replica that they reach.
+ * The last surviving replica also appears isolated. The agent therefore reconsiders the priority once it reaches the
+ * other members again.
+ *
+ * In `strict`, a replica that cannot connect to a running master counts as isolated too. After a certificate expires,
+ * for example, the Sentinels consider that master down, and would promote any replica that they reach.
  *
  * | Condition | Action |
  * |---|---|
  * | The server is not a replica, is a candidate, or receives data from its master | Clear the isolated state |
- * | The master sends nothing, and for 2 s the agent has reached no majority of the Sentinels or of the servers | Mark as isolated: set priority 0 |
+ * | The master sends nothing, and for 2 s neither a majority of Sentinels nor of servers has replied | Mark as isolated: set priority 0 |
  * | `strict`: the link has been down for 2 s although the agent gets a reply or a certificate error from the master | Mark as isolated: set priority 0 |
  * | The replica is marked as isolated, and no majority of the Sentinels is reachable | Keep priority 0 |
  * | It is marked, and another server is master or has a higher offset | Keep priority 0 |
  * | `strict`: it is marked, and connections to the master fail with a certificate error | Keep priority 0 |
  * | It is marked, and has the highest offset among a majority of the servers | Restore priority 100 |
- * | It is marked, fewer than a majority of the servers have replied for 5 s, and none has a higher offset | Restore priority 100 |
+ * | It is marked, has waited 5 s for a majority of the servers, and found no higher offset | Restore priority 100 |
  */
 export function decideIsolation(observed: ObservedState, { cutOff, durable }: IsolationState): Step<IsolationState> {
   if (observed.server.state !== 'running' || durable.candidate)

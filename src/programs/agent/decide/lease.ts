@@ -11,9 +11,8 @@ import { runningInfo } from './views.js';
  */
 export const LEASE_MS = 700;
 /**
- * The minimum time for which the server blocks writes after the master's lease expires, unless the agent allows them
- * sooner. Blocking is not needed for longer: by then another server is master, or `min-replicas-max-lag` rejects the
- * writes.
+ * How long the server keeps blocking writes after the master's lease expires, at a minimum. The agent can lift the
+ * block sooner. After this time, another server is master, or `min-replicas-max-lag` rejects the writes.
  */
 const MIN_WRITE_BLOCK_MS = 5000;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
@@ -79,17 +78,16 @@ export function decideLease(
 }
 
 /**
- * Whether the master's lease has expired, by either the server's clock or the agent's. The server's timer is not
- * enough: a stalled server reads the renewal late, so its timer also expires too late.
+ * Whether the master's lease has expired, by either the server's timer or the agent's clock. The agent's clock is
+ * needed because a stalled server starts its timer late.
  */
 function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
   return number !== undefined && (results.get(number) === 'done' || realNow > endsAt);
 }
 
 /**
- * Renews the master's lease if a check since the last renewal has shown that the master is not isolated. Replies from
- * the replicas or the Sentinels show this. The lease counts from the start of the check, because the master may have
- * become isolated before the replies were read.
+ * Renews the master's lease if enough replicas or Sentinels have replied to a new check, which shows that the master is
+ * not isolated. The lease counts from the start of that check, because the master may have become isolated since then.
  */
 function renew(
   observed: ObservedState,

@@ -191,9 +191,10 @@ function maintainReplica(
 }
 
 /**
- * Tracks whether the data file matches the data in memory, and returns the orders that record this on the volume. After
- * a full sync, the file holds the old data until its rewrite has finished. A server that exits before then restarts
- * with the old data, although it has confirmed newer writes.
+ * Tracks whether the data file matches the data in memory, and returns the orders that record this on the volume.
+ *
+ * After a full sync, the file holds the old data until it has been rewritten. A server that restarts before then loads
+ * the old data, and so lacks writes that it has confirmed.
  *
  * @param isReady whether the server is a master or in sync
  * @param mayHaveFullSynced whether a full sync may have happened since the last poll

@@ -108,8 +108,8 @@ export interface MaintenanceMemory {
   /** The last master that this server replicated from. */
   readonly followed?: MemberAddress;
   /**
-   * The state of the data file. Undefined while the server is stopped or not in sync, except during or after a full
-   * sync.
+   * The state of the data file. Undefined if the server is stopped, or if it is out of sync and no full sync has made
+   * the file outdated.
    * - `complete`: the file holds all data, and the volume records that.
    * - `copying`: the server is loading a full sync, and the file still holds the old data.
    * - `outdated`: the file has not been rewritten since the full sync.

@@ -35,11 +35,11 @@ const PROBE_TIMEOUT_MS = 200;
 const NODE_LOST_DOWN_AFTER_MS = 400;
 
 /**
- * Detects the loss of the master's node, if `detectNodeLoss` is set. This decision runs in the replicas' pods. A silent
- * process may only be busy, but a node that does not respond to new connections is down or isolated. A master on that
- * node stops accepting writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The
- * agent therefore makes its own Sentinel consider the master down at once. Once a majority of the Sentinels agrees,
- * `decideTakeover` fails over.
+ * Detects the loss of the master's node, if `detectNodeLoss` is set. This decision runs in the replicas' pods.
+ *
+ * A node that does not respond to new connections is down or isolated, not merely busy. Its master stops accepting
+ * writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own
+ * Sentinel consider the master down at once. When a majority of the Sentinels agrees, `decideTakeover` fails over.
  *
  * | Condition | Action |
  * |---|---|
@@ -84,8 +84,8 @@ export function decideNodeLoss(
 }
 
 /**
- * Whether the local Sentinel still has the short down-after for a lost node. This happens if the agent has restarted,
- * or if the command to restore down-after was lost.
+ * Whether the local Sentinel still has the short down-after that an agent set when it declared a node lost. The value
+ * is left over if the agent has restarted since, or if the command to restore down-after was lost.
  */
 function isStillLowered({ sentinels, plan }: ObservedState, { restoredAt = -Infinity }: NodeLossMemory): boolean {
   return freshView(sentinels.get(plan.nearest), restoredAt + PROBE_TIMEOUT_MS)?.downAfter === NODE_LOST_DOWN_AFTER_MS;

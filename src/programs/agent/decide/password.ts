@@ -129,12 +129,14 @@ export function newPasswordMemory(): PasswordMemory {
  * could cause a failover.
  *
  * To find out which peers accept a password, the agent tries it on all servers and Sentinels (a survey). This function
- * runs after each survey, and once per second with `isPollDue` set. The password in use is surveyed too, because a
- * Sentinel does not reopen a connection on which authentication failed:
+ * runs after each survey, and once per second with `isPollDue` set.
+ *
+ * The agent also surveys the password in use. A Sentinel never retries a failed login, so it must be made to reconnect
+ * once a peer accepts that password:
  *
  * | Survey result | Action |
  * |---|---|
- * | Some peers rejected the password last time, and the list has changed | Reconnect the local Sentinel |
+ * | Some peers rejected the password, and the set of such peers changes | Reconnect the local Sentinel |
  * | All peers accept it, but the local Sentinel has considered one down for 5 s | Reconnect the local Sentinel |
  * | All peers accept it, none is considered down, and down-after plus 10 s has passed | Stop the surveys |
  */

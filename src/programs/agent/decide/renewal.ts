@@ -104,13 +104,15 @@ export function newRenewalMemory(): RenewalMemory {
  * | It is this Sentinel's turn, and all other Sentinels have been healthy or untrusted for 10 s | Restart the Sentinel |
  * | The Sentinel's certificate is untrusted, and all reachable Sentinels with lower ordinals have had the new one for 30 s | Restart the Sentinel, whatever the health of the others |
  *
- * After a certificate expires, or a CA is replaced in one step, Sentinels with the old certificate are untrusted. They
- * do not count as unhealthy, because only a restart makes them trusted again. They also do not wait for an unreachable
- * Sentinel. It may belong to a new pod that is itself waiting for a trusted Sentinel, which would be a deadlock.
+ * A Sentinel is untrusted if its certificate has expired, or its CA was replaced in one step. Only a restart fixes
+ * that, so the other Sentinels do not wait for it to become healthy.
  *
- * A Sentinel that reports IP addresses instead of host names is restarted too. While TLS is being turned on or off,
- * members are announced both by IP address and by host name, and a Sentinel keeps the form that it received last.
- * Clients that verify host names cannot use IP addresses, and the Sentinel would eventually list a server twice.
+ * An untrusted Sentinel restarts even if another Sentinel is unreachable. Waiting could deadlock, because the
+ * unreachable Sentinel may be in a new pod that needs a trusted Sentinel in order to start.
+ *
+ * A Sentinel is also restarted if it reports IP addresses instead of host names. That breaks clients that verify host
+ * names, and the Sentinel would eventually list a server twice. It can happen while TLS is being turned on or off, when
+ * members are announced in both forms.
  *
  * | Condition | Action |
  * |---|---|
@@ -176,8 +178,8 @@ function restartBlocker({ sentinels, current }: RenewalObservation, own: number)
 }
 
 /**
- * Whether a Sentinel counts as healthy, so that it does not block the restart of the others. A Sentinel with an
- * untrusted certificate never blocks them, because it cannot recover until it is restarted itself.
+ * Whether a Sentinel is healthy enough for the others to restart. A Sentinel with an untrusted certificate counts as
+ * healthy, because waiting for it is pointless: it recovers only through its own restart.
  */
 function isHealthy({ healthy, untrusted }: SentinelCertificate): boolean {
   return healthy || untrusted === true;

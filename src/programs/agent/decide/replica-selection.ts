@@ -32,9 +32,8 @@ export interface SelectionCriteria {
   readonly linked: boolean;
   readonly slow: readonly MemberAddress[];
   /**
-   * How long to wait for a silent replica that the nearest Sentinel considers down, in milliseconds from `since`. The
-   * wait is needed after this pod was isolated, because for a moment its Sentinel still reports all other servers as
-   * down.
+   * How long after `since` the nearest Sentinel's report that a replica is down is ignored, in milliseconds. If this
+   * pod was just isolated, its Sentinel still reports all other servers as down for a moment.
    * @default 0
    */
   readonly downAfterMs?: number;

@@ -24,8 +24,8 @@ export interface ChainMemory {
    */
   readonly stoppedAt?: number;
   /**
-   * The start of the current period in which the server does not replicate as it should during a data import. It is a
-   * master, replicates from the wrong server, or has lost its link to the process that imports data.
+   * The time since which the server's replication has been faulty during a data import. Faulty means that the server is
+   * a master, replicates from the wrong server, or has lost its link to the process that imports data.
    */
   readonly faultySince?: number;
 }

@@ -37,7 +37,7 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
  * | The order is `migration`, and the phase is `receiving` or `active` | Store the state of the migration |
  * | The phase is not `receiving`, or a peer is `active` | Refuse |
  * | This pod is not server 0 | Refuse |
- * | The topology is a site, and the order is not an `attach` to the data set that it follows | Refuse |
+ * | The topology has `standbyOf`, and the order is not an `attach` to the other site's data set | Refuse |
  * | `attach` would replace a complete copy of another source, and `discard` is not set | Refuse |
  * | The order is `attach` | Record the import as `loading`, then replicate from the feeder |
  * | `record` reports the import as `complete`, but server 0 has no link to a feeder | Refuse |

@@ -27,7 +27,7 @@ import {
  * | `new` | This pod is server 0, and has no data set ID | Propose a new ID |
  * | `new` | This pod is server 0, and all peers have adopted its ID | Become `receiving`, and copy their import state |
  * | `new` or `receiving` | Server 0 has a different ID, and all peers are `new` or `receiving` | Adopt that ID, and become `receiving` |
- * | `receiving` | A peer with the same ID is `promoting` or `active`, or all peers are | Become `active`. Server 0 becomes `promoting` instead |
+ * | `receiving` | All peers, or one with the same ID, are `promoting` or `active` | Become `active`. Server 0 becomes `promoting` instead |
  * | `receiving` | Server 0 has recorded a different import state | Copy that state |
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {

@@ -36,9 +36,12 @@ export interface PromotionMemory {
 
 /**
  * Makes server 0 the master after a data import, once the promotion is recorded on its volume. The other members become
- * `active` and start their Sentinels as soon as they see that record. If server 0 exits during the promotion, it may
- * have lost data. Its pod then becomes `active`, so that the normal start checks (`decideStart`) apply. The first
- * matching row applies.
+ * `active` and start their Sentinels as soon as they see that record.
+ *
+ * If server 0 exits during the promotion, it may have lost data. Its pod then skips the rest of the promotion and
+ * becomes `active`, so that the normal start checks (`decideStart`) apply.
+ *
+ * The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|
@@ -107,9 +110,10 @@ function isBehindReplica(observed: ReceivingState, head: ServerInfo): boolean {
 }
 
 /**
- * Whether a majority has recorded that the data import is over, counting this pod. Either a majority of the servers or
- * a majority of all members is enough. Members include the pods that run only a Sentinel. With their help, one of two
- * servers can finish a promotion while the other server is down.
+ * Whether a majority has recorded that the data import is over, counting this pod.
+ *
+ * The majority may be of the servers, or of all members, including the pods that run only a Sentinel. The second option
+ * lets a topology with two servers finish a promotion while one server is down.
  */
 export function isRecordedByMajority(observed: ReceivingState): boolean {
   const isActive = (address: MemberAddress) => observed.incarnation.peers.get(address)?.record.phase === 'active';
