@@ -99,7 +99,7 @@ function beyondTable(beyond: readonly Beyond[]): string[] {
     ...[profile, engine, fault, `${failures}`, grouped(lostConfirmed), `by ${by}`],
   ]);
   const head = ['profile', 'engine', 'fault', 'failures at once', 'lost confirmed', 'date'];
-  return ['', 'No guarantee covers these trials, so the totals exclude them:', '', ...markdownTable(head, rows)];
+  return ['', 'No guarantee covers the trials below, so the totals exclude them:', '', ...markdownTable(head, rows)];
 }
 
 const HEAD = [
