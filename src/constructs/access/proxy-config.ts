@@ -137,7 +137,10 @@ export class ProxyConfig {
     ];
   }
 
-  /** Returns the backend that only runs the health checks for the `<server>-last` entries. It serves no clients. */
+  /**
+   * Returns the backend whose health checks track which server was last known as master. It serves no clients. The
+   * `master` backend falls back to that server (its `<server>-last` entry) when no server passes the normal check.
+   */
   private lastMasters(): string[] {
     return [
       'backend last',

@@ -130,10 +130,9 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
 }
 
 /**
- * Whether the `later` drop in size supersedes the `earlier` one, so that the backup kept for `earlier` may be deleted.
- *
- * `later` must have started from at least as much data. Also, a drop across a gap in the backups never supersedes a
- * drop between consecutive backups, because the gap may hide a slow decline.
+ * Whether retention may delete the backup that it kept from before the `earlier` drop in size. True if there was at
+ * least as much data before the `later` drop. Exception: false if `earlier` happened between consecutive backups but
+ * `later` spans missing backups, because `later` may then be only a slow decline.
  */
 function releases(later: Collapse, earlier: Collapse): boolean {
   const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;

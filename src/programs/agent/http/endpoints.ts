@@ -12,9 +12,8 @@ import type { AgentEndpoints } from './server.js';
 const LIVENESS_TIMEOUT_MS = 30_000;
 
 /**
- * The readiness result while the agent is not yet forwarding clients to the server or Sentinel. The agent forwards
- * connections only while TLS is being turned on or off. Forwarding begins a moment after the server, the Sentinel or
- * the agent starts.
+ * While TLS is being turned on or off, clients connect through a listener in the agent. This is the readiness result
+ * until that listener opens, a moment after the server, the Sentinel or the agent starts.
  */
 const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 

@@ -43,7 +43,7 @@ export interface FollowerObservation {
    */
   readonly checkpoint?: Checkpoint;
   readonly hasData: boolean;
-  /** Whether a user has asked to delete the master's data and copy it again. */
+  /** Whether a user has asked to delete the copy and start again. */
   readonly isDiscarded: boolean;
 }
 
