@@ -866,9 +866,9 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-0aa01df1
+                  name: application-agent-8d263eb8
               - configMap:
-                  name: application-agent-297fb0ee
+                  name: application-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288

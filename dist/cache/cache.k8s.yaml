@@ -998,9 +998,9 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-0aa01df1
+                  name: cache-agent-8d263eb8
               - configMap:
-                  name: cache-agent-297fb0ee
+                  name: cache-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288
@@ -1218,7 +1218,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-dccf1559
+  name: cache-verify-b08c7d1e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1306,9 +1306,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-519d896e
+                  name: cache-verify-ee64f48a
               - configMap:
-                  name: cache-verify-36b97129
+                  name: cache-verify-b6c58de9
         - name: password
           secret:
             defaultMode: 288

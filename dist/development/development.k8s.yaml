@@ -884,9 +884,9 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-0aa01df1
+                  name: development-agent-8d263eb8
               - configMap:
-                  name: development-agent-297fb0ee
+                  name: development-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-0be65ba8
+  name: development-verify-8b005b9d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1175,9 +1175,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-519d896e
+                  name: development-verify-ee64f48a
               - configMap:
-                  name: development-verify-36b97129
+                  name: development-verify-b6c58de9
         - name: password
           secret:
             defaultMode: 288

@@ -988,9 +988,9 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-0aa01df1
+                  name: observed-agent-8d263eb8
               - configMap:
-                  name: observed-agent-297fb0ee
+                  name: observed-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288
@@ -1726,7 +1726,7 @@ spec:
             runbook: |-
               The topology has no master, so all writes fail.
 
-              1. Run `cdkrs status observed`. Usually, most servers or Sentinels are down. Restore their nodes.
+              1. Run `cdkrs status observed`. Usually, a majority of the servers or Sentinels is down. Repair their nodes.
               2. If the agents are waiting for your decision, see Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has no master
           expr: (sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -1783,19 +1783,20 @@ spec:
 
               - `reason=server-exited`: the master crashed. Check the pod for `OOMKilled`.
               - `server-killed`: the master hung and was killed.
-              - `reason=master-down` or `promotion-announced`: its pod or node was lost or isolated.
+              - `reason=master-down` or `promotion-announced`: the master's pod or node was lost or isolated.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has failed over
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
           labels:
             severity: info
         - alert: RedisSentinelReceiving
           annotations:
-            description: The topology has not been promoted, so it accepts no writes. That is expected until a restore has finished or a migration is cut over.
+            description: The topology is the target of a restore or a migration, and accepts no writes yet. That is expected until the restore has finished or the migration is cut over.
             runbook: |-
-              The topology has been importing data for 15 minutes, so it is read-only and runs no Sentinels. That is normal during a
-              large restore, or before a migration's cutover. Run `cdkrs status observed` to see the progress.
+              The topology has been importing data for 15 minutes. Meanwhile, it is read-only and runs no Sentinels. That is normal
+              during a large restore, or before a migration's cutover. Run `cdkrs status observed` to see the progress.
 
-              With `persistence: none`, losing all pods at once restarts the import if `migrateFrom` or `restore` is still set.
+              If a topology with `persistence: none` loses all its pods, it imports again unless you have removed `migrateFrom` or
+              `restore`.
 
               If the migration's source or the backup is permanently lost, make the topology writable with its current data:
 
@@ -1851,7 +1852,7 @@ spec:
             severity: warning
         - alert: RedisSentinelBacklogTooSmall
           annotations:
-            description: The master writes more in 60 s than the replication backlog holds (16 MiB). A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
+            description: The replication backlog (16 MiB) holds less than 60 s of the master's writes. A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
             runbook: |-
               The replication backlog holds less than a minute of writes, so a short disconnection causes a full sync. Raise
               `replicationBacklog`, and raise `memory` so that the data still fits.
@@ -1866,8 +1867,8 @@ spec:
             description: A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.
             runbook: |-
               A server disconnected or rejected clients in the last 15 minutes, because it reached a limit. The alert names the
-              limit. Fix the client, or add `memory`, which raises the limits (`maxclients` only up to
-              10,000).
+              limit. Fix the client, or raise `memory` to get higher limits. `maxclients` is capped at
+              10,000.
 
               - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
               - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
@@ -1886,7 +1887,7 @@ spec:
 
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
               2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
-              3. To keep the change, make it in the topology. To prevent it, give the applications
+              3. To keep the change, make it in the topology. To prevent such changes, give the applications
                  ACL users.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
           expr: sum by (namespace, topology, pod) (increase(redis_sentinel_agent_setting_changes_total{topology="observed"}[15m])) > 0
@@ -1911,8 +1912,7 @@ spec:
           annotations:
             description: The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.
             runbook: |-
-              This server's memory limit was lowered, so the server can be OOM-killed, most likely during an AOF rewrite or a full
-              sync.
+              This server's memory limit was lowered. An AOF rewrite or a full sync may now get it OOM-killed.
 
               1. Run `kubectl get verticalpodautoscalers`, and restrict the autoscaler to CPU.
               2. Delete the affected pods one at a time, replicas first, to restore the limit.
@@ -1923,7 +1923,7 @@ spec:
             severity: critical
         - alert: RedisSentinelVolumeFilling
           annotations:
-            description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. A peak of a few minutes does not trigger this alert.
+            description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. High usage that lasts only a few minutes does not trigger this alert.
             runbook: |-
               A volume is more than 85% full. Resize it now.
               An AOF rewrite needs space for a second copy of the data.
@@ -1938,7 +1938,7 @@ spec:
             runbook: |-
               A majority of the Sentinels is unreachable. The master still serves clients, but failover is impossible, and restarted
               servers cannot rejoin. Find the missing pods with `kubectl get pods -l redis-sentinel.cdk8s.io/topology=observed`, and
-              restore them.
+              repair them.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} reachable Sentinels, and needs 2 of 3
           expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_reachable{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
@@ -1962,8 +1962,8 @@ spec:
               The Sentinels have reported different masters for five minutes.
 
               1. Run `cdkrs status observed` to find the Sentinel that disagrees, and check its pod's network.
-              2. Check the master's agent. It normally resolves a disagreement within 10 s, or logs `sentinels-disagree` with the
-                 reason.
+              2. Check that the master's agent is running. It normally resolves a disagreement within 10 s, or logs
+                 `sentinels-disagree` with the reason.
               3. If two servers are masters, choose which to keep, and run `REPLICAOF` on the other. **The demoted server's recent writes are lost.**
               4. If the Sentinel still disagrees, send it these commands. Use the master address and quorum that the other Sentinels
                  report. The Sentinel restarts, and its agent reconfigures it.
@@ -1982,7 +1982,7 @@ spec:
           annotations:
             description: 'A server, Sentinel or agent has been waiting for more than five minutes. Reason: {{ range query (printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, process=%q}" $labels.namespace $labels.pod $labels.process) }}{{ .Labels.reason }}{{ end }}'
             runbook: |-
-              A server, Sentinel or agent has been blocked for five minutes. The alert gives the reason. See
+              A server, Sentinel or agent has been waiting for five minutes. The alert gives the reason. See
               A pod is not ready and Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a process ({{ $labels.process }}) that has been waiting for {{ $value | humanizeDuration }}
           expr: max by (namespace, topology, pod, process) (redis_sentinel_agent_waiting_seconds{topology="observed"}) > 300
@@ -1992,7 +1992,7 @@ spec:
           annotations:
             description: An agent was stalled for more than 10 % of the time. Its node is short of CPU, or is sometimes suspended. The server on that node stalls too, and failovers are delayed.
             runbook: |-
-              An agent could not run for over 10% of the last ten minutes, which slows failovers. Its node is short of CPU, or is
+              An agent was stalled for over 10% of the last ten minutes, which slows failovers. Its node is short of CPU, or is
               sometimes suspended. Reduce the node's load, or raise `resources.agent.cpu`.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has an agent that was stalled for {{ $value | humanizePercentage }} of the time
           expr: max by (namespace, topology, pod) (rate(redis_sentinel_agent_stalled_seconds_total{topology="observed"}[5m])) > 0.1
@@ -2001,7 +2001,7 @@ spec:
             severity: warning
         - alert: RedisSentinelAgentsMissing
           annotations:
-            description: Prometheus scrapes fewer agents than there are pods. A pod may be Pending, crash-looping or on a lost node, or Prometheus cannot reach it (network.metrics). Other alerts cannot fire for that pod.
+            description: Prometheus scrapes fewer agents than there are pods. A pod may be Pending, crash-looping or on a lost node. If all pods are running, check that network.metrics admits Prometheus. Other alerts cannot fire for a pod that is not scraped.
             runbook: |-
               Prometheus scrapes fewer agents than there are pods, so alerts for the missing pods cannot fire.
 
@@ -2052,7 +2052,7 @@ spec:
       rules:
         - alert: RedisSentinelProxyWithoutMaster
           annotations:
-            description: No agent reports a master to this proxy. Either there is no master, or the proxy cannot reach the agent of the master. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise, it closes client connections.
+            description: No agent reports a master to this proxy. If the proxy cannot reach the agent of the last known master, it keeps routing to that server. In all other cases, it closes client connections.
             runbook: |-
               This HAProxy pod cannot find the master. If `RedisSentinelNoMaster` is firing, resolve that first. Otherwise check that
               the master's agent is running. The proxy must resolve each pod's Service, and reach its agent on port 8379.
@@ -3431,7 +3431,7 @@ data:
        "id": 30,
        "type": "timeseries",
        "title": "Latency, p99.9",
-       "description": "Each command has its own p99.9 latency, measured since the server started. This is the highest.",
+       "description": "The p99.9 latency of the slowest command type, measured since the server started.",
        "options": {
         "legend": {
          "displayMode": "list",
@@ -3824,7 +3824,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-edb55145
+  name: observed-verify-fa8a276b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3916,9 +3916,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-519d896e
+                  name: observed-verify-ee64f48a
               - configMap:
-                  name: observed-verify-36b97129
+                  name: observed-verify-b6c58de9
         - name: password
           secret:
             defaultMode: 288

@@ -899,9 +899,9 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-0aa01df1
+                  name: production-agent-8d263eb8
               - configMap:
-                  name: production-agent-297fb0ee
+                  name: production-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288
@@ -1124,7 +1124,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-704e905b
+  name: production-verify-aacb5b0a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1212,9 +1212,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-519d896e
+                  name: production-verify-ee64f48a
               - configMap:
-                  name: production-verify-36b97129
+                  name: production-verify-b6c58de9
         - name: password
           secret:
             defaultMode: 288

@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-agent-0aa01df1
+  name: production-agent-8d263eb8
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 887d2a38, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 1c015f73, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -95,12 +95,13 @@ data:
     return(0,Rn.join)(t,Fp[e])}function On(t){return(0,Rn.join)(t,"sentinel","addresses")}function Pn(t){return(0,Rn.join)(t,"redis.pid")}var $p=1e3,Up=1e4,ji=13e3,Vp=5e3;function Fi({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-$p,Math.floor(r/2))}function ke({downAfter:t}){return t+
     2e4}function $i(t,e,n,r){let{plan:o,now:s,busySince:i}=t;if(i===void 0||t.server.state!=="running"||!n)return{memory:e.order===void 0?e:{},orders:[],needs:{},why:"\
     no long script is running"};let a=s-i,d={own:100};if(e.order===void 0){let m=r(),f={do:"set-down-after",ms:ke(o),of:"all",number:m},y=[h("busy",{downAfterMs:f.ms,
-    reason:"long-script"})];return{memory:{order:m},orders:[f],needs:d,why:"a long script is running; raising the Sentinels' down-after",log:y,again:50}}let c=e.isConfirmed||
-    t.results.get(e.order)==="done",l={...e,isConfirmed:c},u=(m,f,y)=>({memory:l,orders:m,needs:d,why:f,log:y,again:50});if(o.strict&&a>=(c?ji:o.maxLag)){if(e.killedAt!==
-    void 0&&s-e.killedAt<Vp)return u([],"the server was killed");let m=c?"script-timeout":"long-script-and-down-after-not-raised";return{...u([{do:"end-server"}],"a\
-     script has run for too long",[h("server-killed",{busyMs:Math.round(a),reason:m})]),memory:{...l,killedAt:s}}}let p=a>=ji?"all":a>=Up?"own":void 0;return p===void 0||
-    e.leftTo===p?u([],"a long script is running; the Sentinels' down-after is raised"):{...u([{do:"set-down-after",ms:o.downAfter,of:p}],"a script has run for too l\
-    ong",[h("busy-timeout",{restoredOn:p==="own"?"local-sentinel":"all-sentinels",busyMs:Math.round(a)})]),memory:{...l,leftTo:p}}}var Zi=require("node:path");var Ui="relay.json",Lo="/drain";var te=require("node:fs"),Qi=require("node:net"),dt=require("node:path"),Ji=require("node:tls");var Bp="/etc/redis-sentinel/auth",iw=`${Bp}/password`,Hp="/etc/redis-sentinel/sentinel-auth",aw=`${Hp}/password`;var Do="/etc/redis-sentinel/program",dw=`${Do}/backup.cjs`,cw=`${Do}/mover.cjs`,lw=`${Do}/bridge.cjs`;var Vi="certificate",Gp="/run/redis-sentinel-exporter",uw=`${Gp}/passwords.json`;var qe=require("node:crypto"),Yi=require("node:fs"),Wi=require("node:net"),In=require("node:path"),D={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Yp="Create the S\
+    reason:"long-script"})];return{memory:{order:m},orders:[f],needs:d,why:"a long script is running; raising the Sentinels' down-after-milliseconds to delay a fail\
+    over",log:y,again:50}}let c=e.isConfirmed||t.results.get(e.order)==="done",l={...e,isConfirmed:c},u=(m,f,y)=>({memory:l,orders:m,needs:d,why:f,log:y,again:50});
+    if(o.strict&&a>=(c?ji:o.maxLag)){if(e.killedAt!==void 0&&s-e.killedAt<Vp)return u([],"the server was killed");let m=c?"script-timeout":"long-script-and-down-aft\
+    er-not-raised";return{...u([{do:"end-server"}],"a script has run for too long",[h("server-killed",{busyMs:Math.round(a),reason:m})]),memory:{...l,killedAt:s}}}let p=a>=
+    ji?"all":a>=Up?"own":void 0;return p===void 0||e.leftTo===p?u([],"a long script is running; the Sentinels' down-after-milliseconds is raised to delay a failover"):
+    {...u([{do:"set-down-after",ms:o.downAfter,of:p}],"a script has run for too long",[h("busy-timeout",{restoredOn:p==="own"?"local-sentinel":"all-sentinels",busyMs:Math.
+    round(a)})]),memory:{...l,leftTo:p}}}var Zi=require("node:path");var Ui="relay.json",Lo="/drain";var te=require("node:fs"),Qi=require("node:net"),dt=require("node:path"),Ji=require("node:tls");var Bp="/etc/redis-sentinel/auth",iw=`${Bp}/password`,Hp="/etc/redis-sentinel/sentinel-auth",aw=`${Hp}/password`;var Do="/etc/redis-sentinel/program",dw=`${Do}/backup.cjs`,cw=`${Do}/mover.cjs`,lw=`${Do}/bridge.cjs`;var Vi="certificate",Gp="/run/redis-sentinel-exporter",uw=`${Gp}/passwords.json`;var qe=require("node:crypto"),Yi=require("node:fs"),Wi=require("node:net"),In=require("node:path"),D={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Yp="Create the S\
     ecret, or add the missing key to it",Wp="1.3.6.1.5.5.7.3.1",qp="1.3.6.1.5.5.7.3.2";function Ne(t,e){let n={};for(let[i,a]of Object.entries(D))try{n[i]=(0,Yi.readFileSync)(
     (0,In.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,In.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
     fault:`${(0,In.join)(t,a)} is missing. ${Yp}`}}let{cert:r="",key:o="",ca:s=""}=n;try{return{value:Kp({cert:r,key:o,ca:s},e)}}catch(i){return{fault:i.message}}}function Kp(t,{
@@ -218,10 +219,10 @@ data:
     e)}catch(n){if(!(n instanceof X))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=B(e)?e[0]:void 0,[o]=this.pending;
     if(o&&o.confirmations>0&&va.includes(String(r))){if(this.subscribed=!0,o.confirmations--,o.confirmations>0)return}else if(B(e)&&(n||this.subscribed&&ym.includes(
     String(r)))){this.options.onPush?.(e);return}let s=wm(e),i=this.pending.shift();i?Vo(i,s):s.kind!=="reply"?this.end(s):this.end({kind:"refused",message:"malform\
-    ed reply: no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.
-    onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(0))Vo(n,e);
-    this.settleReady(e),this.settleClosed(e)}}};async function Le(t,e,n=1e3,r){let o=Math.min(t.connectTimeoutMs??n,n),s=Yt.open({...t,connectTimeoutMs:o},{limits:r}),
-    i=await s.send(e,n);return s.close(),i}function Vo(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function wm(t){return typeof t!=
+    ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
+    e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(
+    0))Vo(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Le(t,e,n=1e3,r){let o=Math.min(t.connectTimeoutMs??n,n),s=Yt.open({...t,connectTimeoutMs:o},
+    {limits:r}),i=await s.send(e,n);return s.close(),i}function Vo(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function wm(t){return typeof t!=
     "object"||t===null||B(t)?{kind:"reply",reply:t}:{kind:di(t.error),message:t.error}}function Bo(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
@@ -374,9 +375,9 @@ data:
     seenAt:o.now()}),this.host.log(h(s?"setting-restored":"setting-not-restored",e))}};function Xn(t,e){return new Promise(n=>t.ask(e,n,qm))}var rd=1e4,Qm=3e4,Jm=3e4,zm=6e4;function od(t,e){let{now:n,ordinal:r,seesMasterUp:o,others:s}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
     why:l});if(i!==void 0&&n-i<zm)return a("the local Sentinel is restarting");if(!o)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!s.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!s.every(l=>l.every(u=>u==="sentinel"||u===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Qm+r*Jm?a("the local Sentinel has a stale master_down vote; wai\
-    ting for its turn to restart",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[h("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is \
-    restarting"}}var er=class{constructor(e,n=od){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new j(rd);tick(e){return this.schedule.startIfDue(
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Qm+r*Jm?a("the local Sentinel has a stale master_down vote, and\
+     restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[h("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
+    starting"}}var er=class{constructor(e,n=od){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new j(rd);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(o=>{let s={now:e.now(),ordinal:n.indexOf(
     r),...o},{memory:i,orders:a,log:d=[],why:c}=this.decide(s,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
     killSentinel()})}};var sd=1e3,tr=class{constructor(e,n,r,o){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=o}context;sentinels;isSentinelRunning;killSentinel;driver=new er(
@@ -434,10 +435,10 @@ data:
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var bd="the Secret's password is missing. \
-    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts it within two minutes",oe=class t{constructor(e,n){this.path=e;
-    this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let o=(0,wd.join)(e,r),s=T(o);if(s)return new t(o,vd(s));if(n.
-    value===void 0)return;let i=`${o}.${process.pid}`;ee(i,Ko([n.value]));try{(0,ar.linkSync)(i,o)}catch(a){if(a.code!=="EEXIST")throw a}finally{H(i)}return new t(o,
-    vd(T(o)??Ko([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){$(this.path,Ko([e,n])),this.current=[e,n]}redacted(e){
+    Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",oe=class t{constructor(e,n){this.
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let o=(0,wd.join)(e,r),s=T(o);if(s)return new t(o,vd(s));
+    if(n.value===void 0)return;let i=`${o}.${process.pid}`;ee(i,Ko([n.value]));try{(0,ar.linkSync)(i,o)}catch(a){if(a.code!=="EEXIST")throw a}finally{H(i)}return new t(
+    o,vd(T(o)??Ko([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){$(this.path,Ko([e,n])),this.current=[e,n]}redacted(e){
     return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Ko([t,e=""]){return`${t}
     ${e}
     `}function vd(t){let[e="",n=""]=t.split(`
@@ -552,8 +553,8 @@ data:
     plica",again:100}:$f(t,e,u.epoch,o)}function $f(t,e,n,r){let{plan:o,now:s}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=m=>({memory:e,orders:[],needs:d,why:m,
     again:100}),l=A(t,i);if(l.epoch>=n)return{memory:{},orders:[],needs:{},why:"the promotion has already been announced"};if(s-i<jf||l.answered<b(o.sentinels.length))
     return c("promoted by an agent");let u=t.servers.get(a);if(w(u,i)?.role==="master")return c("the old master is still up");let p=G(u,s)||u?.contact==="refused"&&
-    u.askedAt>=i;return!w(u,i)&&!p?c(`querying ${a}`):{memory:{},orders:vt(t,o.me,n,r()),needs:{sentinels:100},why:"announced this server's promotion to the Sentine\
-    ls, because the agent that promoted it did not",log:[h("promotion-announced",{epoch:n,elected:"agent",oldMaster:a})]}}var jd=500;function Fd(t,e,{phase:n},r){let{now:o}=t,{state:s,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||s!==
+    u.askedAt>=i;return!w(u,i)&&!p?c(`querying ${a}`):{memory:{},orders:vt(t,o.me,n,r()),needs:{sentinels:100},why:"another agent promoted this server without annou\
+    ncing it; announced the promotion to the Sentinels",log:[h("promotion-announced",{epoch:n,elected:"agent",oldMaster:a})]}}var jd=500;function Fd(t,e,{phase:n},r){let{now:o}=t,{state:s,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||s!==
     "running"||P(t)?.info?.role!=="master")return{memory:e.closedAt===void 0&&e.stopping===a?e:{stopping:a},orders:[],needs:{},why:"writes are not paused"};let c=e.
     closedAt??o,l=c+jd-o;return l>0?{memory:{closedAt:c,stopping:a},orders:[],needs:{},why:"writes are paused",again:l}:{memory:{closedAt:o,stopping:a},orders:[{do:"\
     free-sentinels"}],needs:{},why:"writes are paused",again:jd}}function tn(t={}){return{durable:{seenAsMaster:!1,linked:!1,fenced:!1,patient:!1,...t},numbers:0,start:{},maintenance:{},cutOff:{},fence:{},lease:{},nodeLoss:{},
@@ -577,7 +578,7 @@ data:
     orders:[],needs:l,why:p.why,again:50};if(p.kind==="none")return{memory:d,orders:[],needs:l,why:"no replica is eligible for promotion",again:200};if(p.address!==
     i.me){let v=e.deferredSince??s,E=`${p.address} is more up to date`;if(s-v<Hf)return{memory:{...d,deferredSince:v},orders:[],needs:l,why:E,again:200}}let m=c.filter(
     v=>w(t.servers.get(v),u)),f=w(t.servers.get(n),u)?.role==="master",y=m.filter(v=>t.servers.get(v)?.info?.priority!==0);if(i.strict&&f&&y.length<b(i.servers.length))
-    return{memory:d,orders:[],needs:{...r,servers:200},why:"this agent still reaches the master, and reaches too few replicas that can be promoted",again:200};let S=ze(
+    return{memory:d,orders:[],needs:{...r,servers:200},why:"no failover: the master still replies, and too few promotable replicas are reachable",again:200};let S=ze(
     t,n,p.address,p.offset,{followers:m});return rn(t,d,S,"master-down",o)}var nn={};function ss(t,e,n,r){let{promoted:o,orders:s}=ve(t,n,r),i=o?{sentinels:200}:{};
     return{memory:{...e,promoted:o},orders:s,needs:i,why:`promoted ${n.chosen}`,again:200}}function rn(t,e,n,r,o){let{now:s}=t,i=lr(t,n,o);if(i.outcome==="pending")
     return{memory:{...e,failover:i.failover},orders:i.orders,needs:{own:100,...i.needs},why:i.why,again:50};let a={...e,failover:void 0,notBefore:s+Vd};if(i.outcome===
@@ -589,31 +590,31 @@ data:
     {...t,candidacy:{}},orders:[],needs:{},why:e}}function qf(t,e,n){let{plan:r,now:o}=t,s=Ze(t,Math.max(t.server.since,o-on)),i=t.servers.get(n.master),a=w(i,o-on),
     d=z(i)||a!==void 0&&a.role==="master",c=s.promotable!==void 0||s.opaque.length>0&&!t.promoteOrdered;if(n.syncing||d||s.master||c)return{memory:{...e,candidacy:{}},
     orders:[],needs:{servers:500},why:"its master is up"};let l=e.candidacy.waitingSince??o,u={waitingSince:l},p=t.promoteOrdered&&s.unknown.length===0;if(o-l<r.whenAbandonedAfter&&
-    !p){let y=r.whenAbandonedAfter/1e3,S=`its master ${n.master} is down, and this replica has never connected to it. It becomes a candidate for promotion after ${y}\
-     s`;return{memory:{...e,candidacy:u},orders:[],needs:{servers:500},why:S,again:500}}let m=Un(t),f=p?{reason:"manual-promotion"}:{reason:"never-connected-to-mast\
-    er",afterMs:r.whenAbandonedAfter};return{memory:{candidacy:{},durable:{...e.durable,candidate:{position:m}}},orders:[{do:"show-position",position:m}],needs:{},why:"\
-    becoming a candidate for promotion",log:[h("candidate",{master:n.master,position:Kt(m),...f})]}}function Kf(t,e,n,r){let{plan:o,now:s}=t,{candidacy:i,durable:a}=e,
-    d=i.candidateSince??s,c=A(t,s-on),l=Xf(i,c.master,s),u={...i,waitingSince:void 0,candidateSince:d,reported:l},p=v=>({memory:{candidacy:u,durable:a},orders:[],needs:{
-    positions:1e3,sentinels:1e3,servers:500},why:v,again:500});if(i.notBefore!==void 0&&s<i.notBefore)return p("the last election failed");if(n.loading)return p("lo\
-    ading data from disk");let m=Ze(t,Math.max(t.server.since,s-on));if(m.master)return p(`${m.master} is master`);if(l&&l.master!==o.me&&!Qf(t.servers.get(l.master),
-    l.since))return p(`querying ${l.master}, which the Sentinels report as master`);if(m.unknown.length>0)return p(`querying ${m.unknown.join(" ")}`);if(t.promoteOrdered)
-    return Gd(t,e,u,l?.master??n.master,n,r,"manual-promotion");let f=Jf(t),y=b(o.servers.length);if(f.count<y)return p(`${f.count} of ${o.servers.length} servers a\
-    re up and are candidates for promotion, but ${y} are required`);if(c.answered<b(o.sentinels.length))return p(`only ${c.answered} Sentinels reply`);let S=f.exact<
-    y||(f.position?.epoch??0)<c.epoch;return o.whenAbandoned==="promote-if-certain"&&S?p(`it is unknown which server has every confirmed write (${f.exact} of ${o.servers.
-    length} servers have an exact position, and ${y} are required; the newest is from epoch ${f.position?.epoch??0}, and the Sentinels are in epoch ${c.epoch}). Bri\
-    ng the last master back, or accept data loss and run promote (see the runbook)`):s-d<Wf?p("waiting for more candidates to start"):f.best!==o.me?p(`${f.best} is \
-    the most up-to-date candidate`):Gd(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Gd(t,e,n,r,o,s,i){let a=ze(t,r,t.plan.me,o.offset),d=rn(t,n,a,i,s),
-    c=e.durable.candidate?.position,l=h("candidate-chosen",{reason:i,position:c&&Kt(c),loss:"writes-only-on-unavailable-servers"});return{...d,memory:{candidacy:d.memory,
-    durable:e.durable},log:[l,...d.log??[]]}}function Xf({reported:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Qf(t,e){return t!==void 0&&
-    (t.contact==="answered"?t.infoAt:t.askedAt)>=e}function Jf(t){let e=0,n=0,r,o;for(let s of t.plan.servers){let i=t.servers.get(s);if(!i?.position||i.positionAt<
-    t.now-on||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!o||ba(a,o)>0)&&(r=s,o=a)}return{count:e,exact:n,best:r,position:o}}var zf=1e3,Wd=1e4,Zf=2e3,eh=6e5,qd=500;function Kd(t,e){let{now:n,plan:r}=t,o=M(t);if(o?.role!=="master"||r.minReplicas===0)return g(th,"this server is not a ma\
-    ster, or it accepts writes without replicas");let s=r.downAfter+zf;if(o.replicas.filter(({online:f,lagMs:y})=>f&&y<s).length>=r.minReplicas)return g(is(e,!0),"e\
-    nough replicas are connected");if(!e.hadReplicas)return g(e,"no replica has connected yet");let a={own:1e3,sentinels:qd};if(r.sentinels.filter(f=>!G(t.sentinels.
-    get(f),n)).length>=b(r.sentinels.length))return g(is(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===
-    void 0||n-c>=eh;if(!u&&n-c>=Wd)return g(is(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentine\
-    l"}]:[],m=n-l>=Zf;return m&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:m?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolate\
-    d: redirecting clients to the other side of the partition",log:u?[h("clients-redirected",{seconds:Wd/1e3,reason:"master-isolated"})]:void 0,again:qd}}var th={};
-    function is(t,e=t.hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var nh=500,rh=1e3;function Xd(t,e,n,r){let{now:o,plan:s}=t;if(!Vn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
+    !p){let y=r.whenAbandonedAfter/1e3,S=`the master ${n.master} is down, and this replica has never connected to it. The replica becomes a candidate for promotion \
+    after ${y} s`;return{memory:{...e,candidacy:u},orders:[],needs:{servers:500},why:S,again:500}}let m=Un(t),f=p?{reason:"manual-promotion"}:{reason:"never-connect\
+    ed-to-master",afterMs:r.whenAbandonedAfter};return{memory:{candidacy:{},durable:{...e.durable,candidate:{position:m}}},orders:[{do:"show-position",position:m}],
+    needs:{},why:"becoming a candidate for promotion",log:[h("candidate",{master:n.master,position:Kt(m),...f})]}}function Kf(t,e,n,r){let{plan:o,now:s}=t,{candidacy:i,
+    durable:a}=e,d=i.candidateSince??s,c=A(t,s-on),l=Xf(i,c.master,s),u={...i,waitingSince:void 0,candidateSince:d,reported:l},p=v=>({memory:{candidacy:u,durable:a},
+    orders:[],needs:{positions:1e3,sentinels:1e3,servers:500},why:v,again:500});if(i.notBefore!==void 0&&s<i.notBefore)return p("the last election failed");if(n.loading)
+    return p("loading data from disk");let m=Ze(t,Math.max(t.server.since,s-on));if(m.master)return p(`${m.master} is master`);if(l&&l.master!==o.me&&!Qf(t.servers.
+    get(l.master),l.since))return p(`querying ${l.master}, which the Sentinels report as master`);if(m.unknown.length>0)return p(`querying ${m.unknown.join(" ")}`);
+    if(t.promoteOrdered)return Gd(t,e,u,l?.master??n.master,n,r,"manual-promotion");let f=Jf(t),y=b(o.servers.length);if(f.count<y)return p(`only ${f.count} of ${o.
+    servers.length} servers are up and eligible for promotion, and ${y} are required`);if(c.answered<b(o.sentinels.length))return p(`only ${c.answered} Sentinels re\
+    ply`);let S=f.exact<y||(f.position?.epoch??0)<c.epoch;return o.whenAbandoned==="promote-if-certain"&&S?p(`it is unknown which server has every confirmed write (${f.
+    exact} of ${o.servers.length} servers have an exact position, and ${y} are required; the newest is from epoch ${f.position?.epoch??0}, and the Sentinels are in \
+    epoch ${c.epoch}). Bring the last master back, or accept data loss and run promote (see the runbook)`):s-d<Wf?p("waiting for more candidates to start"):f.best!==
+    o.me?p(`${f.best} is the most up-to-date candidate`):Gd(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Gd(t,e,n,r,o,s,i){let a=ze(t,r,t.plan.me,o.offset),
+    d=rn(t,n,a,i,s),c=e.durable.candidate?.position,l=h("candidate-chosen",{reason:i,position:c&&Kt(c),loss:"writes-only-on-unavailable-servers"});return{...d,memory:{
+    candidacy:d.memory,durable:e.durable},log:[l,...d.log??[]]}}function Xf({reported:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Qf(t,e){
+    return t!==void 0&&(t.contact==="answered"?t.infoAt:t.askedAt)>=e}function Jf(t){let e=0,n=0,r,o;for(let s of t.plan.servers){let i=t.servers.get(s);if(!i?.position||
+    i.positionAt<t.now-on||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!o||ba(a,o)>0)&&(r=s,o=a)}return{count:e,exact:n,best:r,position:o}}var zf=1e3,Wd=1e4,Zf=2e3,eh=6e5,qd=500;function Kd(t,e){let{now:n,plan:r}=t,o=M(t);if(o?.role!=="master"||r.minReplicas===0)return g(th,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let s=r.downAfter+zf;if(o.replicas.filter(({online:f,lagMs:y})=>f&&y<s).length>=r.minReplicas)return g(is(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return g(e,"no replica has connected yet");let a={own:1e3,sentinels:qd};if(r.sentinels.filter(f=>!G(t.sentinels.get(f),n)).
+    length>=b(r.sentinels.length))return g(is(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
+    c>=eh;if(!u&&n-c>=Wd)return g(is(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],m=n-
+    l>=Zf;return m&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:m?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:u?[h("clients-redirected",{seconds:Wd/1e3,reason:"master-isolated"})]:void 0,again:qd}}var th={};function is(t,e=t.
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var nh=500,rh=1e3;function Xd(t,e,n,r){let{now:o,plan:s}=t;if(!Vn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
     ver is running"};let i=e.goneAt??o,a=e.goneAt===void 0?{...e,goneAt:i}:e;if(r)return{memory:a,orders:[],needs:{},why:"a switchover is in progress"};if(a.failover)
     return as(t,a,n);if(a.promoted){let{promoted:v,orders:E}=ve(t,a.promoted,n),N=v?{sentinels:200}:{};return{memory:{...a,promoted:v},orders:E,needs:N,why:`${a.promoted.
     chosen} was promoted`,again:200}}let d=R(t.sentinels.get(s.nearest),Math.max(i,o-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"querying the\
@@ -638,10 +639,10 @@ data:
      report this server as master yet"}:lh(t,e,{info:a,master:p,epoch:l.epoch,followed:o})}function lh(t,e,n){let{plan:r,now:o}=t,{info:s,master:i,epoch:a,followed:d}=n,
     c=s.role==="master",l=e.master===i&&e.since!==void 0?e.since:o,{orderedAt:u}=e,p={since:l,master:i,orderedAt:u};if(u!==void 0&&o-u<ah)return{memory:p,orders:[],
     needs:{own:100},why:`sent REPLICAOF ${i}`,again:100};let m={own:100,sentinels:100,servers:100},f=pt(s,r.me)&&i===(d??i);if(f&&o-l<Od)return{memory:p,orders:[],needs:m,
-    why:`detached from ${i} for an election`,again:100};let y=A(t,l+oh),S=y.votes>=b(r.sentinels.length)&&y.master===i,v=w(t.servers.get(i),l)?.role==="master",E=w(
-    P(t),l)===s,N=r.strict&&c&&o-l>=ih;return!S||!E||!(v||N||f)?{memory:p,orders:[],needs:m,why:`the Sentinels report ${i} as master; checking again`,again:50}:{memory:{
-    orderedAt:o},orders:[{do:"follow",server:r.me,master:i},...c?[{do:"drop-clients"}]:[]],needs:{own:0},why:c?`replaced by ${i}`:`replicating from ${i}`,log:[h(c?"\
-    demote":"follow",{newMaster:i,epoch:a})]}}var ds=5e3,cs=1e3,uh=ds+1e3,ph=1e4;function Zd(t,e,n,r){let{now:o,plan:s}=t,i=(S,v={})=>({memory:zd,orders:[],needs:v,why:S});if(M(t)?.role!=="master")return i(
+    why:`this replica detached from ${i} for an election; waiting for the result`,again:100};let y=A(t,l+oh),S=y.votes>=b(r.sentinels.length)&&y.master===i,v=w(t.servers.
+    get(i),l)?.role==="master",E=w(P(t),l)===s,N=r.strict&&c&&o-l>=ih;return!S||!E||!(v||N||f)?{memory:p,orders:[],needs:m,why:`the Sentinels report ${i} as master;\
+     checking again`,again:50}:{memory:{orderedAt:o},orders:[{do:"follow",server:r.me,master:i},...c?[{do:"drop-clients"}]:[]],needs:{own:0},why:c?`replaced by ${i}`:
+    `replicating from ${i}`,log:[h(c?"demote":"follow",{newMaster:i,epoch:a})]}}var ds=5e3,cs=1e3,uh=ds+1e3,ph=1e4;function Zd(t,e,n,r){let{now:o,plan:s}=t,i=(S,v={})=>({memory:zd,orders:[],needs:v,why:S});if(M(t)?.role!=="master")return i(
     "not master");if(!n)return i("a failover or switchover is in progress");if(e.announced){let{promoted:S,orders:v}=ve(t,e.announced,r);return{memory:S?{announced:S}:
     zd,orders:v,needs:{sentinels:S?200:ds},why:"re-elected",again:200}}let a=mh(t),d=[...a.keys()].filter(S=>S!==s.me),c=a.get(s.me)??0;if(c===0||d.length===0)return i(
     "the Sentinels agree",{sentinels:ds});let l=e.since??o,u={...e,since:l},p=`the Sentinels report different masters in the same epoch: ${d.join(" and ")} and ${s.
@@ -678,16 +679,16 @@ data:
     refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function mr(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function ic({durable:t}){return{fence:{},
     durable:{...t,fenced:!1}}}var ac=2500,Eh=1e3,Rh=32,ms={sentinels:200,servers:200};function dc(t,e,n,r){let{now:o,plan:s}=t,i=M(t);if(i?.role!=="master")return g(Oh,"not master");let a=Ph(
     t,e,i),{master:d,votes:c}=A(t,o-ac),{newReplicas:l}=a;if(d===void 0||s.servers.includes(d)||l?.includes(d)||!n){let p=a.wasReported||d===s.me&&c>=b(s.sentinels.
-    length);return g({wasReported:p,newReplicas:l},"no repair is needed")}if(!a.wasReported)return g(a,`${d} may have been promoted before this agent started`);if(a.
-    since===void 0){let p=[h("foreign-master",{master:d})];return{...g({...a,since:o},`${d} is not a member`,{servers:0}),log:p,again:50}}let u=a.election?void 0:Ih(
-    t,a.since,a.notBefore);return u!==void 0?{...g(a,u,ms),again:200}:xh(t,a,d,r)}var Oh={};function Ph({plan:t},e,n){let{newReplicas:r}=e;for(let{address:o}of n.replicas)
-    t.servers.includes(o)||r?.includes(o)||(r=[...r??[],o].slice(-Rh));return r===e.newReplicas?e:{...e,newReplicas:r}}function Ih(t,e,n=e){let{now:r,plan:o}=t;if(r<
-    n)return"waiting for the result of the last election";let s=Math.max(e,r-ac);if(Ze(t,s).unknown.length>0)return"asking the other servers for their master";let i=I(
-    t).flatMap(d=>w(t.servers.get(d),s)??[]);return i.some(({master:d})=>d!==o.me)?"at least one other server is not a replica of this server":i.filter(({linkUp:d})=>d).
-    length+1<b(o.servers.length)?"too few servers replicate from this server":void 0}function xh(t,e,n,r){let{now:o,plan:s}=t,i=ge(t,e.election??{...re(t,s.me),isRepair:!0},
-    r);if(i.outcome==="pending"){let{election:d,orders:c,needs:l,why:u}=i;return{memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,
-    notBefore:o+Eh};return i.outcome==="lost"?g(a,i.why,ms):{memory:a,orders:[{do:"announce",master:s.me,epoch:i.epoch,number:r()}],needs:ms,why:`replaced ${n} in t\
-    he Sentinels`,log:[h("foreign-master-replaced",{master:n,epoch:i.epoch})]}}var yr=6e4,Th=500,_h=5e3,fs=50,kh=20;function gr(t,e,n){let{plan:r,now:o}=t,s=P(t);if(t.server.state!=="running"||!s||s.contact==="refused")return{memory:e,orders:[],
+    length);return g({wasReported:p,newReplicas:l},"no repair is needed")}if(!a.wasReported)return g(a,`${d} is not a known member, but may be a new server that was\
+     promoted before this agent started`);if(a.since===void 0){let p=[h("foreign-master",{master:d})];return{...g({...a,since:o},`${d} is not a member`,{servers:0}),
+    log:p,again:50}}let u=a.election?void 0:Ih(t,a.since,a.notBefore);return u!==void 0?{...g(a,u,ms),again:200}:xh(t,a,d,r)}var Oh={};function Ph({plan:t},e,n){let{
+    newReplicas:r}=e;for(let{address:o}of n.replicas)t.servers.includes(o)||r?.includes(o)||(r=[...r??[],o].slice(-Rh));return r===e.newReplicas?e:{...e,newReplicas:r}}
+    function Ih(t,e,n=e){let{now:r,plan:o}=t;if(r<n)return"waiting for the result of the last election";let s=Math.max(e,r-ac);if(Ze(t,s).unknown.length>0)return"as\
+    king the other servers for their master";let i=I(t).flatMap(d=>w(t.servers.get(d),s)??[]);return i.some(({master:d})=>d!==o.me)?"at least one other server is no\
+    t a replica of this server":i.filter(({linkUp:d})=>d).length+1<b(o.servers.length)?"this server and its connected replicas are not a majority of the servers":void 0}
+    function xh(t,e,n,r){let{now:o,plan:s}=t,i=ge(t,e.election??{...re(t,s.me),isRepair:!0},r);if(i.outcome==="pending"){let{election:d,orders:c,needs:l,why:u}=i;return{
+    memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,notBefore:o+Eh};return i.outcome==="lost"?g(a,i.why,ms):{memory:a,orders:[
+    {do:"announce",master:s.me,epoch:i.epoch,number:r()}],needs:ms,why:`replaced ${n} in the Sentinels`,log:[h("foreign-master-replaced",{master:n,epoch:i.epoch})]}}var yr=6e4,Th=500,_h=5e3,fs=50,kh=20;function gr(t,e,n){let{plan:r,now:o}=t,s=P(t);if(t.server.state!=="running"||!s||s.contact==="refused")return{memory:e,orders:[],
     needs:{},why:"the server is not listening"};let{confirmPendingSince:i}=t,{answeredAt:a=Number.NEGATIVE_INFINITY}=s,c=i!==void 0&&i>a?o-i:0;if(s.pendingSince===void 0)
     return{memory:e,orders:[],needs:c>=150?{own:100}:{},why:"the server replies"};let l=o-s.pendingSince,u=l>=Th?Math.max(l,c):l,p=r.strict&&n?r.maxLag:yr,m={orders:[],
     needs:{},why:"waiting for the server's reply",again:fs};if(u<p-2*fs)return{...m,memory:e};let f=Nh(t,e),y={...e,runs:f};return u<p||o-f.since<fs?{...m,memory:y}:
@@ -701,10 +702,10 @@ data:
     incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!be(n))}function Ch({data:t,server:e,
     sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function Lh(t,e){let{plan:n,incarnation:r}=t,o=[...r.peers.values()].map(u=>u.
     record),s=o.find(be);if(s)return _({...s,phase:"active",hasReceived:void 0},"peer-is-active");if(!ys(t))return g(void 0,"no data is expected",K);let i=sn(t);if(i.
-    length>0)return hs(`the volume is empty, and the agents at ${i.join(" ")} must report whether the topology already has data`);if(!Q(n))return uc(t,e)??hs("waiti\
-    ng for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return _({phase:"new",id:r.unusedId},"proposed");let a=je(n).filter(u=>r.peers.
-    get(u)?.record.id!==e.id);if(a.length>0)return hs(`the agents at ${a.join(" ")} have not accepted the ID of the new data set`);let d=o.map(({load:u})=>u),c=d.find(
-    u=>u?.state==="complete")??d.find(u=>u!==void 0),l=At(o);return _({phase:"receiving",id:e.id,load:c,hasReceived:!0,site:l},"all-members-agree")}function Dh(t,e){
+    length>0)return hs(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!Q(n))return uc(t,e)??hs(
+    "waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return _({phase:"new",id:r.unusedId},"proposed");let a=je(n).filter(
+    u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return hs(`the agents at ${a.join(" ")} have not accepted the ID of the new data set`);let d=o.map(({load:u})=>u),
+    c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=At(o);return _({phase:"receiving",id:e.id,load:c,hasReceived:!0,site:l},"all-members-agree")}function Dh(t,e){
     let{plan:n,incarnation:r}=t,o=[...r.peers.values()].map(d=>d.record).filter(be),s=o.length===je(n).length,i=o.find(({id:d})=>d===e.id||s);if(i){let{load:d=e.load,
     promotedOffset:c,site:l}=i,u=Q(n)?"promoting":"active";return _({...e,phase:u,load:d,promotedOffset:c,site:l},"peer-is-active")}let a=r.peers.get(se(n))?.record;
     return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{..._({...e,load:a.load},"copying the load record"),log:[]}:uc(t,e)??
@@ -741,31 +742,33 @@ data:
     durable:n},i?"no other member replies":"the master replies, but the replication link is down"),again:Pe}:Ss(t,0,Ar,{...n,cutOff:!0},"isolated")}function Xh(t,{cutOff:e,
     durable:n},r){let{now:o,plan:s}=t,{orderedAt:i}=e,a=i===void 0||ne(t)-i>=Pe,d=(f,y)=>r.priority>0&&a?Ss(t,0,{reconnectedSince:y},n,"isolated"):{...g({cutOff:{orderedAt:i,
     reconnectedSince:y},durable:n},f),again:Pe};if(vs(t,"sentinels")<b(s.sentinels.length))return d("isolated");let c=I(t).map(f=>w(t.servers.get(f),o-ws));if(c.some(
-    f=>f&&(f.role==="master"||f.offset>r.offset)))return d("was isolated, and another server is more up to date");if(s.strict&&yc(t,r))return d("its master is runni\
-    ng, but a certificate error prevents a connection");let u=e.reconnectedSince??o,p=c.filter(f=>f!==void 0).length+1>=b(s.servers.length);if(!p&&o-u<qh)return d("\
-    was isolated, and is waiting for servers that may be more up to date",u);let m=p?"most-up-to-date":"no-better-replica-reachable";return a?r.priority>0?g(br(n),m):
-    Ss(t,vr,{reconnectedSince:u},n,m):{...g({cutOff:{orderedAt:i,reconnectedSince:u},durable:n},m),again:Pe}}function Ss(t,e,n,r,o){return{memory:{cutOff:{...n,orderedAt:t.
-    now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},why:o,log:[h("priority",{value:e,reason:o})],again:Pe}}function yc({servers:t},{master:e}){return t.
-    get(e)?.contact==="untrusted"}var Ar={};function br(t){return{cutOff:Ar,durable:t.cutOff?{...t,cutOff:void 0}:t}}function vs(t,e){let n=0;for(let r of t[e].values())
-    r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-ws&&n++;return n}var bs=700,Qh=5e3,Jh=10;function Mr(t,e,n,r,o){let s=a=>g({lease:e,mustFence:!1},a);if(!t.plan.detectNodeLoss)return s("leases are off in this topology");let i=M(
+    f=>f&&(f.role==="master"||f.offset>r.offset)))return d("this replica was isolated, and another server is more up to date");if(s.strict&&yc(t,r))return d("its ma\
+    ster is running, but a certificate error prevents a connection");let u=e.reconnectedSince??o,p=c.filter(f=>f!==void 0).length+1>=b(s.servers.length);if(!p&&o-u<
+    qh)return d("this replica was isolated, and is waiting for servers that may be more up to date",u);let m=p?"most-up-to-date":"no-better-replica-reachable";return a?
+    r.priority>0?g(br(n),m):Ss(t,vr,{reconnectedSince:u},n,m):{...g({cutOff:{orderedAt:i,reconnectedSince:u},durable:n},m),again:Pe}}function Ss(t,e,n,r,o){return{memory:{
+    cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},why:o,log:[h("priority",{value:e,reason:o})],again:Pe}}function yc({servers:t},{
+    master:e}){return t.get(e)?.contact==="untrusted"}var Ar={};function br(t){return{cutOff:Ar,durable:t.cutOff?{...t,cutOff:void 0}:t}}function vs(t,e){let n=0;for(let r of t[e].
+    values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-ws&&n++;return n}var bs=700,Qh=5e3,Jh=10;function Mr(t,e,n,r,o){let s=a=>g({lease:e,mustFence:!1},a);if(!t.plan.detectNodeLoss)return s("leases are off in this topology");let i=M(
     t)?.role==="master";if(zh(t,e)){let a=i&&r,d=a?[h("fenced",{reason:"lease-expired"})]:[];return{...g({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,
     again:1}}if(!i||!r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?s(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{
     do:"end-lease",mayWrite:!i}],needs:{},why:a}}return e.refuses?{...g({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:
     Zh(t,e,n,o)}function zh({results:t,realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Zh(t,e,n,r){let{confirmed:o,plan:s,now:i,
-    realNow:a}=t,d={confirmed:Oe},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Jh){let f={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return g(f,"waiting \
-    for a new confirmation from the replicas",{confirmed:0})}let l=o&&o.replicas>=s.minReplicas?o.askedAt:-1/0,u=Math.max(l,n.sentinelsRepliedAt??-1/0),p=Math.floor(
-    bs-(i-u));if(u<=(e.verifiedAt??-1/0)||p<Oe)return g({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let m=r();return{memory:{lease:{verifiedAt:u,
-    number:m,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:Qh,number:m}],needs:d,why:"the lease is renewed"}}var gc=350,ey=bs+200,ty=3e3,Er=50,ny=10,Sc=200,vc=400;function wc(t,e,n){let{plan:r,now:o,lease:s}=t;if(!r.detectNodeLoss)return g(e,"node loss detection is off\
+    realNow:a}=t,d={confirmed:Oe},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Jh){let f={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return g(f,"the agen\
+    t has just started or stalled; waiting for the replicas to confirm a new write",{confirmed:0})}let l=o&&o.replicas>=s.minReplicas?o.askedAt:-1/0,u=Math.max(l,n.
+    sentinelsRepliedAt??-1/0),p=Math.floor(bs-(i-u));if(u<=(e.verifiedAt??-1/0)||p<Oe)return g({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);
+    let m=r();return{memory:{lease:{verifiedAt:u,number:m,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:Qh,number:m}],needs:d,why:"th\
+    e lease is renewed"}}var gc=350,ey=bs+200,ty=3e3,Er=50,ny=10,Sc=200,vc=400;function wc(t,e,n){let{plan:r,now:o,lease:s}=t;if(!r.detectNodeLoss)return g(e,"node loss detection is off\
      in this topology");let i=M(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:o;if(a===void 0||s===void 0||a!==e.master||o-s.renewedAt<
     gc){let l=[],{restoredAt:u}=e;return(Rr(e)||ry(t,e))&&(l.push({do:"set-down-after",ms:r.downAfter,of:"own"}),u=o),{memory:{master:a,since:d,restoredAt:u},orders:l,
     needs:sy,why:"the master is reachable"}}if(Rr(e))return g(e,"the master's node was reported as lost",bc);if(e.probeResult)return g(e,e.probeResult);let c=Math.max(
-    s.steadySince,d??o);return s.renewedAt-c<ty?g(e,"the master has not held its lease for long enough"):oy(t,e,a,o-s.renewedAt,n)}function ry({sentinels:t,plan:e},{
-    restoredAt:n=-1/0}){return R(t.get(e.nearest),n+Sc)?.downAfter===vc}function oy(t,e,n,r,o){let{plan:s,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.
-    get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"the network returned an error for the master's node";return g({...e,probeResult:y},
-    y)}let l=d.filter(({at:y})=>i-y>=Sc).length;if(r>=ey&&l>=ny)return{memory:{...e,declaredLostAt:i},orders:[{do:"set-down-after",ms:vc,of:"own"}],needs:bc,why:"th\
-    e master's node is lost",log:[h("node-lost",{master:n,silentMs:Math.round(r),attempts:d.length})],again:Er};let u="probing the master's node",p=d.at(-1)?.at??Number.
-    NEGATIVE_INFINITY;if(i-p<Er)return{...g(e,u),again:Er-(i-p)};let m=o(),f=s.sentinels[s.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:m,at:i}]},
-    orders:[{do:"probe",machine:f,number:m}],needs:{},why:u,again:Er}}var sy={lease:gc},bc={sentinels:50,own:50};function Rr({declaredLostAt:t}){return t!==void 0}var As=1500;function Fe({observed:t,reported:e},n,r){let{data:o}=t;return{memory:{...n,startedAt:t.now},orders:[{do:"set-fact",fact:"incomplete",holds:!1},...t.
+    s.steadySince,d??o);return s.renewedAt-c<ty?g(e,"the master's lease is too new to be used for node loss detection"):oy(t,e,a,o-s.renewedAt,n)}function ry({sentinels:t,
+    plan:e},{restoredAt:n=-1/0}){return R(t.get(e.nearest),n+Sc)?.downAfter===vc}function oy(t,e,n,r,o){let{plan:s,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.
+    get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return g({...e,
+    probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=Sc).length;if(r>=ey&&l>=ny)return{memory:{...e,declaredLostAt:i},orders:[{do:"set-down-after",ms:vc,of:"own"}],needs:bc,
+    why:"the master's node is lost",log:[h("node-lost",{master:n,silentMs:Math.round(r),attempts:d.length})],again:Er};let u="probing the master's node",p=d.at(-1)?.
+    at??Number.NEGATIVE_INFINITY;if(i-p<Er)return{...g(e,u),again:Er-(i-p)};let m=o(),f=s.sentinels[s.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:m,
+    at:i}]},orders:[{do:"probe",machine:f,number:m}],needs:{},why:u,again:Er}}var sy={lease:gc},bc={sentinels:50,own:50};function Rr({declaredLostAt:t}){return t!==
+    void 0}var As=1500;function Fe({observed:t,reported:e},n,r){let{data:o}=t;return{memory:{...n,startedAt:t.now},orders:[{do:"set-fact",fact:"incomplete",holds:!1},...t.
     promoteOrdered?[{do:"forget-promote"}]:[],...iy(t),{do:"start-server",as:"master",setAside:o.fault!==void 0}],needs:{},why:`starting as master: ${r.reason}`,log:[
     h("start-master",{epoch:e.epoch,...r,...Rt(o.fault)})]}}function iy(t){let{incarnation:e}=t;if(!e||q(t))return[];let{unusedId:n,record:r}=e;return[{do:"save-inc\
     arnation",record:{phase:"active",id:n,site:r?.site}}]}function Ms({observed:t,reported:e},n,r){let{data:o}=t,s=Un(t),i=t.plan.servers.includes(n)?n:t.plan.me;return{
@@ -790,8 +793,8 @@ data:
     t,e):e.order==="keep-dump"?gy(t,e):C(e):C(e,"This pod's topology has no 'standbyOf'.")}function hy(t,e){let{observed:n,record:r}=t,{site:o}=e;if(JSON.stringify(
     o)===JSON.stringify(r.site))return C(e);if(o.version!==(r.site?.version??0)+1)return C(e,"The state of the site was changed by another request.");let s=i=>({..._(
     i,`site-${o.role}`),memory:{}});return r.phase==="active"?o.role==="demoted"||o.role==="fenced"?s(Rs(r,o)):o.role==="active"&&!r.site?s({...r,site:o}):C(e,"An a\
-    ctive site can only be demoted or fenced."):r.phase!=="receiving"||!Q(n.plan)?C(e,"Only the agent of server 0 changes the role of a read-only site."):o.role==="\
-    active"?yy(t,e)??s(Os(r,o)):{...s({...r,site:o}),...o.role===r.site?.role&&{log:[]}}}function yy(t,e){let{observed:n,memory:r,receivedAt:o}=t,{me:s}=n.plan,i=w(
+    ctive site can only be demoted or fenced."):r.phase!=="receiving"||!Q(n.plan)?C(e,"Only the agent of server 0 can change the role of a read-only site."):o.role===
+    "active"?yy(t,e)??s(Os(r,o)):{...s({...r,site:o}),...o.role===r.site?.role&&{log:[]}}}function yy(t,e){let{observed:n,memory:r,receivedAt:o}=t,{me:s}=n.plan,i=w(
     P(n),r.command?.sentAt??o);if(!(i?.master===s&&!i.loading))return r.command?$e(r,"detaching from the bridge"):!i||i.loading?Pt(t,e,"Server 0 is not running, or \
     is loading its data."):Ot(t,a=>({do:"follow",server:s,master:s,number:a}))}function gy(t,e){let{observed:n,record:r,memory:o}=t;if(r.phase!=="receiving")return C(
     e,"The site is not read-only.");if(!o.command)return Ot(t,i=>({do:"keep-dump",file:e.file,number:i}));let s=n.results.get(o.command.number);return s===void 0?$e(
@@ -801,18 +804,18 @@ data:
     i),again:20}),d=(y,S)=>{let{last:v}=n;if(v?.order===y.do&&s-v.at<wy)return a(S);let E=y.do==="end-server"?[h("server-killed",{reason:S})]:[];return{...a(S),memory:{
     last:{order:y.do,at:s}},orders:[y],log:E}},c=y=>({..._({...e,phase:"active"},y),memory:n});if(t.promoteOrdered)return{...a("promoting"),orders:[{do:"forget-prom\
     ote"}]};if(t.incarnation.isSaving)return a("writing the topology's phase to the volume");let l=M(t);if(l?.role==="master")return c("promoted");if(!Ps(t))return g(
-    n,"a majority of the members must record the promotion",K);if(t.server.state!=="running")return c("promoted-without-local-server");let u=s-Rc,p=o.sentinels.flatMap(
-    y=>R(t.sentinels.get(y),u)??[]);if(p.some(y=>y.master!==o.me||y.subjectivelyDown||y.failoverInProgress))return d({do:"end-server"},"failover-during-promotion");
-    if(!l||l.loading||ne(t)<u)return a("the server is not available");let m=e.load===void 0||r||by(t,l),f=e.site!==void 0&&!Xt(l)&&Pc(t,l);return!m||f||Ae(t,l)?d({do:"\
-    end-server"},"loaded-data-missing"):p.length<b(o.sentinels.length)?a("a majority of the Sentinels must start"):d({do:"follow",server:o.me},"promoting")}function by(t,e){
-    if(t.incarnation.record?.site){if(Pc(t,e))return!1;if(Xt(e))return!0}return q(t)&&!t.data.outdated}function Pc(t,e){return I(t).flatMap(r=>t.servers.get(r)?.info??
-    []).some(({priority:r,offset:o})=>r>0&&o>e.offset)}function Ps(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[I(t),je(t.plan)].some(n=>n.
-    filter(e).length+1>=b(n.length+1))}function Ic(t,e){let{plan:n,incarnation:r,now:o}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return g(void 0,"not ordered");
-    let s=w(P(t),o-Rc),i={...g(void 0,"promoting",{own:20}),again:20};if(!Q(n)||s?.linkUp||s?.syncing){let c=[h("order-refused",{order:"promote"},"Either this pod i\
-    s not server 0, or it is still connected to the feeder (the process that imports data).")];return{...i,orders:[{do:"forget-promote"}],log:c}}if(t.server.state===
-    "running"&&(!s||s.loading))return i;if(Ae(t,s))return{...i,orders:[{do:"follow",server:n.me,master:n.me}]};let{site:a}=e;if(!a)return _({...e,phase:"promoting"},
-    "manual-promotion");let d={version:a.version+1,role:"active",term:a.term+1,pair:a.pair};return _(Os(e,{...d,isForced:!0}),"manual-promotion")}function Or(t){let{
-    sentinelState:e,incarnation:n,plan:r}=t;if(!n?.record?.hasReceived)return t;let o=vy*((n.record.site?.term??1)-1);if(e.configEpoch>o)return t;let s=o+Sy;return{
+    n,"waiting for a majority of the members to record the promotion",K);if(t.server.state!=="running")return c("promoted-without-local-server");let u=s-Rc,p=o.sentinels.
+    flatMap(y=>R(t.sentinels.get(y),u)??[]);if(p.some(y=>y.master!==o.me||y.subjectivelyDown||y.failoverInProgress))return d({do:"end-server"},"failover-during-prom\
+    otion");if(!l||l.loading||ne(t)<u)return a("the server is not available");let m=e.load===void 0||r||by(t,l),f=e.site!==void 0&&!Xt(l)&&Pc(t,l);return!m||f||Ae(t,
+    l)?d({do:"end-server"},"loaded-data-missing"):p.length<b(o.sentinels.length)?a("a majority of the Sentinels must start"):d({do:"follow",server:o.me},"promoting")}
+    function by(t,e){if(t.incarnation.record?.site){if(Pc(t,e))return!1;if(Xt(e))return!0}return q(t)&&!t.data.outdated}function Pc(t,e){return I(t).flatMap(r=>t.servers.
+    get(r)?.info??[]).some(({priority:r,offset:o})=>r>0&&o>e.offset)}function Ps(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[I(t),je(t.plan)].
+    some(n=>n.filter(e).length+1>=b(n.length+1))}function Ic(t,e){let{plan:n,incarnation:r,now:o}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return g(void 0,"not\
+     ordered");let s=w(P(t),o-Rc),i={...g(void 0,"promoting",{own:20}),again:20};if(!Q(n)||s?.linkUp||s?.syncing){let c=[h("order-refused",{order:"promote"},"Either\
+     this pod is not server 0, or it is still connected to the feeder (the process that imports data).")];return{...i,orders:[{do:"forget-promote"}],log:c}}if(t.server.
+    state==="running"&&(!s||s.loading))return i;if(Ae(t,s))return{...i,orders:[{do:"follow",server:n.me,master:n.me}]};let{site:a}=e;if(!a)return _({...e,phase:"pro\
+    moting"},"manual-promotion");let d={version:a.version+1,role:"active",term:a.term+1,pair:a.pair};return _(Os(e,{...d,isForced:!0}),"manual-promotion")}function Or(t){
+    let{sentinelState:e,incarnation:n,plan:r}=t;if(!n?.record?.hasReceived)return t;let o=vy*((n.record.site?.term??1)-1);if(e.configEpoch>o)return t;let s=o+Sy;return{
     ...t,sentinelState:{...e,master:se(r),configEpoch:s}}}var Ts=5e3,Ay=1e4,My=500;function xc(t,e){let{now:n,sentinelState:r}=t,{startedAt:o,adoptingSince:s=n}=e.sentinel;return o!==void 0&&o>=t.sentinel.since&&n-o<Ts?
     {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?Tc(t,e,r.master,r,[h("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
     Ey(t,Pr(e,{adoptingSince:s,startedAt:void 0}),s)}function Ey(t,e,n){let{now:r,plan:o}=t,{heldUntil:s}=e.sentinel,i=s!==void 0&&r<s,a=Math.max(n,r-2e3),d=Iy(t,i?
@@ -824,7 +827,7 @@ data:
     's certificates":void 0}function Py(t,e,n,r){let{sentinelState:o,plan:s}=t,i=n?.epoch??o.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,o.leaderEpoch),currentEpoch:Math.
     max(i,o.currentEpoch)},d=n?[h("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return Tc(t,e,n?.master??s.servers[0],a,d)}function Pr(t,e){
     return{...t,sentinel:{...t.sentinel,...e}}}function xs(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Is(t){return xs(t,"delaying the start,\
-     because this Sentinel may have lost the record of a vote",{sentinels:My})}function Iy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
+     so that this Sentinel cannot vote twice in one election",{sentinels:My})}function Iy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
     plan.sentinels){if(r===t.plan.nearest)continue;let o=t.sentinels.get(r),s=R(o,e);if(s)n.seesDown||=s.subjectivelyDown||s.objectivelyDown||s.failoverInProgress;else if(G(
     o,t.now))n.someUnreached=!0;else if(z(o)&&(o?.askedAt??-1/0)>=e)n.someUnreached=!0,o?.contact==="untrusted"?n.untrusted++:n.denied++;else if(o?.contact!=="refus\
     ed"||o.askedAt<e)return{...n,asking:r}}return n}var xy={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Tc(t,e,n,r,o){let s=t.sentinelState.
@@ -843,13 +846,13 @@ data:
     void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),i===void 0){r.orders.push({do:"set-down-after",ms:Ty,of:"own"}),r.sentinel={...r.sentinel,graceSince:o};
     return}let c=(n||e.epoch>=_y)&&o-i>=_s;if(d||!(e.met||c)){r.needs.servers=1e3,d&&Dy(o,r);return}e.downAfter!==ke(s)&&r.orders.push({do:"set-down-after",ms:s.downAfter,
     of:"own"}),r.durable={...r.durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached th\
-    e master":"the local Sentinel's grace period has expired"}function Dy(t,e){let{masterRepliesSince:n,reconnectAfter:r=ky}=e.sentinel;n===void 0?e.sentinel={...e.
-    sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(h("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
-    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function jy({now:t,plan:e},n,r,o){let{raisedForScriptSince:s}=o.sentinel;o.durable.patient||n.downAfter!==
-    ke(e)?s!==void 0&&(o.sentinel={...o.sentinel,raisedForScriptSince:void 0}):s===void 0?o.sentinel={...o.sentinel,raisedForScriptSince:t}:r>s&&(o.orders.push({do:"\
-    set-down-after",ms:e.downAfter,of:"own"}),o.sentinel={...o.sentinel,raisedForScriptSince:t},o.log.push(h("down-after-restored",{reason:"master-replied"})))}function Fy(t){
-    return t?.view?t.viewAt-t.view.heardMs:Number.NEGATIVE_INFINITY}function $y({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="\
-    master"&&e-(r.answeredAt??-1/0)<2500}function _c({observed:t,reported:e,memory:n}){let{plan:r,data:o}=t;return r.ordinal!==0?!1:e.epoch===0||e.epoch===1&&(r.persistent&&o.firstStart||n.firstStartProgress!==
+    e master":"the local Sentinel did not reach the master within its startup grace period"}function Dy(t,e){let{masterRepliesSince:n,reconnectAfter:r=ky}=e.sentinel;
+    n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(h("sentinel-reconnects",{reason:"no-link\
+    -to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function jy({now:t,plan:e},n,r,o){let{raisedForScriptSince:s}=o.sentinel;
+    o.durable.patient||n.downAfter!==ke(e)?s!==void 0&&(o.sentinel={...o.sentinel,raisedForScriptSince:void 0}):s===void 0?o.sentinel={...o.sentinel,raisedForScriptSince:t}:
+    r>s&&(o.orders.push({do:"set-down-after",ms:e.downAfter,of:"own"}),o.sentinel={...o.sentinel,raisedForScriptSince:t},o.log.push(h("down-after-restored",{reason:"\
+    master-replied"})))}function Fy(t){return t?.view?t.viewAt-t.view.heardMs:Number.NEGATIVE_INFINITY}function $y({servers:t,now:e},n){let r=t.get(n);return r?.contact===
+    "answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}function _c({observed:t,reported:e,memory:n}){let{plan:r,data:o}=t;return r.ordinal!==0?!1:e.epoch===0||e.epoch===1&&(r.persistent&&o.firstStart||n.firstStartProgress!==
     void 0)}function kc(t,e){let{observed:n,reported:r,nextNumber:o}=t,{plan:s,now:i,results:a}=n,{firstStartProgress:d}=e,c=b(s.sentinels.length),l=()=>{let p=o(),
     m=[{do:"announce",master:s.me,epoch:1,number:p}];return r.epoch===0&&m.unshift({do:"set-fact",fact:"first-start",holds:!0}),{...k({...e,firstStartProgress:{phase:"\
     announce",number:p,since:i}},"registering this server with the Sentinels as the first master"),orders:m}};if(!d)return r.epoch===1&&r.votes>=c?Fe(t,e,{reason:"f\
@@ -864,28 +867,28 @@ data:
     t,a),since:a,nextNumber:n};if(d.answered<c){let u=s.sentinels.filter(f=>t.sentinels.get(f)?.contact==="denied"),p=s.sentinels.filter(f=>t.sentinels.get(f)?.contact===
     "untrusted"),m=(u.length>0?`; ${Lc} ${u.join(" ")}`:"")+(p.length>0?`; ${Dc} ${p.join(" ")}`:"");return k({...e,abandonedSince:void 0},`${d.answered} of ${s.sentinels.
     length} Sentinels reply, and ${c} are required${m}`)}return d.master?d.master===s.me?Yy(l):qy(l,d.master):k(e,`the Sentinels report two masters in epoch ${d.epoch}`)}
-    var Hy={},Lc="the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:",Dc="a certificate\
-     error prevents connections to",Gy={denied:Lc,untrusted:Dc,busy:"these servers are up, but too busy to report their role:"};function jc(t,e){let n=t.servers.get(
-    e[0])?.contact??"busy";return`${Gy[n]} ${e.join(" ")}`}function Yy(t){let{observed:e,reported:n,peers:r}=t,{data:o,plan:s,now:i}=e,a=q(e)&&!o.outdated,d=r.silent.
-    length>0?t.memory.silentSince??i:void 0,c=!r.master&&!r.promotable&&!a,{emptySince:l,firstStartProgress:u,startedAt:p}=t.memory,m={silentSince:d,emptySince:c?l:
-    void 0,abandonedSince:void 0,firstStartProgress:u,startedAt:p},f=`(epoch ${n.epoch})`;if(r.master)return k(m,`another server is master: ${r.master}. The Sentine\
-    ls do not agree on it yet ${f}`);if(r.promotable)return k(m,`staying down so that a replica that has the data, such as ${r.promotable}, can be promoted ${f}`);if(r.
-    opaque.length>0)return k(m,jc(e,r.opaque));if(r.unknown.length>0)return k(m,`querying ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<Nc){let S=`waiting up to ${Nc/
-    1e3} s`;return k(m,`no reply from ${r.silent.join(" ")}, which may be eligible for promotion; ${S}`)}if(o.there&&o.foreign)return k(m,`${o.fault}`);if(a)return Fe(
-    t,m,{reason:"no-other-server-eligible"});if(!q(e)&&_c(t))return kc(t,m);if(e.promoteOrdered)return Fe(t,m,{reason:"manual-promotion",loss:"writes-only-on-other-\
-    servers"});let y=m.emptySince??i;if(q(e))return Wy(t,{...m,emptySince:y},i-y);if(s.whenEmpty==="start"){let S=s.whenEmptyAfter;return i-y>=S?Fe(t,m,{reason:"no-\
-    server-has-data",afterMs:S}):k({...m,emptySince:y},`this master has lost its data, and no other server has any. It starts empty after ${S/1e3} s`)}return k({...m,
-    emptySince:y},`this master has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ${s.whenAbandonedAfter/
-    1e3} s. If all servers have lost their data, run promote (see the runbook)`)}function Wy(t,e,n){let{plan:r}=t.observed,o="this master's data file is older than \
-    its last full sync",s=`A majority of the other servers can elect a new master after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned==="promote-if-certain")return k(
-    e,`${o}. ${s}. If they do not, run promote (see the runbook)`);let i=r.whenAbandonedAfter+Uy;return n>=i?Fe(t,e,{reason:"no-other-master-elected",afterMs:i,loss:"\
-    writes-since-last-full-sync"}):k(e,`${o}. ${s}. Otherwise this server starts from that file after ${i/1e3} s`)}function qy(t,e){let{observed:n,reported:r,peers:o,
-    since:s}=t,{data:i,plan:a,now:d}=n,{abandonedSince:c,firstStartProgress:l,startedAt:u}=t.memory,p={silentSince:void 0,emptySince:void 0,abandonedSince:c,firstStartProgress:l,
+    var Hy={},Lc="a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:",Dc="a certificate error prevents connecti\
+    ons to",Gy={denied:Lc,untrusted:Dc,busy:"these servers are up, but too busy to report their role:"};function jc(t,e){let n=t.servers.get(e[0])?.contact??"busy";
+    return`${Gy[n]} ${e.join(" ")}`}function Yy(t){let{observed:e,reported:n,peers:r}=t,{data:o,plan:s,now:i}=e,a=q(e)&&!o.outdated,d=r.silent.length>0?t.memory.silentSince??
+    i:void 0,c=!r.master&&!r.promotable&&!a,{emptySince:l,firstStartProgress:u,startedAt:p}=t.memory,m={silentSince:d,emptySince:c?l:void 0,abandonedSince:void 0,firstStartProgress:u,
+    startedAt:p},f=`(epoch ${n.epoch})`;if(r.master)return k(m,`another server is master: ${r.master}. The Sentinels still report this server ${f}`);if(r.promotable)
+    return k(m,`staying down so that a replica that has the data, such as ${r.promotable}, can be promoted ${f}`);if(r.opaque.length>0)return k(m,jc(e,r.opaque));if(r.
+    unknown.length>0)return k(m,`querying ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<Nc){let S=`delaying this server's start by up to ${Nc/1e3} s`;return k(m,`no r\
+    eply from ${r.silent.join(" ")}, which may have the data and could become master; ${S}`)}if(o.there&&o.foreign)return k(m,`${o.fault}`);if(a)return Fe(t,m,{reason:"\
+    no-other-server-eligible"});if(!q(e)&&_c(t))return kc(t,m);if(e.promoteOrdered)return Fe(t,m,{reason:"manual-promotion",loss:"writes-only-on-other-servers"});let y=m.
+    emptySince??i;if(q(e))return Wy(t,{...m,emptySince:y},i-y);if(s.whenEmpty==="start"){let S=s.whenEmptyAfter;return i-y>=S?Fe(t,m,{reason:"no-server-has-data",afterMs:S}):
+    k({...m,emptySince:y},`this master has lost its data, and no other server has any. It starts empty after ${S/1e3} s`)}return k({...m,emptySince:y},`this master \
+    has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ${s.whenAbandonedAfter/1e3} s. If all servers hav\
+    e lost their data, run promote (see the runbook)`)}function Wy(t,e,n){let{plan:r}=t.observed,o="this master's data file is older than its last full sync",s=`A m\
+    ajority of the other servers can elect a new master after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned==="promote-if-certain")return k(e,`${o}. ${s}. If no\
+    ne is elected, run promote (see the runbook)`);let i=r.whenAbandonedAfter+Uy;return n>=i?Fe(t,e,{reason:"no-other-master-elected",afterMs:i,loss:"writes-since-l\
+    ast-full-sync"}):k(e,`${o}. ${s}. If none is elected, this server starts from its file after ${i/1e3} s`)}function qy(t,e){let{observed:n,reported:r,peers:o,since:s}=t,
+    {data:i,plan:a,now:d}=n,{abandonedSince:c,firstStartProgress:l,startedAt:u}=t.memory,p={silentSince:void 0,emptySince:void 0,abandonedSince:c,firstStartProgress:l,
     startedAt:u};if(i.there&&i.foreign)return k(p,`${i.fault}`);if(w(n.servers.get(e),s)?.role==="master"){let y=[];return q(n)||y.push({do:"set-fact",fact:"incompl\
     ete",holds:!0}),y.push({do:"set-fact",fact:"first-start",holds:!1}),n.promoteOrdered&&y.push({do:"forget-promote"}),y.push({do:"start-server",as:"replica",master:e,
     setAside:i.fault!==void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starting as a replica of ${e}`,log:[h("start-replica",{master:e,epoch:r.epoch,...Rt(i.fault)})]}}
-    if(o.master||o.promotable)return k({...p,abandonedSince:void 0},`${e} does not reply as master: a failover is in progress (epoch ${r.epoch})`);if(o.opaque.length>
-    0&&!n.promoteOrdered)return k({...p,abandonedSince:void 0},jc(n,o.opaque));if(o.unknown.length>0)return k(p,`querying ${o.unknown.join(" ")}`);let m=p.abandonedSince??
+    if(o.master||o.promotable)return k({...p,abandonedSince:void 0},`${e} has not confirmed that it is master: a failover is in progress (epoch ${r.epoch})`);if(o.opaque.
+    length>0&&!n.promoteOrdered)return k({...p,abandonedSince:void 0},jc(n,o.opaque));if(o.unknown.length>0)return k(p,`querying ${o.unknown.join(" ")}`);let m=p.abandonedSince??
     d,f=a.whenAbandonedAfter;return n.promoteOrdered?Ms(t,e,{reason:"manual-promotion"}):d-m>=f?Ms(t,e,{reason:"master-unavailable",afterMs:f}):k({...p,abandonedSince:m},
     `the last master ${e} is not back, and no replica is eligible for promotion. The most up-to-date server can be promoted after ${f/1e3} s`)}var Ky=4e3,Uc="Server 0 has no link to the feeder (the process that imports data).";function Ns(t,e,n){let{pending:r,record:o,isSaving:s}=t.incarnation;if(!r||!o)
     return g({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Ky;if(s)return g(e,"writing to the volume");if(i.order==="promote"&&i.id===o.id&&o.promotedOffset===
@@ -894,23 +897,23 @@ data:
     "migration"&&(e.phase==="active"||e.phase==="receiving"))&&!Es(r)){if(e.phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while i\
     ts phase is 'receiving'.`;if(!Q(t.plan))return"Only the agent of server 0 accepts this order.";let[i]=[...t.incarnation.peers].find(([,d])=>be(d.record))??[];if(i)
     return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(a&&!(r.order==="attach"&&a.role==="standby"&&r.source===
-    a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only if the data has the ID of the other site's data set."}
-    return r.id!==e.id?"The order is for another data set of the topology.":o?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function Qy(t,e){
-    if(Es(e))return Mc(t,e);switch(e.order){case"attach":return Jy(t,e);case"record":return zy(t,e);case"promote":return Zy(t,e);case"migration":return JSON.stringify(
-    e.record)===JSON.stringify(t.record.migration)?C(e):{..._({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Jy(t,e){let{record:n}=t;if(n.
-    site)return Fc(t,e);let{source:r,discard:o}=e,{load:s}=n;if(s?.state==="complete"&&!o){if(s.source!==r)return C(e,`The topology holds a complete copy of ${s.source}\
-    . Replacing it needs an explicit order to discard it.`)}else if(s?.state!=="loading"||s.source!==r)return Vc(n,{source:r,state:"loading"});return Fc(t,e)}function Fc(t,e){
-    let{observed:n,memory:r}=t,{host:o,port:s}=e;if(!r.command){let d=w(P(n),t.receivedAt);return!d||d.loading?Pt(t,e,"Server 0 is not running, or is loading its fi\
-    les."):Ot(t,c=>({do:"follow-feeder",host:o,port:s,number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?C(e,"Server 0 did not accept R\
-    EPLICAOF."):i==="done"&&Ae(n,w(P(n),r.command.sentAt))?C(e):$e(r,"attaching")}function zy(t,e){let{observed:n,record:r,receivedAt:o}=t;if(JSON.stringify(e.load)===
-    JSON.stringify(r.load))return C(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let s=w(P(n),o);if(!s||!Cs(s))return Pt(t,e,Uc)}return Vc(r,e.load)}
-    function Zy(t,e){let{observed:n,record:r,memory:o,receivedAt:s}=t,{me:i}=n.plan;if(r.load?.state!=="complete")return C(e,"The load is not complete.");if(!o.command){
-    let c=w(P(n),s),l=c&&Cs(c)?$c(n,c,e.offset,s):Uc;return l?Pt(t,e,l):Ot(t,u=>({do:"follow",server:i,master:i,number:u}))}let a=w(P(n),o.command.sentAt);if(!a||Ae(
-    n,a))return $e(o,"detaching from the feeder");let d=$c(n,a,e.offset,s);return d?C(e,d):{..._({...r,phase:"promoting",promotedOffset:e.offset},"feeder-request"),
-    memory:o}}function $c(t,e,n,r){let{plan:o}=t;if(e.loading||e.offset<n)return`Server 0 has not reached offset ${n}.`;for(let s of I(t)){let i=w(t.servers.get(s),
-    r);if(!e.replicas.some(d=>d.address===s&&d.online)||!i||!Cs(i)||i.offset<n||i.priority<=0)return`Server ${o.servers.indexOf(s)} is not in sync at offset ${n}.`}}
-    function Cs({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Vc(t,e){let n=[h("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[
-    {do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",log:n}}var Bc=3e4,eg=1500,tg="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
+    a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set."}return r.id!==e.id?"The or\
+    der is for another data set of the topology.":o?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function Qy(t,e){if(Es(e))return Mc(
+    t,e);switch(e.order){case"attach":return Jy(t,e);case"record":return zy(t,e);case"promote":return Zy(t,e);case"migration":return JSON.stringify(e.record)===JSON.
+    stringify(t.record.migration)?C(e):{..._({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Jy(t,e){let{record:n}=t;if(n.site)return Fc(
+    t,e);let{source:r,discard:o}=e,{load:s}=n;if(s?.state==="complete"&&!o){if(s.source!==r)return C(e,`The topology holds a complete copy of ${s.source}. Another s\
+    ource can only be imported if you explicitly discard that copy.`)}else if(s?.state!=="loading"||s.source!==r)return Vc(n,{source:r,state:"loading"});return Fc(t,
+    e)}function Fc(t,e){let{observed:n,memory:r}=t,{host:o,port:s}=e;if(!r.command){let d=w(P(n),t.receivedAt);return!d||d.loading?Pt(t,e,"Server 0 is not running, \
+    or is loading its files."):Ot(t,c=>({do:"follow-feeder",host:o,port:s,number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?C(e,"Serve\
+    r 0 did not accept REPLICAOF."):i==="done"&&Ae(n,w(P(n),r.command.sentAt))?C(e):$e(r,"attaching")}function zy(t,e){let{observed:n,record:r,receivedAt:o}=t;if(JSON.
+    stringify(e.load)===JSON.stringify(r.load))return C(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let s=w(P(n),o);if(!s||!Cs(s))return Pt(t,e,Uc)}
+    return Vc(r,e.load)}function Zy(t,e){let{observed:n,record:r,memory:o,receivedAt:s}=t,{me:i}=n.plan;if(r.load?.state!=="complete")return C(e,"The load is not co\
+    mplete.");if(!o.command){let c=w(P(n),s),l=c&&Cs(c)?$c(n,c,e.offset,s):Uc;return l?Pt(t,e,l):Ot(t,u=>({do:"follow",server:i,master:i,number:u}))}let a=w(P(n),o.
+    command.sentAt);if(!a||Ae(n,a))return $e(o,"detaching from the feeder");let d=$c(n,a,e.offset,s);return d?C(e,d):{..._({...r,phase:"promoting",promotedOffset:e.
+    offset},"feeder-request"),memory:o}}function $c(t,e,n,r){let{plan:o}=t;if(e.loading||e.offset<n)return`Server 0 has not reached offset ${n}.`;for(let s of I(t)){
+    let i=w(t.servers.get(s),r);if(!e.replicas.some(d=>d.address===s&&d.online)||!i||!Cs(i)||i.offset<n||i.priority<=0)return`Server ${o.servers.indexOf(s)} is not \
+    in sync at offset ${n}.`}}function Cs({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Vc(t,e){let n=[h("load",{state:e.state,source:e.source},e.problem)];
+    return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",log:n}}var Bc=3e4,eg=1500,tg="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
     one' if the other site is gone for good";function Hc(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,o=g(void 0,"no newer site record",r?K:void 0);if(!e||e.phase===
     "new"||n)return o;let s=ng(t,e),i=At([e,...s]);if(!i||i===e.site)return o;let a=`site-${i.role}`;if(i.role==="active"===be(e))return{..._({...e,site:i},a),log:[]};
     if(i.role!=="active")return r?_(Rs(e,i),a):o;let{load:d}=s.find(c=>c.site===i)??{};return _({...e,phase:Q(t.plan)?"promoting":"active",load:d,site:i},a)}function ng({
@@ -1081,8 +1084,6 @@ data:
     `)?n:`${n}
     `)}function $r(t){return{status:t===void 0?200:503,body:t??"ok"}}function hl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function Ur(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Vr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Cg="redis_sentinel_heartbeat",HO=`#!lua name=${Cg}
-    `;var dn=/^[\w-]{1,64}$/,Lg=/^[\w.:-]{1,253}$/,Dg=/^diverged-\w{1,32}\.rdb$/,jg=["loading","complete","failed"],Fg=1e8,$g=2*8192+1024;async function Hr(t){let e=Buffer.
 immutable: true
 ---
 apiVersion: v1
@@ -1095,9 +1096,11 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-agent-297fb0ee
+  name: production-agent-8e89f347
 data:
   agent.cjs.part2: |
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Cg="redis_sentinel_heartbeat",HO=`#!lua name=${Cg}
+    `;var dn=/^[\w-]{1,64}$/,Lg=/^[\w.:-]{1,253}$/,Dg=/^diverged-\w{1,32}\.rdb$/,jg=["loading","complete","failed"],Fg=1e8,$g=2*8192+1024;async function Hr(t){let e=Buffer.
     alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>$g)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
     parse(n)}}function gl(t){let e=kt(t),n={id:le(e,"id",dn),nonce:le(e,"nonce")},r=Gr(e,"order",["attach","record","promote","migration","site","allow-start","keep\
     -dump"]);if(r==="site")return{...n,order:r,site:wl(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:le(e,"file",Dg)};
@@ -1158,8 +1161,8 @@ data:
     await(0,x.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,Y.join)(this.dir,gt)])for(let r of await(0,x.readdir)(n).catch(()=>[])){let o=!this.
     persistent&&n===this.dir&&r===Nt;if(!Kg.test(r)&&!o)continue;let s=(0,Y.join)(n,r),{size:i}=await(0,x.stat)(s);await(0,x.rm)(s,{force:!0}),e.push(`${r}(${i})`)}
     return e}};async function Hs(t){let e=(0,Y.join)(t,".room");try{await(0,x.mkdir)(t,{recursive:!0,mode:448}),await(0,x.writeFile)(e,Buffer.alloc(qg))}catch(n){let{
-    code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check whether the volume is read-only or \
-    full, or the pod lacks fsGroup`)}finally{await(0,x.rm)(e,{force:!0}).catch(()=>{})}}function Ul(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Vl(t,e,n,r){
+    code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not\
+     full, and that the pod sets fsGroup`)}finally{await(0,x.rm)(e,{force:!0}).catch(()=>{})}}function Ul(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Vl(t,e,n,r){
     let{base:o,increments:s,manifest:i}=e;for(let c of o===void 0?s:[o,...s])if(!await Ue((0,Y.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=o&&
     await Jg(t,o,n);if(a)return{fault:a,foreign:!0};let d=o&&await zg(t,o);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
     status}; see the log of the redis container)`}}async function Jg(t,e,n){let r=Bs(await nr((0,Y.join)(t,e),0,512)),o=Fl(n);return r&&o?$l(e,r,o):void 0}async function zg(t,e){
@@ -1231,7 +1234,7 @@ data:
     rs that generated the manifests.`)}var no=1;function nu(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function ru(t){
     return tu(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),no)}var ou=require("node:http"),su=require("node:stream/consumers");var fS=3e3;async function Lt({local:t,agentPort:e}){return(0,su.text)(await Vr((0,ou.request)({host:t,port:e,path:"/status",timeout:fS})))}var lu="switchover.json",iu=4e4,hS=250;async function uu(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [\
     ORDINAL]");let[n=0,r]=e.map(Number),o=(0,au.randomUUID)(),s=(0,Ws.join)(t.runDir,lu);if(!yS(s,JSON.stringify({id:o,epoch:n,to:r,unixMs:Date.now()})))return{id:o,
-    outcome:"refused",reason:"the agent has not read an earlier request yet"};let i=performance.now();for(;performance.now()-i<iu;){await(0,cu.setTimeout)(hS);let d=(await Lt(
+    outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.now();for(;performance.now()-i<iu;){await(0,cu.setTimeout)(hS);let d=(await Lt(
     t).then(ru,()=>{}))?.switchovers?.find(c=>c.id===o);if(d)return d;if(performance.now()-i>5e3&&T(s)?.includes(o))return H(s),{id:o,outcome:"refused",reason:"the \
     agent did not read the request in time"}}throw new Error(`The agent reported no result within ${iu/1e3} s. It may have been restarted.`)}function pu(t,e){let n=(0,Ws.join)(
     t,lu),r=T(n);if(r!==void 0)try{H(n);let{id:o,epoch:s,to:i,unixMs:a}=JSON.parse(r);return typeof o=="string"&&[s,i??0,a].every(Number.isSafeInteger)?{id:o,epoch:s,
@@ -1240,14 +1243,14 @@ data:
     announcesAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certifica\
     te"};let s={...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:
     t.sentinels[t.own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[h("certificate-in-use",{id:n})],why:"in\
-     use"}:{memory:s,orders:i,log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:s,orders:i,log:a,why:"the local Sentinel's certifica\
-    te is unknown"};let{killedAt:u}=e;if(u!==void 0&&o-u<SS)return{memory:s,orders:i,log:a,why:"the local Sentinel is restarting"};let p=vS(t,t.own);if(p!==void 0)return{
-    memory:{...s,turnSince:void 0},orders:i,log:a,why:p};let m=e.turnSince??r,f=c.id===n?mu*(1+t.own):mu,S=t.sentinels.every((E,N)=>N===t.own||gu(E))?f:gS;if(r-m<S)
-    return{memory:{...s,turnSince:m},orders:i,log:a,why:"the local Sentinel restarts next"};let v=c.id===n?"announces-ip-addresses":"new-certificate";return{memory:{
-    ...s,turnSince:void 0,killedAt:o},orders:[{do:"end-sentinel"},...i],log:[h("sentinel-killed",{reason:v,id:n})],why:"the local Sentinel is restarting"}}function vS({
-    sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,o=a=>a===n&&t[a]?.id!==e,s=t.find((a,d)=>!gu(a)&&!o(d));if(s&&r)return`waiting until ${s.address} replies a\
-    nd reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`waiting for its turn to restart, after ${i.address}`}function gu({
-    healthy:t,untrusted:e}){return t||e===!0}var ro=class{constructor(e,n=yu){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=hu();schedule=new j(fu);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+     use"}:{memory:s,orders:i,log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:s,orders:i,log:a,why:"it is not known yet which cert\
+    ificate the local Sentinel uses"};let{killedAt:u}=e;if(u!==void 0&&o-u<SS)return{memory:s,orders:i,log:a,why:"the local Sentinel is restarting"};let p=vS(t,t.own);
+    if(p!==void 0)return{memory:{...s,turnSince:void 0},orders:i,log:a,why:p};let m=e.turnSince??r,f=c.id===n?mu*(1+t.own):mu,S=t.sentinels.every((E,N)=>N===t.own||
+    gu(E))?f:gS;if(r-m<S)return{memory:{...s,turnSince:m},orders:i,log:a,why:"the local Sentinel restarts next"};let v=c.id===n?"announces-ip-addresses":"new-certif\
+    icate";return{memory:{...s,turnSince:void 0,killedAt:o},orders:[{do:"end-sentinel"},...i],log:[h("sentinel-killed",{reason:v,id:n})],why:"the local Sentinel is \
+    restarting"}}function vS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,o=a=>a===n&&t[a]?.id!==e,s=t.find((a,d)=>!gu(a)&&!o(d));if(s&&r)return`waiting un\
+    til ${s.address} replies and reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.
+    address} to restart first`}function gu({healthy:t,untrusted:e}){return t||e===!0}var ro=class{constructor(e,n=yu){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=hu();schedule=new j(fu);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:o,sentinels:s}=this,{plan:i}=n,a=i.hasSentinel&&
     n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:o,hasServer:c,
     sentinels:s,own:a,announcesAddresses:d},{memory:u,orders:p,log:m=[],why:f}=this.decide(l,this.memory);this.memory=u,this.why=f;for(let y of m)n.log(y);for(let y of p)
@@ -1354,25 +1357,25 @@ data:
     hasServer?FS(t):[],...jS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
     O("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",a.master===void 0?0:a.votes),O("config_epoch","The n\
     ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Vu(US(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
-    tchover.",po(n.switchoverPhase.lastMs)),Ve("failovers_total","Number of failovers that this agent performed or announced.",r.failovers),O("last_failover_timesta\
-    mp_seconds","Unix time of the last failover that this agent performed or announced, by reason.",r.lastFailover?[[{reason:r.lastFailover.reason},r.lastFailover.at/
-    1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",po(n.crash.lastMs)),Ve("setting_changes_total","Num\
-    ber of checks that found a change to a server or Sentinel setting that the agent guards.",(r.decisions.get("setting-restored")??0)+(r.decisions.get("setting-not\
-    -restored")??0)),Ve("stalls_total","Number of times that the agent process was stalled.",o.stalls),Ve("stalled_seconds_total","Total time that the agent was sta\
-    lled. This time does not count towards timeouts.",o.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",o.longestStallMs/1e3),
-    Ve("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([d,c])=>[{decision:d},c])),O("certificate_expires_tim\
-    estamp_seconds","Unix time at which the certificate in use expires.",s&&Date.parse(s.expires)/1e3),O("certificate_ignored","Whether the mounted certificate is i\
-    gnored because it is invalid.",s&&Ie(s.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function $u(t,e){
+    tchover.",po(n.switchoverPhase.lastMs)),Ve("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("las\
+    t_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},
+    r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",po(n.crash.lastMs)),Ve("setting_c\
+    hanges_total","Number of times that the agent found a guarded setting (one that it enforces) changed.",(r.decisions.get("setting-restored")??0)+(r.decisions.get(
+    "setting-not-restored")??0)),Ve("stalls_total","Number of times that the agent process was stalled.",o.stalls),Ve("stalled_seconds_total","Total time that the a\
+    gent was stalled. This time does not count towards timeouts.",o.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",o.longestStallMs/
+    1e3),Ve("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([d,c])=>[{decision:d},c])),O("certificate_expire\
+    s_timestamp_seconds","Unix time at which the certificate in use expires.",s&&Date.parse(s.expires)/1e3),O("certificate_ignored","Whether the mounted certificate\
+     is ignored because it is invalid.",s&&Ie(s.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function $u(t,e){
     return ti("redis_sentinel_agent_",[Uu(),...Vu([...t].map(Bu(e)))])}function Uu(){return O("build_info","Always 1. The label holds the Node.js version of the age\
-    nt.",[[{node:process.version},1]])}function jS(t){return[O("phase","The topology's phase (such as active) on this pod's volume: 1 for the current phase, 0 for t\
-    he others.",Sr.map(e=>[{phase:e},Ie(t?.phase===e)])),O("load_failed","Whether the data import that the topology is waiting for has failed.",Ie(t?.phase==="recei\
-    ving"&&t.load?.state==="failed"))]}function FS({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:o,memoryLimit:s,now:i}){let a=w(P(t),i-ju);return[O("ser\
-    ver_up","Whether the server of this pod replies.",Ie(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"\
-    master"},Ie(a?.role==="master")],[{role:"replica"},Ie(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first obs\
-    erved the server of this pod as master.",po(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",Ie(a?.role==="replica"&&a.linkUp)),
-    O("server_offset_bytes","The replication offset of the server.",a?.offset),...$S(t,a),Ve("server_unresponsive_total","Number of times that the server was unresp\
-    onsive for at least half a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/
-    1e3),Ve("server_clients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
+    nt.",[[{node:process.version},1]])}function jS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
+    e.",Sr.map(e=>[{phase:e},Ie(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",Ie(t?.phase==="receiving"&&t.load?.state==="fai\
+    led"))]}function FS({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:o,memoryLimit:s,now:i}){let a=w(P(t),i-ju);return[O("server_up","Whether the server\
+     of this pod replies.",Ie(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"master"},Ie(a?.role==="mas\
+    ter")],[{role:"replica"},Ie(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first observed the server of this p\
+    od as master.",po(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",Ie(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
+    "The replication offset of the server.",a?.offset),...$S(t,a),Ve("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
+     a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/1e3),Ve("server_c\
+    lients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
     {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",Ie(e.durable.fenced)),O("server_clock_ahead_seco\
     nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",po(o)),O("server_memory_limit_bytes","Memory limit of the server \
     container.",s),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function $S({
@@ -1380,7 +1383,7 @@ data:
     lagMs:a})=>i&&a<=(t.maxLag||DS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",s.length),O("replica_lag_seconds","Ti\
     me since the last acknowledgement from each replica.",o(({lagMs:i})=>i/1e3)),O("replica_behind_bytes","Bytes of the replication stream that each replica has not\
      acknowledged.",o(i=>Math.max(0,n-i.offset)))]}function Vu(t){return[O("waiting","1 for each component of this pod that is waiting, with the reason as a label.",
-    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting, even if the reason has changed meanwhile.",t)]}function US({decision:t,
+    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function US({decision:t,
     waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Bu(n))}function Bu(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},
     Math.max(0,t-r)/1e3]}function po(t){return t===void 0?void 0:t/1e3}var mo=5e3,ni=["redis","sentinel","master","replica"];function Hu(t,e,n,r){let o=e.incarnation?.record?.phase,s=o==="promoting"&&e.servers.get(e.plan.me)?.info?.
     role==="master";if((o==="receiving"||o==="promoting")&&!s)return VS(t,e);if(t==="sentinel")return tt(GS(e,r));let i=tt(HS(e,r));if(i)return{...i,certain:e.servers.
@@ -1436,11 +1439,11 @@ data:
     thing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");return ee((0,ri.join)(n,"promote"),""),
     h("promote",{pod:o},": requested. Follow the log of this pod's agent")}async function nv(t,e){if(!t.hasServer||t.ordinal!==0)throw new Error("While the topology\
      imports data, only server 0 can be promoted. Run promote in the pod of server 0.");let{incarnation:n}=JSON.parse(await Lt(t));if(n?.phase!=="receiving")throw new Error(
-    "The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A mover or a restore Job is still attached. Run 'cdkrs cutover'. Al\
-    ternatively, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let o=r.problem===void 0?"":` (${r.
-    problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function rv(t,e){let{tls:n,
-    runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Nn(
-    t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
+    "The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A mover or a restore Job is still attached to server 0. Run 'cdkrs \
+    cutover'. To detach it instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let o=r.problem===
+    void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function rv(t,e){
+    let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was don\
+    e.`);return Nn(t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
     {host:p,port:m},"PING")),l=async p=>{let m={host:p,port:i,...L(t,"agent",iv(t))},f=await d(m,"SENTINEL","GET-MASTER-ADDR-BY-NAME",s),y=f.kind==="reply"?vn(f.reply):
     void 0;return y?{...oi(p,i,await d(y,"PING")),master:Nu(y)}:oi(p,i,f)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,o)),...t.gatewayPort===
     void 0?[]:n.map(p=>c(p,np)),...r.map(l),...e.map(p=>p.split(":")).map(([p,m])=>c(`${p}${u}`,Number(m)))])}function oi(t,e,n){let r=(0,rp.isIP)(t)===0?t.replace(
@@ -1461,8 +1464,8 @@ data:
     `)}};var dp=500;async function cp(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:si(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function si(t,e,n,r){
     if(e===void 0)return oe.none();for(;;){let o=de(e),s=oe.load(t.passwordsDir,o,n);if(s)return s;r.set("agent",o.missing?bd:`password: ${o.fault}`,o.missing?"wait\
     ing":"error"),await new Promise(i=>setTimeout(i,dp))}}async function lp(t,e){let{tls:n,runDir:r,local:o}=t;if(n)for(;;){let{value:s,fault:i="",missing:a}=Ne(n.dir,
-    Ce(t,n));if(s)return t.exporter!==void 0&&Ee(t)&&!qi(s,o)&&ie(h("error",{},`certificate: ${o} is not among its names, so this pod's exporter cannot connect to t\
-    he server`)),new ct({tls:n,runDir:r,local:o},s);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,dp))}}var fn=require("node:net");var hv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},yv=22,gv=3e5,Sv=4,vv=511,So=class{constructor(e){this.props=e;this.limits=
+    Ce(t,n));if(s)return t.exporter!==void 0&&Ee(t)&&!qi(s,o)&&ie(h("error",{},`certificate: it does not include ${o}, so this pod's exporter cannot connect to the \
+    server`)),new ct({tls:n,runDir:r,local:o},s);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,dp))}}var fn=require("node:net");var hv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},yv=22,gv=3e5,Sv=4,vv=511,So=class{constructor(e){this.props=e;this.limits=
     {...hv,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/Sv)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
@@ -1517,10 +1520,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-519d896e
+  name: production-verify-ee64f48a
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program 0308897a, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program ba866c05, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2467,10 +2470,10 @@ data:
     e)}catch(t){if(!(t instanceof H))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.ended)return;let n=V(e)?e[0]:void 0,[s]=this.pending;
     if(s&&s.confirmations>0&&Fo.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(V(e)&&(t||this.subscribed&&vu.includes(
     String(n)))){this.options.onPush?.(e);return}let i=Cu(e),o=this.pending.shift();o?Ln(o,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malform\
-    ed reply: no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.
-    onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let t of this.pending.splice(0))Ln(t,e);
-    this.settleReady(e),this.settleClosed(e)}}};async function Ho(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=ie.open({...r,connectTimeoutMs:s},{limits:n}),
-    o=await i.send(e,t);return i.close(),o}function Ln(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Cu(r){return typeof r!=
+    ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
+    e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let t of this.pending.splice(
+    0))Ln(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ho(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=ie.open({...r,connectTimeoutMs:s},
+    {limits:n}),o=await i.send(e,t);return i.close(),o}function Ln(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Cu(r){return typeof r!=
     "object"||r===null||V(r)?{kind:"reply",reply:r}:{kind:Bo(r.error),message:r.error}}function Nn(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
@@ -2509,20 +2512,20 @@ data:
     if(!r.some(t))return[...r];let n=await Promise.all(e.map(zo));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await zo(s.view.follows));
     return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function zo(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,Ko.lookup)(e).catch(()=>({address:e}));
     return b({host:n,port:t})}function O({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=Qo(r);if(e.length===0)throw new E(
-    "no Sentinel reports the servers any more");return e}function Qo(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(b)??[]);return[...new Set([...O(r),...e])].
-    map(K).filter(n=>n!==void 0)}async function Wo(r,e,t){let n=b(r);try{return{address:n,view:await D(M.to(r,e),t)}}catch(s){return{address:n,failure:R(s).replace(
-    `${n}: `,"")}}}async function Nu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),zt(r,e,3e3),
-    t("CKQUORUM",e)]),a=Yt(at(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw je(i,r.address);return{...i,id:String(
-    at(n,r.address)),named:b(a),ckquorumReply:o.kind==="error"?o.message:String(at(o,r.address))}}async function Bu(r){let[e,t]=await Promise.all([r.call("ROLE"),r.
-    call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Fe(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?b({host:s,port:i}):
-    "",link:a?o:"",online:Vt(l).filter(({state:f})=>n==="master"&&f==="online").map(b),goodReplicas:d===void 0?void 0:Number(d)}}function oe({flags:r}){let e=["s_do\
-    wn","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var $u=864e5;async function ea({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await B(t,async a=>{let l=await qu(
+    "the Sentinels no longer report any server addresses");return e}function Qo(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(b)??[]);return[...new Set([
+    ...O(r),...e])].map(K).filter(n=>n!==void 0)}async function Wo(r,e,t){let n=b(r);try{return{address:n,view:await D(M.to(r,e),t)}}catch(s){return{address:n,failure:R(
+    s).replace(`${n}: `,"")}}}async function Nu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),zt(
+    r,e,3e3),t("CKQUORUM",e)]),a=Yt(at(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw je(i,r.address);return{...i,
+    id:String(at(n,r.address)),named:b(a),ckquorumReply:o.kind==="error"?o.message:String(at(o,r.address))}}async function Bu(r){let[e,t]=await Promise.all([r.call(
+    "ROLE"),r.call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Fe(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?b({host:s,
+    port:i}):"",link:a?o:"",online:Vt(l).filter(({state:f})=>n==="master"&&f==="online").map(b),goodReplicas:d===void 0?void 0:Number(d)}}function oe({flags:r}){let e=[
+    "s_down","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var $u=864e5;async function ea({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await B(t,async a=>{let l=await qu(
     a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/$u;return f<7?`the certificate of ${b(a)} expires in ${f.toFixed(1)} days, on ${Jo(
     d)}`:void 0},{expected:`certificates that are valid for at least ${7} more days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certifica\
     te"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Zo.checkServerIdentity)(o,a)))throw new w(`a certificate does not include ${o}`,"the host of 'access.ext\
-    ernal' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.length} servers and Sentinels; the first expires on ${Jo(s)}`}
-    function qu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ut({host:r,port:e,tls:t}),o=a=>s(new ke(`${b({host:r,port:e})}: ${a}`));i.setTimeout(3e3,()=>i.
-    destroy(new Error(lt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),
+    ernal' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.length} servers and Sentinels; the earliest expiry is on ${Jo(
+    s)}`}function qu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ut({host:r,port:e,tls:t}),o=a=>s(new ke(`${b({host:r,port:e})}: ${a}`));i.setTimeout(
+    3e3,()=>i.destroy(new Error(lt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),
     i.destroy()})})}function Jo(r){return new Date(r).toISOString().slice(0,10)}var ra="contract",ta="written by the verification";async function na({client:r}){let e=Date.now();await r.call("PING");let t=Date.now(),n=await r.call("PING");return Re(
     "PING",n,"PONG"),`PONG in ${Date.now()-t} ms (found and connected in ${t-e} ms)`}async function sa({client:r,keys:e}){return Re("GET of a key that was never set",
     await r.call("GET",e.name("missing")),null),"a missing key returns null"}async function ia({client:r,keys:e}){let t=e.toWrite(ra);return Re("SET",await r.call("\
@@ -2534,12 +2537,12 @@ data:
     `${s.address} returns ${I(o.map(b))}`}),{expected:`port ${Hn} for the master and ${Gn} for replicas`,fix:"wait until the rolling update to the durable profile h\
     as replaced every pod"}),`all ${t.length} Sentinels send clients to the relay`}async function ya({client:r,survey:e,settings:t}){let n=K(O(await e())[0]??"");if(!n)
     throw new E("no Sentinel returns a master");return await D(M.to(n,t),async s=>{for(let i=0;i<ua;i++){let o=Number((await fa(r)).get("master_repl_offset")),a=Vt(
-    await fa(s)).filter(l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new w(`a client received a reply when only ${a} replicas had confirmed its data`,`at leas\
-    t ${t.minReplicas}`,"check that the master's pod runs the gateway container, and that its Service has not been edited")}}),`each of ${ua} replies was held until\
-     ${t.minReplicas} of the replicas had confirmed its data`}async function ha({survey:r,settings:e}){return await B(J(await r()),t=>D(M.to(t,e),async n=>{let s=Uu(
-    String(await n.call("CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),{expected:"every application to connect through\
-     the relay",fix:"if these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"}),"no application is c\
-    onnected directly to a server"}function Uu(r){let e=r.split(`
+    await fa(s)).filter(l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new w(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,
+    "check that the master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ua} test reads returned only after ${t.minReplicas}\
+     of the replicas had confirmed the data`}async function ha({survey:r,settings:e}){return await B(J(await r()),t=>D(M.to(t,e),async n=>{let s=Uu(String(await n.call(
+    "CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),{expected:"every application to connect through the relay",fix:"if \
+    these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"}),"no application is connected directly to\
+     a server"}function Uu(r){let e=r.split(`
     `).filter(n=>n!=="").map(n=>Object.fromEntries(n.split(" ").map(s=>s.split("=",2)))).map(({addr:n="",name:s="",flags:i="",user:o="",cmd:a=""})=>({host:K(n)?.host??
     n,isOwn:/^(agent|sentinel)-/.test(s)||/[MS]/.test(i)||["mover",da].includes(o)||a==="client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);
     return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ca(n))}async function fa(r){return Fe(String(await r.call("INFO","replication")))}var ma=require("node:crypto");async function ga(r){let{withPassword:e,withoutPassword:t}=await ka(r);return await B(e,n=>Yn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
@@ -2551,14 +2554,14 @@ data:
     if(e===0)return`refused on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused o\
     n ${r}; ${t}`}async function Yn(r,{settings:e},t,n){let s=await D(M.to(r,{tls:e.tls}),o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a pas\
     sword";if(s===void 0)return n&&`${b(r)} accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${b(r)} replied '${s}' ${i}`}var zn="replicated by the verification";async function wa(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.call("SET",s,zn);
-    let o=Date.now(),a=await e.call("WAIT",i,2e3),l=Date.now()-o;if(Number(a)!==i)throw new w(`WAIT confirmed a write on ${a} replicas within ${2e3} ms`,`${i}`,"fin\
-    d the lagging replica with INFO replication on the master, and check its disk and network");return await B(await Pa(r),async d=>{let f=await D(M.to(d,r.settings),
-    y=>y.call("GET",s));return f===zn?void 0:`${b(d)} has ${JSON.stringify(f)}`},{expected:"the value that was just written, on each replica",fix:"check whether tha\
-    t replica has another master or accepts writes"}),`a write reached all ${i} replicas in ${l} ms`}async function Ea(r){let e=r.keys.name("read-only"),t=await Pa(
-    r);return await B(t,n=>D(M.to(n,r.settings),async s=>{let i=await s.errorOf("SET",e,zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}\
-    '`:(await s.call("DEL",e),`${b(n)} accepted a write`)}),{expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that rep\
-    lica, and find the client that changed it"}),`all ${t.length} replicas refuse writes`}async function Pa({survey:r}){let e=await r(),t=O(e);return J(e).filter(n=>!t.
-    includes(b(n)))}async function Ra({survey:r}){let e=await r(),t=Wn(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new w(`no reply f\
+    let o=Date.now(),a=await e.call("WAIT",i,2e3),l=Date.now()-o;if(Number(a)!==i)throw new w(`WAIT confirmed a write on only ${a} of the replicas within ${2e3} ms`,
+    `${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");return await B(await Pa(r),async d=>{let f=await D(M.to(d,
+    r.settings),y=>y.call("GET",s));return f===zn?void 0:`${b(d)} has ${JSON.stringify(f)}`},{expected:"the value that was just written, on each replica",fix:"check\
+     whether that replica has another master or accepts writes"}),`a write reached all ${i} replicas in ${l} ms`}async function Ea(r){let e=r.keys.name("read-only"),
+    t=await Pa(r);return await B(t,n=>D(M.to(n,r.settings),async s=>{let i=await s.errorOf("SET",e,zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address}\
+     replied '${i}'`:(await s.call("DEL",e),`${b(n)} accepted a write`)}),{expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only y\
+    es on that replica, and find the client that changed it"}),`all ${t.length} replicas refuse writes`}async function Pa({survey:r}){let e=await r(),t=O(e);return J(
+    e).filter(n=>!t.includes(b(n)))}async function Ra({survey:r}){let e=await r(),t=Wn(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new w(`no reply f\
     rom ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the logs of these Sentinels, and the NetworkPolicies between them and this Job");let s=O(
     e);if(s.length!==1)throw new w(t.map(({address:i,view:o})=>`${i} reports ${o.named}`).join(", "),"the same master from all Sentinels","wait if a failover is in \
     progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function va({survey:r}){let e=Wn(
@@ -2566,22 +2569,22 @@ data:
     e stale Sentinel ${b(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&oe(h)!=="").map(h=>`${b(h)} ${oe(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
     i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
      addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new w(n.join("; "),`${e.length} different Sentinels, each of which sees the other ${e.
-    length-1} as up and lists no more`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");return`\
-    each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function xa({survey:r,settings:e}){let t=Wn(await r()),n=t.filter(({view:i})=>i.
+    length-1} as up and has no stale entries`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");
+    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function xa({survey:r,settings:e}){let t=Wn(await r()),n=t.filter(({view:i})=>i.
     quorum!==e.quorum);if(n.length>0)throw new w(n.map(({address:i,view:o})=>`quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`run SEN\
     TINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith(
     "OK"));if(s.length>0)throw new w(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
     KQUORUM is OK`}function Wn(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new E("no Sentinel replies any mo\
-    re");return e}async function Ta({survey:r,settings:e}){let t=await r(),n=Fu(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`${n.address} is the Sentinels' master, but its \
-    ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Hu(t,n.address),...t.sentinels.flatMap(({
-    address:o,view:a})=>a?Gu(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`ru\
-    n cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked rep\
-    licas`}function Fu(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new E(`master ${e??"unknown"}: ${t?.failure??"no Sentinel reports\
-     a master"}`);return t}function Hu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="re\
-    plica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}'`])}
-    function Gu(r,e,t){let n=e.filter(s=>oe(s)!=="").map(s=>`Sentinel ${r} sees ${b(s)} ${oe(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} replicas`,
-    ...n]}async function Aa({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.
+    re");return e}async function Ta({survey:r,settings:e}){let t=await r(),n=Fu(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, bu\
+    t its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Hu(t,n.address),...t.sentinels.flatMap(
+    ({address:o,view:a})=>a?Gu(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`\
+    run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked r\
+    eplicas`}function Fu(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new E(`master ${e??"unknown"}: ${t?.failure??"no Sentinel repor\
+    ts a master"}`);return t}function Hu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="\
+    replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}\
+    '`])}function Gu(r,e,t){let n=e.filter(s=>oe(s)!=="").map(s=>`Sentinel ${r} sees ${b(s)} ${oe(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} repl\
+    icas`,...n]}async function Aa({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.
     map(([s,i])=>`${s} ${i}`).join(", ");return await B(J(await r()),s=>D(M.to(s,e),async i=>{let a=(await Promise.all(t.map(([l])=>i.call("CONFIG","GET",l)))).map(
     l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],d)=>a[d]===l))return`${t.map(([l],d)=>`${l} ${a[d]}`).join(", ")} on ${b(s)}`}),{expected:`${n} o\
     n each server`,fix:`run ${t.map(([s,i])=>`CONFIG SET ${s} ${i}`).join(", ")} on these servers, and find the client that changed the configuration`}),`${n} on ea\
@@ -2596,11 +2599,11 @@ data:
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
     at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>zu?s.push({found:`\
     no write acknowledged in the last ${Na(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
-    to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run the verification for details. If the recover\
-    y was only slow, raise the drill's 'limit'"}),s}function Ia(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;return[
-    t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Na(s)}`],`${i} writes acknowledged, ${o}\
-     lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function La(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Na(r){return`${(r/1e3).
-    toFixed(1)} s`}var qa=require("node:timers/promises");function Kn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Qu(
+    to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel verify to find the fail\
+    ing check. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ia(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,
+    lostConfirmed:l}=r;return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Na(s)}`],`${i}\
+     writes acknowledged, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function La(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Na(r){
+    return`${(r/1e3).toFixed(1)} s`}var qa=require("node:timers/promises");function Kn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Qu(
     r,n,e.servers-1)]}function Qu(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
 immutable: true
 ---
@@ -2615,7 +2618,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-36b97129
+  name: production-verify-b6c58de9
 data:
   verify.cjs.part2: |
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
@@ -2676,21 +2679,21 @@ data:
     failover")}async function lf(r,e){let t=await r.downAfter(e),n=performance.now(),s=()=>performance.now()-n,i=()=>s()<Math.min(sf,.4*t),o=!0;try{await r.pause(.9*
     t);let a=await r.awaitCatchUp(i);if(a)return a;let l=await r.requestFailover(e,i);if(l)return l;o=!1;let d=await r.awaitPromotion(e,t);return o=d===void 0||await r.
     demote(d),d?{to:b(d),orderedAt:n,pausedMs:s()}:"gave up without promoting a replica"}finally{o&&await r.unpause()}}async function al(r,e){let t=await cf(r,e),n=new Ge,s=new Kt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await df(
-    r,t,s);return await uf(r,o,s,a)}finally{await s.stop(),await Xa(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, and expire wit\
-    hin 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function cf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(({name:i})=>i);
-    if(n.length>0)throw ol(`${I(n)} not healthy`,"Fix these checks first");let s=await Xn(r,j.promotable,Qn(r),e);if(typeof s!="string")return s;throw ol(s,"Bring b\
-    ack every server and Sentinel, and check that each replica can be promoted")}function ol(r,e){return new E(`the drill was refused, because a failover needs full\
-     redundancy: ${r}. ${e}`)}async function df({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,began:a},
-    f,y=async h=>{let _=await Xn(r,l-performance.now(),h,n);if(typeof _!="string")return _;throw new E(`the drill's limit of ${e.limitSeconds} s has expired; still \
-    waiting for: ${_}`)};i.start();try{await Ua(i,n),await(0,Zn.setTimeout)(j.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are running; \
-    switching over from the master ${o}`),d={...d,...await il(r,s,l,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The drill times\
-     out in ${e.limitSeconds} s`);let h=ja(o);d={...d,to:O(await y(h)).find(_=>_!==o)},await y(_=>[...h(_),...Qn(r)(_)]),d={...d,healthyAt:performance.now()},await(0,Zn.setTimeout)(
-    j.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},failure:f}}async function uf({
-    settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.length} writes ackn\
-    owledged, but not read back to check for losses`;try{a=await Qa(r,[...a.keys()]);let f=Ma(n,s,a,e.writers);t(f),l=Ia(f)}catch(f){o.push(`the writes could not be\
-     read back from a master: ${R(f)}`)}let d=Da(n,s,a,e);if(i instanceof w&&d.unshift(i),d.length>0)throw new w([...d.map(f=>f.found),...o,l].join("; "),`no ${e.mode===
-    "switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new E([...o,l].join("; "));
-    return l}var ul=require("node:http"),fl=require("node:stream/consumers");var ll="/incarnation";function cl(r){return r?.site?.role==="standby"&&r.site.syncedAt!==void 0}function dl(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
+    r,t,s);return await uf(r,o,s,a)}finally{await s.stop(),await Xa(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function cf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw ol(`${I(n)} not healthy`,"Fix these checks first");let s=await Xn(r,j.promotable,Qn(r),e);if(typeof s!="string")return s;throw ol(
+    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function ol(r,e){return new E(`the drill was refused, because a failover \
+    needs full redundancy: ${r}. ${e}`)}async function df({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
+    began:a},f,y=async h=>{let _=await Xn(r,l-performance.now(),h,n);if(typeof _!="string")return _;throw new E(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${_}`)};i.start();try{await Ua(i,n),await(0,Zn.setTimeout)(j.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),d={...d,...await il(r,s,l,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dr\
+    ill times out in ${e.limitSeconds} s`);let h=ja(o);d={...d,to:O(await y(h)).find(_=>_!==o)},await y(_=>[...h(_),...Qn(r)(_)]),d={...d,healthyAt:performance.now()},
+    await(0,Zn.setTimeout)(j.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},failure:f}}
+    async function uf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
+    length} writes acknowledged, but not read back to check for losses`;try{a=await Qa(r,[...a.keys()]);let f=Ma(n,s,a,e.writers);t(f),l=Ia(f)}catch(f){o.push(`the \
+    writes could not be read back from a master: ${R(f)}`)}let d=Da(n,s,a,e);if(i instanceof w&&d.unshift(i),d.length>0)throw new w([...d.map(f=>f.found),...o,l].join(
+    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new E(
+    [...o,l].join("; "));return l}var ul=require("node:http"),fl=require("node:stream/consumers");var ll="/incarnation";function cl(r){return r?.site?.role==="standby"&&r.site.syncedAt!==void 0}function dl(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
     e)})}async function pl(r,e,t,n){if(!r.receiving)return;let{agent:s,awaitsCutover:i}=r.receiving,o=async()=>O(await Pe(r)).length>0,a;for(;;){let l=await ff(s).catch(
     ()=>{});if(l?l.phase==="active":await o())return;let{load:d,attached:f}=l??{};if(d?.state==="failed"){let _=`a failed data load from ${d.source}: ${d.problem??"\
     no reason was recorded"}`;throw new w(_,"a complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&cl(l))return"this site is a standby\

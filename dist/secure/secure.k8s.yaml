@@ -1002,9 +1002,9 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-0aa01df1
+                  name: secure-agent-8d263eb8
               - configMap:
-                  name: secure-agent-297fb0ee
+                  name: secure-agent-8e89f347
         - name: auth
           secret:
             defaultMode: 288
@@ -1259,7 +1259,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-940aa31b
+  name: secure-verify-ede8133f
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1358,9 +1358,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-519d896e
+                  name: secure-verify-ee64f48a
               - configMap:
-                  name: secure-verify-36b97129
+                  name: secure-verify-b6c58de9
         - name: password
           secret:
             defaultMode: 288
