@@ -57,7 +57,7 @@ it('the data is imported into a Redis Cluster', async () => {
   const spec = { podSelector: {}, policyTypes: ['Ingress', 'Egress'], ingress: [{}], egress: [{}] };
   const metadata = { name: 'allow-all' };
   await kubectl.create([{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec } as KubeObject]);
-  await startRedis(kubectl, 'sharded', 'production-auth', '--cluster-enabled yes --requirepass ""');
+  await startRedis(kubectl, 'sharded', 'production-auth', '--cluster-enabled yes --requirepass "" --protected-mode no');
   await shell.must(inPod('sharded', 'redis-cli -e CLUSTER ADDSLOTSRANGE 0 16383'));
   await shell.until(inPod('sharded', 'redis-cli -h sharded CLUSTER INFO'), /cluster_state:ok/);
   const copy = example('docs/scaling.md', '--cluster import', { 'NEW-CLUSTER': 'sharded' });
