@@ -30,7 +30,7 @@ test.each<[string, Scene, string]>([
   ['a demotion', { record: ACTIVE, order: DEMOTE }, 'save receiving A'],
   ['a demotion without standbyOf', { record: ACTIVE, order: DEMOTE, isSite: false }, "no 'standbyOf'"],
   ['a replayed demotion', { record: ACTIVE, order: DEMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
-  ['a late demotion', { record: record('active', site('active', 3)), order: DEMOTE }, 'has changed'],
+  ['a late demotion', { record: record('active', site('active', 3)), order: DEMOTE }, 'was changed'],
   [
     'making an active site a standby',
     { record: ACTIVE, order: { order: 'site', site: site('standby', 2) } },
