@@ -73,7 +73,8 @@ it('a standby without a bridge is promoted by hand, and the old site rejoins aft
   await fenced('east');
   await east.ready(120);
   const output = await shell.must(example('docs/disaster-recovery.md', 'follow cache --context east'), CONFIRMED);
-  const [pod = '', dump = ''] = [/cache-\d/, /diverged-\w+\.rdb/].map((pattern) => pattern.exec(output)?.[0]);
+  const [, ordinal, dump = ''] = /Server (\d) keeps a dump .*\/(diverged-\w+\.rdb)/.exec(output) ?? [];
+  const pod = `cache-${ordinal}`;
   const values = { 'cache-0': pod, 'diverged-20270115T093000000Z.rdb': dump };
   await shell.must(example('docs/disaster-recovery.md', 'diverged.rdb', values));
   expect(shell.read('diverged.rdb')).toMatch(/^REDIS/);
