@@ -146,7 +146,7 @@ export function* engineRules({ engine }: EngineSettings, props: EngineProps): Ge
   if (!/^\d+\.\d+(\.\d+)?(-[\w.-]+)?$/.test(engine.version)) {
     yield {
       path: ['engine', 'version'],
-      message: `'engine' must have a version number such as ${oldest}.0, got '${engine.version}'. Set a version number. To pin an exact image, also set 'digest'. The version determines which features are used.`,
+      message: `'engine' must have a version number such as ${oldest}.0, got '${engine.version}'. Set a version number, and add 'digest' to pin an exact image. The version determines which features are used.`,
     };
   } else if (!engine.isAtLeast(oldest)) {
     yield {
