@@ -285,7 +285,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'engine: { redis: latest }',
     by: 'rules',
     message:
-      "1:9: 'engine' must have a version number such as 7.2.0, got 'latest'. Set a version number. To pin an exact image, also set 'digest'. The version determines which features are used.",
+      "1:9: 'engine' must have a version number such as 7.2.0, got 'latest'. Set a version number, and add 'digest' to pin an exact image. The version determines which features are used.",
   },
   {
     topology: 'engine: { redis: "8.2.2", image: "x/redis:8" }',
