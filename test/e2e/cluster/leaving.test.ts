@@ -28,7 +28,7 @@ it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 write
   await withDiagnostics([topology], async () => {
     const stock = sourceRedis({ name: 'redis', key: 'password' });
     await provideImages(stock.flatMap((object) => JSON.stringify(object).match(/(?<="image":")[^"]+/g) ?? []));
-    await kubectl.apply([...stock, leadingTo(master?.spec.selector)]);
+    await kubectl.apply([...stock, applicationService(master?.spec.selector, 'master')]);
     await topology.apply();
     await client.start();
     await topology.ready(120);
@@ -38,7 +38,7 @@ it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 write
     await sleep(WRITING_MS);
     const paused = await cutover.run();
     const from = Date.now();
-    await kubectl.apply([leadingTo({ app: 'old-redis' })]);
+    await kubectl.apply([applicationService({ app: 'old-redis' }, 6379)]);
     await sleep(WRITING_MS);
     // The outage has no limit here, because it depends on when the operator switches the Service.
     const led = load.clock.there('led', from, Date.now());
@@ -57,8 +57,8 @@ it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 write
   });
 });
 
-/** Returns the application's Service with this selector. */
-function leadingTo(selector: Service['spec']['selector']): KubeObject {
-  const spec = { selector, ports: [{ name: 'redis', port: 6379, targetPort: 6379 }] };
+/** Returns the application's Service with this selector and target port. */
+function applicationService(selector: Service['spec']['selector'], targetPort: string | number): KubeObject {
+  const spec = { selector, ports: [{ name: 'redis', port: 6379, targetPort }] };
   return { apiVersion: 'v1', kind: 'Service', metadata: { name: 'application' }, spec } as unknown as KubeObject;
 }
