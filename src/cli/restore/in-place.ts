@@ -127,7 +127,9 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
     // Retention is off for this run, because it could delete the backup that is being restored.
     const taking = jobs.run('taken', { cronJob: jobs.names.backup, env: { KEEP: undefined } });
     ({ backup } = await taking.catch(
-      unchanged('The current data could not be backed up. To restore without that backup, add --skip-backup.'),
+      unchanged(
+        'The current data could not be backed up. With --skip-backup, the restore deletes it without a backup.',
+      ),
     ));
   }
   const { id, isActive } = await currentIncarnation(jobs);

@@ -83,7 +83,7 @@ async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolea
   if (incarnation?.phase !== 'receiving') throw new Error('The agent is starting, or is already promoting. Try again.');
   if (incarnation.attached) {
     throw new Error(
-      "A mover or a restore Job is still attached to server 0. Run 'cdkrs cutover'. To detach it instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.",
+      "A mover or a restore Job is still attached to server 0. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.",
     );
   }
   const { load } = incarnation;

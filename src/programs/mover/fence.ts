@@ -92,7 +92,7 @@ export class Fence {
     const other = isList(names) ? names.map(String).find(isForeign) : undefined;
     if (other === undefined) return;
     throw new Error(
-      `Another migration has already cut over from ${server.address} (its ACL user ${other} exists there). Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
+      `Another migration has cut over, or is cutting over, from ${server.address} (its ACL user ${other} exists there). Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
     );
   }
 }

@@ -85,7 +85,7 @@ export function evaluateDrill(
     problems.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
   } else if (timeline.to !== undefined && timeline.healthyAt === undefined) {
     const fix =
-      "run cdk8s-redis-sentinel verify to find the failing check. If the recovery was only slow, raise the drill's 'limit'";
+      "run cdk8s-redis-sentinel status to find the cause. If the recovery was only slow, raise the drill's 'limit'";
     problems.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
   }
   return problems;
