@@ -866,9 +866,9 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-8d263eb8
+                  name: application-agent-0e4bd4a4
               - configMap:
-                  name: application-agent-8e89f347
+                  name: application-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288

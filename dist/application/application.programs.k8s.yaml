@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-8d263eb8
+  name: application-agent-0e4bd4a4
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 1c015f73, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 4028114b, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1096,7 +1096,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-8e89f347
+  name: application-agent-5362d93a
 data:
   agent.cjs.part2: |
     new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Cg="redis_sentinel_heartbeat",HO=`#!lua name=${Cg}
@@ -1440,10 +1440,10 @@ data:
     h("promote",{pod:o},": requested. Follow the log of this pod's agent")}async function nv(t,e){if(!t.hasServer||t.ordinal!==0)throw new Error("While the topology\
      imports data, only server 0 can be promoted. Run promote in the pod of server 0.");let{incarnation:n}=JSON.parse(await Lt(t));if(n?.phase!=="receiving")throw new Error(
     "The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A mover or a restore Job is still attached to server 0. Run 'cdkrs \
-    cutover'. To detach it instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let o=r.problem===
-    void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function rv(t,e){
-    let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was don\
-    e.`);return Nn(t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
+    cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;
+    if(r&&r.state!=="complete"&&!e){let o=r.problem===void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incompl\
+    ete' to use the partial data anyway.`)}}function rv(t,e){let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(
+    t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Nn(t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
     {host:p,port:m},"PING")),l=async p=>{let m={host:p,port:i,...L(t,"agent",iv(t))},f=await d(m,"SENTINEL","GET-MASTER-ADDR-BY-NAME",s),y=f.kind==="reply"?vn(f.reply):
     void 0;return y?{...oi(p,i,await d(y,"PING")),master:Nu(y)}:oi(p,i,f)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,o)),...t.gatewayPort===
     void 0?[]:n.map(p=>c(p,np)),...r.map(l),...e.map(p=>p.split(":")).map(([p,m])=>c(`${p}${u}`,Number(m)))])}function oi(t,e,n){let r=(0,rp.isIP)(t)===0?t.replace(

@@ -998,9 +998,9 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-8d263eb8
+                  name: cache-agent-0e4bd4a4
               - configMap:
-                  name: cache-agent-8e89f347
+                  name: cache-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288
@@ -1218,7 +1218,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-b08c7d1e
+  name: cache-verify-dabb98dd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1306,7 +1306,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-ee64f48a
+                  name: cache-verify-970129da
               - configMap:
                   name: cache-verify-b6c58de9
         - name: password

@@ -884,9 +884,9 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-8d263eb8
+                  name: development-agent-0e4bd4a4
               - configMap:
-                  name: development-agent-8e89f347
+                  name: development-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288
@@ -1087,7 +1087,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-8b005b9d
+  name: development-verify-084f7a21
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1175,7 +1175,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-ee64f48a
+                  name: development-verify-970129da
               - configMap:
                   name: development-verify-b6c58de9
         - name: password

@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-8d263eb8
+  name: development-agent-0e4bd4a4
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 1c015f73, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 4028114b, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1096,7 +1096,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-8e89f347
+  name: development-agent-5362d93a
 data:
   agent.cjs.part2: |
     new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Cg="redis_sentinel_heartbeat",HO=`#!lua name=${Cg}
@@ -1440,10 +1440,10 @@ data:
     h("promote",{pod:o},": requested. Follow the log of this pod's agent")}async function nv(t,e){if(!t.hasServer||t.ordinal!==0)throw new Error("While the topology\
      imports data, only server 0 can be promoted. Run promote in the pod of server 0.");let{incarnation:n}=JSON.parse(await Lt(t));if(n?.phase!=="receiving")throw new Error(
     "The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A mover or a restore Job is still attached to server 0. Run 'cdkrs \
-    cutover'. To detach it instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let o=r.problem===
-    void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function rv(t,e){
-    let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was don\
-    e.`);return Nn(t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
+    cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;
+    if(r&&r.state!=="complete"&&!e){let o=r.problem===void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incompl\
+    ete' to use the partial data anyway.`)}}function rv(t,e){let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Ne(n.dir,Ce(
+    t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Nn(t,new ct({tls:n,runDir:r,local:o},i),e)??s}var rp=require("node:net");var np=6381;async function op(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=av(t),d=(p,...m)=>Le({...p,tls:a},m,2500,Re),c=async(p,m)=>oi(p,m,await d(
     {host:p,port:m},"PING")),l=async p=>{let m={host:p,port:i,...L(t,"agent",iv(t))},f=await d(m,"SENTINEL","GET-MASTER-ADDR-BY-NAME",s),y=f.kind==="reply"?vn(f.reply):
     void 0;return y?{...oi(p,i,await d(y,"PING")),master:Nu(y)}:oi(p,i,f)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,o)),...t.gatewayPort===
     void 0?[]:n.map(p=>c(p,np)),...r.map(l),...e.map(p=>p.split(":")).map(([p,m])=>c(`${p}${u}`,Number(m)))])}function oi(t,e,n){let r=(0,rp.isIP)(t)===0?t.replace(
@@ -1520,10 +1520,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-ee64f48a
+  name: development-verify-970129da
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program ba866c05, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program f5c65eb5, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -2599,11 +2599,11 @@ data:
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
     at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>zu?s.push({found:`\
     no write acknowledged in the last ${Na(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
-    to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel verify to find the fail\
-    ing check. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ia(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,
-    lostConfirmed:l}=r;return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Na(s)}`],`${i}\
-     writes acknowledged, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function La(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Na(r){
-    return`${(r/1e3).toFixed(1)} s`}var qa=require("node:timers/promises");function Kn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Qu(
+    to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
+    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ia(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
+    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Na(s)}`],`${i} writes acknowledg\
+    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function La(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Na(r){return`${(r/
+    1e3).toFixed(1)} s`}var qa=require("node:timers/promises");function Kn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Qu(
     r,n,e.servers-1)]}function Qu(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
 immutable: true
 ---

@@ -988,9 +988,9 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-8d263eb8
+                  name: observed-agent-0e4bd4a4
               - configMap:
-                  name: observed-agent-8e89f347
+                  name: observed-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288
@@ -2042,7 +2042,7 @@ spec:
             description: The exporter of at least one server is down or cannot reach its server. The memory and persistence alerts cannot fire for that server.
             runbook: |-
               A server's metrics are missing, so its memory and persistence alerts cannot fire. If `RedisSentinelServerDown` is
-              firing, resolve that first. Otherwise check the pod's `exporter` container. Exporter failures do not affect clients.
+              firing, resolve that first. Otherwise check the pod's `exporter` container. A failed exporter does not stop the server, but makes the pod unready.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} has servers without metrics: fewer than 3 exporters report"
           expr: count by (namespace, topology) (max by (namespace, topology, pod) (redis_up{topology="observed", endpoint="redis"}) == 1) < 3 or absent(redis_up{topology="observed", endpoint="redis"})
           for: 15m
@@ -3824,7 +3824,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-fa8a276b
+  name: observed-verify-608bc76d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3916,7 +3916,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-ee64f48a
+                  name: observed-verify-970129da
               - configMap:
                   name: observed-verify-b6c58de9
         - name: password

@@ -899,9 +899,9 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-8d263eb8
+                  name: production-agent-0e4bd4a4
               - configMap:
-                  name: production-agent-8e89f347
+                  name: production-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288
@@ -1124,7 +1124,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-aacb5b0a
+  name: production-verify-969b638e
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1212,7 +1212,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-ee64f48a
+                  name: production-verify-970129da
               - configMap:
                   name: production-verify-b6c58de9
         - name: password

@@ -1002,9 +1002,9 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-8d263eb8
+                  name: secure-agent-0e4bd4a4
               - configMap:
-                  name: secure-agent-8e89f347
+                  name: secure-agent-5362d93a
         - name: auth
           secret:
             defaultMode: 288
@@ -1259,7 +1259,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-ede8133f
+  name: secure-verify-be135707
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1358,7 +1358,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-ee64f48a
+                  name: secure-verify-970129da
               - configMap:
                   name: secure-verify-b6c58de9
         - name: password
