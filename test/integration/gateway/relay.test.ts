@@ -9,6 +9,10 @@ import { PROGRAMS } from '../mover/support/plain-server.js';
 import { host, relayedMaster, relayTo, replicaOf, resume, stall, until } from './relayed-servers.js';
 
 const MIB = 2 ** 20;
+const BUSY_FOR_200_MS = `
+  local function now() local time = redis.call('TIME') return time[1] * 1e6 + time[2] end
+  local stop = now() + 200000
+  while now() < stop do end`;
 
 const isPending = (reply: Promise<unknown>) => Promise.race([reply.then(() => false), sleep(150, true)]);
 
@@ -190,6 +194,26 @@ describe('the relay', () => {
     admin.close();
     await Promise.all(writers);
     expect(Number(await master.ask('GET', 'counter'))).toBe(acknowledged);
+  });
+
+  it('has replied to a write whose reply it reads after the confirmation of the drain', async () => {
+    const { master, relay, connection } = await relayedMaster();
+    const admin = Connection.open(master.endpoint);
+    onTestFinished(() => admin.close());
+    await admin.ready;
+    // The busy server reads the write and the confirmation together, and replies in reverse order.
+    void admin.send(['EVAL', BUSY_FOR_200_MS, '0']);
+    await sleep(20);
+    const write = connection.send(['SET', 'key', '1']);
+    await sleep(20);
+    const drained = relay.drain();
+    await sleep(20);
+    // The relay gets no CPU until all replies have arrived, as on a busy node.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 500);
+    await drained;
+    await admin.send(['CLIENT', 'PAUSE', '60000', 'WRITE']);
+    await admin.send(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']);
+    expect(await write).toMatchObject({ reply: 'OK' });
   });
 
   it('forwards no request during a slow drain, or right after it', async () => {

@@ -87,7 +87,11 @@ export class Relay implements SessionOwner {
     this.suspend(true);
     // Requests may still be on their way to the server. Their replies arrive during this confirmation.
     this.nextBatch();
-    await this.running;
+    while (this.running) {
+      await this.running;
+      // Such a reply may be read after the confirmation's own reply, in the same turn. It then starts another batch.
+      await nextTurn();
+    }
     clearTimeout(this.resumeTimer);
     this.resumeTimer = setTimeout(() => this.suspend(false), SUSPEND_MS);
   }
