@@ -1,6 +1,5 @@
 import { event } from '../events.js';
 import { announceMaster } from './failover.js';
-import type { AnnouncementMemory } from './memory.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import { freshInfo, isSilent, majority, reportedMaster, runningInfo } from './views.js';
@@ -15,6 +14,15 @@ const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
  * notice a promotion within a second or two.
  */
 const ANNOUNCE_DEADLINE_MS = 3000;
+
+export interface AnnouncementMemory {
+  /**
+   * The time at which the agent noticed that another process had promoted the local server to replace the master `old`.
+   */
+  readonly since?: number;
+  readonly old?: MemberAddress;
+  readonly number?: number;
+}
 
 /**
  * Announces the local server as master to the Sentinels after a Sentinel or another agent has promoted it. Clients then

@@ -1,4 +1,3 @@
-import type { BlockedConnectionsMemory } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import type { SwitchoverPhase } from './switchover-phases.js';
@@ -9,6 +8,19 @@ import { localServer } from './views.js';
  * half of the lowest allowed `down-after-milliseconds`.
  */
 const CLOSE_INTERVAL_MS = 500;
+
+export interface BlockedConnectionsMemory {
+  /**
+   * The time at which the Sentinels' blocked connections were last closed. Initially, the time at which the pause of
+   * writes began.
+   */
+  readonly closedAt?: number;
+  /**
+   * Identifies, by its start time, the server process that is shutting down after a switchover. That process may still
+   * be waiting for its replicas.
+   */
+  readonly stopping?: number;
+}
 
 /**
  * Closes the Sentinels' blocked connections to the master while its writes are paused, to prevent a failover.

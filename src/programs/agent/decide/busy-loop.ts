@@ -1,5 +1,5 @@
 import { event } from '../events.js';
-import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS } from './memory.js';
+import { CPU_SAMPLE_INTERVAL_MS } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 
@@ -7,6 +7,13 @@ import type { Step } from './orders.js';
 const MAX_SAMPLE_INTERVAL_MS = 8000;
 /** A Sentinel may be in a busy loop if it uses at least this percentage of one CPU core. About 2% is normal. */
 export const BUSY_LOOP_CPU_PERCENT = 25;
+
+export interface BusyLoopMemory {
+  /** Whether the Sentinel's previous CPU sample was high enough to suggest a busy loop. */
+  readonly isBusy?: boolean;
+  readonly everyMs: number;
+  readonly seenAt: number;
+}
 
 /**
  * Detects a Sentinel in a busy loop by its CPU usage, and resets its connections.

@@ -1,5 +1,4 @@
 import { type AgentEvent, event } from '../events.js';
-import type { BusyMemory } from './memory.js';
 import type { ObservedState, PodConfig } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 
@@ -20,6 +19,16 @@ const SCRIPT_KILL_AFTER_MS = 10_000;
  */
 const SCRIPT_FAILOVER_AFTER_MS = 13_000;
 const KILL_RETRY_MS = 5000;
+
+export interface BusyMemory {
+  /** The number of the order that raised the Sentinels' `down-after-milliseconds`. */
+  readonly order?: number;
+  /** Whether all Sentinels have confirmed the raised down-after. */
+  readonly isConfirmed?: boolean;
+  /** The Sentinels whose normal `down-after-milliseconds` has been restored: this pod's (`own`) or all. */
+  readonly leftTo?: 'own' | 'all';
+  readonly killedAt?: number;
+}
 
 /**
  * Returns `busy-reply-threshold`, in milliseconds: how long a script runs before the server replies BUSY to other

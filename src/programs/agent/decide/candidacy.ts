@@ -1,6 +1,6 @@
 import { event } from '../events.js';
-import { newFailover } from './failover.js';
-import type { CandidacyMemory, DurableMemory } from './memory.js';
+import { type CompletedPromotion, type Failover, newFailover } from './failover.js';
+import type { DurableMemory } from './memory.js';
 import type { DataPosition, MemberAddress, ObservedServer, ObservedState, ServerInfo } from './observed-state.js';
 import { type Step, withMemory } from './orders.js';
 import { classifyPeers } from './peers.js';
@@ -14,6 +14,19 @@ import { freshInfo, isOpaque, majority, reportedMaster, runningInfo } from './vi
  */
 export const CANDIDACY_WAIT_MS = 10_000;
 const MAX_OBSERVATION_AGE_MS = 2500;
+
+export interface CandidacyMemory {
+  /** The time at which this replica began to wait for a master that it never synced with. */
+  readonly waitingSince?: number;
+  /** The time at which the server became a candidate for master. */
+  readonly candidateSince?: number;
+  /** The master that the Sentinels report, and the time at which they began to report it. */
+  readonly reported?: { readonly master: MemberAddress; readonly since: number };
+  readonly failover?: Failover;
+  readonly promoted?: CompletedPromotion;
+  readonly notBefore?: number;
+  readonly lost?: string;
+}
 
 export interface CandidacyState {
   readonly candidacy: CandidacyMemory;

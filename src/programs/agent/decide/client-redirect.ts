@@ -1,5 +1,4 @@
 import { event } from '../events.js';
-import type { ClientRedirectMemory } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { isSilent, majority, runningInfo } from './views.js';
@@ -23,6 +22,17 @@ const DISCONNECT_INTERVAL_MS = 2000;
 const MIN_RESTART_INTERVAL_MS = 600_000;
 /** The Sentinel polling interval while too few replicas are connected. */
 const SENTINEL_POLL_MS = 500;
+
+export interface ClientRedirectMemory {
+  /** Whether this agent has seen enough connected replicas since the server became master. */
+  readonly hadReplicas?: boolean;
+  /** The time at which the agent last began to redirect clients to the other side of a partition. */
+  readonly sentAt?: number;
+  /** The time at which the agent last disconnected the clients. */
+  readonly droppedAt?: number;
+  /** Whether the local Sentinel is being kept down. */
+  readonly isSentinelStopped?: boolean;
+}
 
 /**
  * Makes the clients of an isolated master look for a new master, by disconnecting them and stopping the local Sentinel.

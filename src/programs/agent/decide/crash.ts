@@ -1,6 +1,12 @@
 import { event } from '../events.js';
-import { newCompletedPromotion, newFailover, repeatAnnouncement, stepFailover } from './failover.js';
-import type { CrashMemory } from './memory.js';
+import {
+  type CompletedPromotion,
+  type Failover,
+  newCompletedPromotion,
+  newFailover,
+  repeatAnnouncement,
+  stepFailover,
+} from './failover.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import { selectBestReplica } from './replica-selection.js';
@@ -9,6 +15,23 @@ import { freshInfo, freshView, isServerDown, otherServers } from './views.js';
 /** The delay before a failed election is retried. */
 const ELECTION_RETRY_MS = 500;
 const MAX_OBSERVATION_AGE_MS = 1000;
+
+export interface CrashMemory {
+  /** The time at which the agent first saw the local server refuse connections. */
+  readonly goneAt?: number;
+  readonly failover?: Failover;
+  readonly promoted?: CompletedPromotion;
+  /** A promotion that was ordered but not confirmed. It may still take effect. */
+  readonly ordered?: { readonly chosen: MemberAddress; readonly epoch: number };
+  /** The earliest time for the next election. */
+  readonly notBefore?: number;
+  /** The reason why the last attempt failed, so that the reason is logged only once. */
+  readonly lost?: string;
+  /** The replicas that were slow to reply. */
+  readonly slow: readonly MemberAddress[];
+  /** The duration of the last failover after a crash, in milliseconds: from `goneAt` until a replica was promoted. */
+  readonly lastMs?: number;
+}
 
 /**
  * Fails over at once, without waiting for down-after, when the local master's process has exited. This is safe for

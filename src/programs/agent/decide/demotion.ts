@@ -1,6 +1,5 @@
 import { event } from '../events.js';
 import { REATTACH_AFTER_MS } from './failover.js';
-import type { DemotionMemory } from './memory.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { type Step, withMemory } from './orders.js';
 import { freshInfo, freshView, isDetached, localServer, majority, reportedMaster, runningInfo } from './views.js';
@@ -20,6 +19,18 @@ const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 const NEW_MASTER_TIMEOUT_MS = 3000;
 /** The delay before a REPLICAOF that had no effect is sent again. */
 const REPLICAOF_RETRY_MS = 1000;
+
+export interface DemotionMemory {
+  /** The time at which a majority of the Sentinels began to report `master`. */
+  readonly since?: number;
+  readonly master?: MemberAddress;
+  /** The time at which the agent last sent REPLICAOF. */
+  readonly orderedAt?: number;
+  /**
+   * The local server's last promotion: its previous master (`from`), the Sentinels' epoch then, and the time (`at`).
+   */
+  readonly lastPromotion?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
+}
 
 /**
  * Makes the local server a replica of the master that a majority of the Sentinels reports. Sentinel itself would take

@@ -1,7 +1,6 @@
 import { event } from '../events.js';
-import { newElection, stepElection } from './election.js';
-import { newCompletedPromotion, repeatAnnouncement } from './failover.js';
-import type { DisagreementMemory } from './memory.js';
+import { type Election, newElection, stepElection } from './election.js';
+import { type CompletedPromotion, newCompletedPromotion, repeatAnnouncement } from './failover.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { PollNeeds, Step } from './orders.js';
 import { freshInfo, freshView, majority, otherServers, runningInfo } from './views.js';
@@ -16,6 +15,19 @@ const MAX_OBSERVATION_AGE_MS = AGREEMENT_POLL_MS + 1000;
  * seconds of a failover.
  */
 const DISAGREEMENT_TIMEOUT_MS = 10_000;
+
+export interface DisagreementMemory {
+  /**
+   * The time at which the Sentinels began to report different masters in one epoch. The time is reset when an election
+   * fails to end the disagreement.
+   */
+  readonly since?: number;
+  readonly election?: Election;
+  /** The result of the election, while it is being announced. */
+  readonly announced?: CompletedPromotion;
+  /** The disagreement that was last logged, so that it is logged only once. */
+  readonly logged?: string;
+}
 
 /**
  * Repairs Sentinels that report different masters in the same epoch. The master's agent wins an election in a new

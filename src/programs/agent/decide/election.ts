@@ -1,4 +1,3 @@
-import type { Election } from './memory.js';
 import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
 import type { Order, PollNeeds } from './orders.js';
 import { freshView, isOpaque, isSentinelElected, isSilent, majority, reportedMaster } from './views.js';
@@ -30,6 +29,23 @@ const MAX_STALL_MS = 1000;
 export const FAILOVER_RETRY_MS = 200;
 /** The lowest epoch of an election. Epoch 1 is reserved for the first start of a new topology. */
 const FIRST_EPOCH = 2;
+
+export interface Election {
+  readonly phase: 'views' | 'votes';
+  readonly old: MemberAddress;
+  readonly epoch: number;
+  readonly attempt: number;
+  readonly since: number;
+  /** The number of the order that requested the votes. */
+  readonly number: number;
+  /** The agent's total stall time (`realNow - now`) when the election began, in milliseconds. */
+  readonly stalledMs: number;
+  /**
+   * Whether the election repairs Sentinels that report the wrong master. If so, each vote request names the master that
+   * the Sentinel currently reports, instead of `old`.
+   */
+  readonly isRepair?: boolean;
+}
 
 export type ElectionStep =
   | {

@@ -1,5 +1,4 @@
-import { FAILOVER_RETRY_MS, hasStalledTooLong, newElection, stepElection } from './election.js';
-import type { CompletedPromotion, Failover } from './memory.js';
+import { type Election, FAILOVER_RETRY_MS, hasStalledTooLong, newElection, stepElection } from './election.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { Order, PollNeeds } from './orders.js';
 import { selectBestReplica } from './replica-selection.js';
@@ -20,6 +19,28 @@ export const REATTACH_AFTER_MS = 5000;
 const ANNOUNCE_INTERVAL_MS = 500;
 /** How long the agent keeps announcing a new master. After that, it relies on the Sentinels to inform each other. */
 const ANNOUNCE_TIMEOUT_MS = 10_000;
+
+/** A failover that this agent leads. */
+export interface Failover {
+  readonly phase: 'elect' | 'leave' | 'choose' | 'promote';
+  readonly chosen: MemberAddress;
+  readonly offset: number;
+  readonly election: Election;
+  readonly number: number;
+  readonly since: number;
+  /** The replicas to detach before the promotion, because the old master may still be alive. */
+  readonly followers: readonly MemberAddress[];
+  /** The numbers of the orders that detach the replicas. */
+  readonly detachOrders: readonly number[];
+}
+
+/** A completed promotion, which the agent keeps announcing until a majority of the Sentinels reports it. */
+export interface CompletedPromotion {
+  readonly chosen: MemberAddress;
+  readonly epoch: number;
+  readonly since: number;
+  readonly announcedAt: number;
+}
 
 export type FailoverStep =
   | {

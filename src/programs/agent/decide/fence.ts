@@ -1,5 +1,5 @@
 import { event } from '../events.js';
-import type { DurableMemory, FenceMemory } from './memory.js';
+import type { DurableMemory } from './memory.js';
 import type { MasterView, ObservedSentinel, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
 import { freshView, isOpaque, isPingOverdue, localServer, majority, reportedMaster, runningInfo } from './views.js';
@@ -38,6 +38,29 @@ const RECENT_PING_MS = 700;
  * replicas have been connected for this long, the agent stops waiting for the remaining Sentinels.
  */
 const SENTINEL_RECONNECT_GRACE_MS = 5000;
+
+export interface FenceMemory {
+  /**
+   * The start of the current period in which too few replicas confirm writes. A Sentinel's reply proves that the master
+   * is not isolated only if the request was sent after this time.
+   */
+  readonly unconfirmedSince?: number;
+  /** The time at which a majority of the Sentinels last replied while too few replicas confirmed. */
+  readonly sentinelsRepliedAt?: number;
+  /**
+   * The time at which the agent noticed that the nearest Sentinel gets no PING reply from the master, although the
+   * replicas still confirm writes.
+   */
+  readonly pingOverdueSince?: number;
+  /**
+   * The time at which the agent paused the isolated master's writes. `pausedAt` is the time at which it last extended
+   * the pause.
+   */
+  readonly fencedAt?: number;
+  readonly pausedAt?: number;
+  /** The start of the current period in which enough replicas are connected to the fenced master. */
+  readonly replicasConnectedSince?: number;
+}
 
 export interface FenceState {
   readonly fence: FenceMemory;

@@ -1,5 +1,5 @@
-import type { StartMemory } from './memory.js';
 import type { Order, Step } from './orders.js';
+import type { StartMemory } from './start.js';
 import { type StartContext, startMaster, wait } from './start-orders.js';
 import { majority, reportedMaster } from './views.js';
 

@@ -1,6 +1,5 @@
 import { event } from '../events.js';
-import { newElection, stepElection } from './election.js';
-import type { Election } from './memory.js';
+import { type Election, newElection, stepElection } from './election.js';
 import type { MemberAddress, ObservedState, ServerInfo } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
 import { classifyPeers } from './peers.js';

@@ -1,5 +1,4 @@
 import { event } from '../events.js';
-import type { HangMemory } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import { localServer } from './views.js';
@@ -20,6 +19,14 @@ const KILL_RETRY_MS = 5000;
 const MIN_RUN_WITHOUT_STALL_MS = 50;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
 const STALL_THRESHOLD_MS = 20;
+
+export interface HangMemory {
+  readonly killedAt?: number;
+  /**
+   * The start of the agent's current period without a stall, and its total stall time (`realNow - now`) at that moment.
+   */
+  readonly runs?: { readonly since: number; readonly stalledMs: number };
+}
 
 /**
  * Kills a server that has stopped replying. The Sentinels replace a hung master after down-after. If the hung master

@@ -1,6 +1,6 @@
 import { event } from '../events.js';
 import { PROMOTABLE_PRIORITY } from './maintenance.js';
-import type { DurableMemory, IsolationMemory } from './memory.js';
+import type { DurableMemory } from './memory.js';
 import type { ObservedState, PollState, ServerInfo } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { freshInfo, infoAt, majority, otherServers, receivesFromMaster, runningInfo } from './views.js';
@@ -17,6 +17,21 @@ const ISOLATION_POLL_MS = 500;
  * promotable again anyway, because every running server would have replied by then.
  */
 const REJOIN_WAIT_MS = 5000;
+
+export interface IsolationMemory {
+  /**
+   * The time at which the replica became isolated. Either it reaches neither its master nor a majority of the servers
+   * or Sentinels, or its replication link is down although the master replies to the agent.
+   */
+  readonly isolatedSince?: number;
+  /**
+   * The time at which an isolated replica reached a majority of the Sentinels again. It is cleared if the replica finds
+   * a master, or a server with a higher offset.
+   */
+  readonly reconnectedSince?: number;
+  /** The time at which the agent last set the replica priority. */
+  readonly orderedAt?: number;
+}
 
 export interface IsolationState {
   readonly cutOff: IsolationMemory;

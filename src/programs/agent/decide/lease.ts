@@ -1,6 +1,5 @@
 import { event } from '../events.js';
-import { CONFIRM_INTERVAL_MS } from './fence.js';
-import type { FenceMemory, LeaseMemory } from './memory.js';
+import { CONFIRM_INTERVAL_MS, type FenceMemory } from './fence.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { runningInfo } from './views.js';
@@ -17,6 +16,22 @@ export const LEASE_MS = 700;
 const MIN_WRITE_BLOCK_MS = 5000;
 /** Stalls of the agent that are shorter than this are ignored as measurement noise. */
 const STALL_THRESHOLD_MS = 10;
+
+export interface LeaseMemory {
+  /**
+   * The start time of the last check that showed that the master is not isolated. Each renewal of the master's lease
+   * needs a newer check.
+   */
+  readonly verifiedAt?: number;
+  /** The agent's total stall time (`realNow - now`) at the last renewal, in milliseconds. */
+  readonly stalledMs?: number;
+  /** The time at which the lease expires, on the `realNow` clock. */
+  readonly endsAt?: number;
+  /** The number of the `hold-lease` order that last renewed the lease. */
+  readonly number?: number;
+  /** Whether the server may still refuse writes because a lease expired. */
+  readonly refuses?: boolean;
+}
 
 export interface LeaseState {
   readonly lease: LeaseMemory;

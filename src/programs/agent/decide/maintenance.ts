@@ -1,6 +1,6 @@
 import { type AgentEvent, event } from '../events.js';
-import type { DurableMemory, MaintenanceMemory } from './memory.js';
-import type { ObservedState, PodConfig, ServerInfo } from './observed-state.js';
+import type { DurableMemory } from './memory.js';
+import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
 import { freshView, infoAt, isDetached, majority, reportedMaster, runningInfo } from './views.js';
 
@@ -32,6 +32,33 @@ export const MARK_CHANGES = 2;
 const MIN_POLL_GAP_FRACTION = 0.7;
 /** The maximum age of a Sentinel's reply that the agent still relies on. */
 const VIEW_MAX_AGE_MS = 2500;
+
+export interface MaintenanceMemory {
+  readonly role?: 'master' | 'replica';
+  /** The last master that this server replicated from. */
+  readonly followed?: MemberAddress;
+  /**
+   * The state of the data file. Undefined if the server is stopped, or if it is out of sync and no full sync has made
+   * the file outdated.
+   * - `complete`: the file holds all data, and the volume records that.
+   * - `copying`: the server is loading a full sync, and the file still holds the old data.
+   * - `outdated`: the file has not been rewritten since the full sync.
+   * - `unknown`: the file is being rewritten, and its earlier state was not observed.
+   */
+  readonly file?: 'complete' | 'copying' | 'outdated' | 'unknown';
+  /**
+   * The agent's last write of the master's epoch and offset into the AOF. `changes` is the server's change counter
+   * after that write, and `replicas` lists the replicas that were online.
+   */
+  readonly mark?: {
+    readonly epoch: number;
+    readonly changes: number;
+    readonly replicas: readonly MemberAddress[];
+    readonly at: number;
+  };
+  /** The time at which the agent last raised the replica priority. */
+  readonly raisedAt?: number;
+}
 
 export interface MaintenanceState {
   readonly maintenance: MaintenanceMemory;

@@ -1,6 +1,5 @@
 import { event } from '../events.js';
 import { LEASE_MS } from './lease.js';
-import type { NodeLossMemory } from './memory.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { freshView, runningInfo } from './views.js';
@@ -33,6 +32,23 @@ const PROBE_TIMEOUT_MS = 200;
  * value is below the minimum that a topology may configure.
  */
 const NODE_LOST_DOWN_AFTER_MS = 400;
+
+export interface NodeLossMemory {
+  /** The master whose node the agent monitors. `since` is the time at which the monitoring began. */
+  readonly master?: MemberAddress;
+  readonly since?: number;
+  /**
+   * Describes how the master's node responded to a test connection. While this field is set, the agent opens no more
+   * test connections. The field is cleared when the master next renews its write lease.
+   */
+  readonly probeResult?: string;
+  /** The time at which the agent last restored the local Sentinel's down-after. */
+  readonly restoredAt?: number;
+  /** The connection probes sent to the master's node. */
+  readonly probes?: readonly { readonly number: number; readonly at: number }[];
+  /** The time at which the agent declared the node lost. */
+  readonly declaredLostAt?: number;
+}
 
 /**
  * Detects the loss of the master's node, if `detectNodeLoss` is set. This decision runs in the replicas' pods.

@@ -1,7 +1,8 @@
 import { type AgentEvent, event } from '../events.js';
-import type { DurableMemory, SentinelMemory } from './memory.js';
+import type { DurableMemory } from './memory.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { PollNeeds, Step } from './orders.js';
+import type { SentinelMemory } from './sentinel.js';
 import { freshView, isOpaque, isSilent, reportedMaster } from './views.js';
 
 /** How long the agent waits before it repeats an order to start or kill the Sentinel. */

@@ -1,10 +1,10 @@
 import type { EventFields } from '../../../contract/agent-events.js';
 import { event } from '../events.js';
-import type { StartMemory } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 import type { ClassifiedPeers } from './peers.js';
 import { hasData, positionText, provenPosition } from './position.js';
+import type { StartMemory } from './start.js';
 import type { ReportedMaster } from './views.js';
 
 /**

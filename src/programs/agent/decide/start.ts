@@ -1,6 +1,6 @@
 import { event } from '../events.js';
 import { isFirstStart, recordFirstStart } from './first-start.js';
-import type { DurableMemory, StartMemory } from './memory.js';
+import type { DurableMemory } from './memory.js';
 import type { Contact, MemberAddress, ObservedState } from './observed-state.js';
 import { type Order, type Step, withMemory } from './orders.js';
 import { classifyPeers } from './peers.js';
@@ -30,6 +30,29 @@ const PEER_ELECTION_MS = 20_000;
  * it.
  */
 const START_TIMEOUT_MS = 5000;
+
+export interface StartMemory {
+  /** The time at which another server, which may be a promotable replica, stopped replying. */
+  readonly silentSince?: number;
+  /**
+   * The time at which the agent began to delay the server's start because its data is missing or outdated. Set only
+   * while the Sentinels report this server as master and no replica can be promoted.
+   */
+  readonly emptySince?: number;
+  /** The start of the current period in which the reported master is down and no replica can be promoted. */
+  readonly abandonedSince?: number;
+  /**
+   * The progress of a new topology's first start. Before the master starts, the Sentinels must record that start by
+   * storing epoch 1.
+   */
+  readonly firstStartProgress?: {
+    readonly phase: 'announce' | 'flush' | 'check';
+    readonly number: number;
+    readonly since: number;
+  };
+  /** The time at which the agent ordered the server to start. */
+  readonly startedAt?: number;
+}
 
 export interface StartState {
   readonly start: StartMemory;

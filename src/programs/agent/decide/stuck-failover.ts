@@ -1,10 +1,15 @@
 import { event } from '../events.js';
 import { busyDownAfter } from './busy.js';
-import type { StuckFailoverMemory } from './memory.js';
 import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 import { STARTUP_GRACE_MS } from './sentinel.js';
 import { freshView, runningInfo } from './views.js';
+
+export interface StuckFailoverMemory {
+  /** Whether this agent has raised `down-after-milliseconds` to unblock a failover. The initial value is `unknown`. */
+  readonly raised: 'yes' | 'no' | 'unknown';
+  readonly raisedAt?: number;
+}
 
 /**
  * Unblocks a failover that keeps failing although the local replica is promotable.

@@ -1,4 +1,5 @@
-import type { CompletedPromotion, Election } from './memory.js';
+import type { Election } from './election.js';
+import type { CompletedPromotion } from './failover.js';
 import type { MemberAddress } from './observed-state.js';
 
 /** The state of a switchover, with one type per phase. */

@@ -1,6 +1,12 @@
 import { event } from '../events.js';
-import { newCompletedPromotion, newFailover, repeatAnnouncement, stepFailover } from './failover.js';
-import type { CompletedPromotion, Failover, TakeoverMemory } from './memory.js';
+import {
+  type CompletedPromotion,
+  type Failover,
+  newCompletedPromotion,
+  newFailover,
+  repeatAnnouncement,
+  stepFailover,
+} from './failover.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { PollNeeds, Step } from './orders.js';
 import { selectBestReplica } from './replica-selection.js';
@@ -30,6 +36,20 @@ const BEST_REPLICA_AGENT_WAIT_MS = 1000;
  * this is enough time to reconnect to every live server.
  */
 const SILENT_REPLICA_WAIT_MS = 3000;
+
+export interface TakeoverMemory {
+  /**
+   * The start of the current period in which a majority of the Sentinels considers the master down, but no Sentinel has
+   * been elected to fail over.
+   */
+  readonly downSince?: number;
+  /** The time at which this agent began to wait for the agent of a more up-to-date replica. */
+  readonly deferredSince?: number;
+  readonly failover?: Failover;
+  readonly promoted?: CompletedPromotion;
+  readonly notBefore?: number;
+  readonly lost?: string;
+}
 
 /**
  * Leads a failover from a replica's agent when a majority of the Sentinels considers the master down. This is faster

@@ -1,5 +1,6 @@
 import type { SwitchoverResult } from '../../../../contract/switchover.js';
-import type { CompletedPromotion, Election } from '../memory.js';
+import type { Election } from '../election.js';
+import type { CompletedPromotion } from '../failover.js';
 import type { ReceivedSwitchover } from '../observed-state.js';
 
 export interface SwitchoverMemory {

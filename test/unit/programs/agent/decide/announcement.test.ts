@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideAnnouncement } from '../../../../../src/programs/agent/decide/announcement.js';
-import type { AnnouncementMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { type AnnouncementMemory, decideAnnouncement } from '../../../../../src/programs/agent/decide/announcement.js';
 import type { Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { Play, playAgent } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';

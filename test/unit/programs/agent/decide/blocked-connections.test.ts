@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { blockedSentinels } from '../../../../../src/programs/agent/act/blocked-clients.js';
-import { decideBlockedConnections } from '../../../../../src/programs/agent/decide/blocked-connections.js';
-import type { BlockedConnectionsMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import {
+  type BlockedConnectionsMemory,
+  decideBlockedConnections,
+} from '../../../../../src/programs/agent/decide/blocked-connections.js';
 import type { SwitchoverPhase } from '../../../../../src/programs/agent/decide/switchover-phases.js';
 import { Scene, type SceneProps } from './scene.js';
 

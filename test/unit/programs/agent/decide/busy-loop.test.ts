@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideBusyLoop } from '../../../../../src/programs/agent/decide/busy-loop.js';
-import { type BusyLoopMemory, newMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { type BusyLoopMemory, decideBusyLoop } from '../../../../../src/programs/agent/decide/busy-loop.js';
+import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { formatEvent } from '../../../../../src/programs/agent/events.js';
 import { Scene, type SceneProps } from './scene.js';
 

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { busyDownAfter, busyReplyMs, decideBusy } from '../../../../../src/programs/agent/decide/busy.js';
-import type { BusyMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import {
+  type BusyMemory,
+  busyDownAfter,
+  busyReplyMs,
+  decideBusy,
+} from '../../../../../src/programs/agent/decide/busy.js';
 import { Play, playAgent } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 

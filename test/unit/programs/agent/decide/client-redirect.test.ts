@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { decideClientRedirect } from '../../../../../src/programs/agent/decide/client-redirect.js';
-import type { ClientRedirectMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import {
+  type ClientRedirectMemory,
+  decideClientRedirect,
+} from '../../../../../src/programs/agent/decide/client-redirect.js';
 import { Play, playAgent } from './play.js';
 import { Scene, type SceneProps } from './scene.js';
 

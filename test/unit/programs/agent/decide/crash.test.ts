@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideCrash } from '../../../../../src/programs/agent/decide/crash.js';
-import type { CrashMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { type CrashMemory, decideCrash } from '../../../../../src/programs/agent/decide/crash.js';
 import { Play, playAgent } from './play.js';
 import { counter, ORPHAN, Scene, type SceneProps } from './scene.js';
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideDemotion } from '../../../../../src/programs/agent/decide/demotion.js';
-import type { DemotionMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { type DemotionMemory, decideDemotion } from '../../../../../src/programs/agent/decide/demotion.js';
 import { Play, playAgent } from './play.js';
 import { ORPHAN, Scene } from './scene.js';
 

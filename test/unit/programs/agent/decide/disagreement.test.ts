@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideDisagreement } from '../../../../../src/programs/agent/decide/disagreement.js';
-import type { DisagreementMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { type DisagreementMemory, decideDisagreement } from '../../../../../src/programs/agent/decide/disagreement.js';
 import { Play, playAgent } from './play.js';
 import { counter, EPOCH, Scene, type SceneProps } from './scene.js';
 

@@ -1,5 +1,9 @@
-import { type ElectionStep, newElection, stepElection } from '../../../../../src/programs/agent/decide/election.js';
-import type { Election } from '../../../../../src/programs/agent/decide/memory.js';
+import {
+  type Election,
+  type ElectionStep,
+  newElection,
+  stepElection,
+} from '../../../../../src/programs/agent/decide/election.js';
 import { Play } from './play.js';
 import { counter, type Scene } from './scene.js';
 

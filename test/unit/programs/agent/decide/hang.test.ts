@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideHang, HANG_TIMEOUT_MS } from '../../../../../src/programs/agent/decide/hang.js';
-import type { HangMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { decideHang, HANG_TIMEOUT_MS, type HangMemory } from '../../../../../src/programs/agent/decide/hang.js';
 import { Play, playAgent } from './play.js';
 import { Scene, type SceneProps } from './scene.js';
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { decideLease, LEASE_MS } from '../../../../../src/programs/agent/decide/lease.js';
-import type { LeaseMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { decideLease, LEASE_MS, type LeaseMemory } from '../../../../../src/programs/agent/decide/lease.js';
 import { Play, playAgent } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeLossMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { decideNodeLoss } from '../../../../../src/programs/agent/decide/node-loss.js';
+import { decideNodeLoss, type NodeLossMemory } from '../../../../../src/programs/agent/decide/node-loss.js';
 import { Play } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { busyDownAfter } from '../../../../../src/programs/agent/decide/busy.js';
-import type { StuckFailoverMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { decideStuckFailover } from '../../../../../src/programs/agent/decide/stuck-failover.js';
+import {
+  decideStuckFailover,
+  type StuckFailoverMemory,
+} from '../../../../../src/programs/agent/decide/stuck-failover.js';
 import { Play } from './play.js';
 import { NEVER_AUTHENTICATED, ORPHAN, Scene } from './scene.js';
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { TakeoverMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
-import { decideTakeover } from '../../../../../src/programs/agent/decide/takeover.js';
+import { decideTakeover, type TakeoverMemory } from '../../../../../src/programs/agent/decide/takeover.js';
 import { Play, playAgent } from './play.js';
 import { counter, type Mute, OFFSET, ORPHAN, Scene, type SceneProps } from './scene.js';
 
