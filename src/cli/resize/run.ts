@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf } from '../diff/topology-manifest.js';
+import { outputFolderOf } from '../shared/charts.js';
 import { confirm, contextOf } from '../shared/confirm.js';
 import { Kubectl, type KubectlResult } from '../shared/kubectl.js';
 import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
@@ -74,7 +75,8 @@ async function resizeOne(
     else await replace(step, kubectl);
   }
   if (steps.length > 0 && byHand.length === 0 && !isDryRun) {
-    line(`Next, after synth: ${withTargetFlags(place, `kubectl apply -f dist/${topology}`)}`);
+    const apply = `kubectl apply -f ${outputFolderOf(topology, options.operand)}`;
+    line(`Next, after synth: ${withTargetFlags(place, apply)}`);
   }
   return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(place, command)) };
 }

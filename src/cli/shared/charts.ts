@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, parse, posix, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, parse, posix, relative, sep } from 'node:path';
 import { loadTopologies } from '../../topology-file/load.js';
 import { compare } from '../../topology-file/problem.js';
 import { UsageError } from './command.js';
@@ -29,6 +29,17 @@ export function isTypeScriptChart(name: string): boolean {
  */
 export function idOf({ file, name }: { readonly file: string; readonly name: string }): string {
   return posix.join(belowCharts(dirname(file)) ?? '', name);
+}
+
+/**
+ * Returns the folder of a topology's manifests, such as `dist/prod/shop`, for use in suggested commands.
+ * @param operand the command-line argument that selected the topology
+ */
+export function outputFolderOf(name: string, operand: string): string {
+  if (isFolder(operand) && basename(operand) === name) return posix.join(operand, '.');
+  const files = isName(operand) ? findTopologies(operand).map(({ file }) => file) : [operand];
+  // Do not guess between topologies with the same name, because the user would apply the wrong manifests.
+  return posix.join(DIST, files.length === 1 ? idOf({ file: files[0] as string, name }) : name);
 }
 
 /** Returns a folder's path relative to charts/, or undefined if the folder is outside charts/. */

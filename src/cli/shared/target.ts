@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { loadTopology } from '../../topology-file/load.js';
-import { isName, namespaceOfTopology } from './charts.js';
+import { isName, namespaceOfTopology, outputFolderOf } from './charts.js';
 import { UsageError } from './command.js';
 import type { KubectlProps } from './kubectl.js';
 import type { KubeObject } from './kubernetes.js';
@@ -11,6 +11,8 @@ import { serverSetAt } from './manifest-input.js';
 export interface Target {
   readonly name: string;
   readonly kubectl: KubectlProps;
+  /** The folder of the topology's manifests. @default - dist/NAME */
+  readonly outputFolder?: string;
   /** The topology's settings. Undefined unless the command-line argument is the path of a topology file. */
   readonly props?: NamedProps;
   /** The servers' StatefulSet. Undefined unless the command-line argument is the path of generated manifests. */
@@ -25,7 +27,9 @@ export interface Target {
  */
 export function targetOf(operand: string, namespace: string | undefined, context: string | undefined): Target {
   if (isName(operand)) {
-    return { name: basename(operand), kubectl: { namespace: namespace ?? namespaceOfTopology(operand), context } };
+    const name = basename(operand);
+    const kubectl = { namespace: namespace ?? namespaceOfTopology(operand), context };
+    return { name, kubectl, outputFolder: outputFolderOf(name, operand) };
   }
   const serverSet = serverSetAt(operand);
   const props = serverSet ? undefined : loadTopology(operand).props;
@@ -33,5 +37,6 @@ export function targetOf(operand: string, namespace: string | undefined, context
   if (namespace !== undefined && own.namespace !== undefined && namespace !== own.namespace) {
     throw new UsageError(`--namespace is '${namespace}', but ${operand} sets '${own.namespace}'. Remove --namespace.`);
   }
-  return { name: own.name, kubectl: { namespace: namespace ?? own.namespace, context }, props, serverSet };
+  const kubectl = { namespace: namespace ?? own.namespace, context };
+  return { name: own.name, kubectl, outputFolder: outputFolderOf(own.name, operand), props, serverSet };
 }

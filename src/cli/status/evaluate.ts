@@ -33,7 +33,7 @@ import { transferFindings } from './transfer.js';
 
 /** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {
-  const { topology, pods, sets, objects } = observation;
+  const { topology, pods, sets, objects, target = {}, outputFolder } = observation;
   const agents = normalizeAddresses(
     pods.flatMap((pod): AgentView[] => (pod.agent?.known ? [{ pod, known: pod.agent.known }] : [])),
   );
@@ -107,7 +107,7 @@ export function evaluate(observation: Observation): Evaluation {
     sentinels: isReceiving(incarnation) ? [] : sentinels,
     waiting,
     passwords,
-    findings: withTarget(findings, observation.target),
+    findings: withTarget(findings, { name: topology, kubectl: target, outputFolder }),
   };
 }
 

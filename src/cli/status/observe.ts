@@ -41,6 +41,8 @@ export interface Observation {
   readonly topology: string;
   /** The kubectl context and namespace, which are added to suggested commands. */
   readonly target?: KubectlProps;
+  /** The folder of the topology's manifests, for suggested commands. @default - dist/NAME */
+  readonly outputFolder?: string;
   readonly objects?: ObservedObjects;
   /** The results of test connections through the Services. Undefined if no agent can run the tests. */
   readonly connections?: ObservedConnections;
@@ -117,6 +119,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   return {
     topology: name,
     target: target.kubectl,
+    outputFolder: target.outputFolder,
     objects,
     connections,
     kubernetes,

@@ -1,5 +1,5 @@
-import type { KubectlProps } from '../shared/kubectl.js';
 import { shellQuote } from '../shared/suggested.js';
+import type { Target } from '../shared/target.js';
 import type { Finding } from './evaluation.js';
 
 /**
@@ -45,11 +45,18 @@ export function asSymptomsOf(subject: string, findings: Iterable<Finding>): Find
   return [...findings].map((finding) => ({ ...finding, about: [...(finding.about ?? []), subject] }));
 }
 
-/** Adds the context and the namespace to the kubectl commands in the findings, so that users can paste the commands. */
-export function withTarget(findings: readonly Finding[], { context, namespace }: KubectlProps = {}): Finding[] {
+/**
+ * Adds the context, the namespace and the folder of the manifests to the kubectl commands in the findings, so that
+ * users can paste the commands.
+ */
+export function withTarget(findings: readonly Finding[], target: Target): Finding[] {
+  const { name, outputFolder = `dist/${name}` } = target;
+  const { context, namespace } = target.kubectl;
   const options = `${context ? `--context ${shellQuote(context)} ` : ''}${namespace ? `-n ${namespace} ` : ''}`;
   return findings.map((finding) => ({
     ...finding,
-    fix: finding.fix.replace(/\bkubectl /g, () => `kubectl ${options}`),
+    fix: finding.fix
+      .replace(/\bkubectl /g, () => `kubectl ${options}`)
+      .replace(`-f dist/${name}/`, () => `-f ${shellQuote(`${outputFolder}/`)}`),
   }));
 }

@@ -39,7 +39,7 @@ export async function checkObjects(
     const milliseconds = Date.now() - began;
     if (problems.length === 0 || milliseconds >= timeout || problems.some(({ isTransient }) => !isTransient)) {
       for (const { kind, message } of findings) if (kind === 'warning') line(`warn  objects        ${message}`);
-      return withTarget(problems, target.kubectl).map(({ kind, message, fix }) => {
+      return withTarget(problems, target).map(({ kind, message, fix }) => {
         const verdict = kind === 'unknown' ? 'unknown' : 'unhealthy';
         return { name: 'objects', verdict, milliseconds, found: message, fix };
       });

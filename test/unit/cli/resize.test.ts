@@ -52,6 +52,13 @@ const done = ({ calls }: FakeKubectl) =>
 const GROW = '{"spec":{"resources":{"requests":{"storage":"16Gi"}}}}';
 
 describe('resize', () => {
+  test.each(['shop', 'prod/shop', 'charts/prod/shop.yaml'])('%s suggests the subfolder of dist/', async (operand) => {
+    const standIn = new FakeKubectl(cluster(), {
+      'charts/prod/shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n',
+    });
+    expect((await standIn.run('resize', operand, '--yes')).stdout).toContain('kubectl apply -f dist/prod/shop\n');
+  });
+
   test('enlarges each PVC and recreates the StatefulSet with its original field manager', async () => {
     const standIn = new FakeKubectl(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
     const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');

@@ -108,6 +108,13 @@ test('a missing Secret hides the pods that wait for it, and comes with the comma
   expect(others.filter(({ message }) => /cache-\d/.test(message))).toEqual([]);
 });
 
+test('the fix names the subfolder of dist/ that holds the manifests', () => {
+  const service = { kind: 'Service', name: 'cache-0' };
+  const objects = { inventory: [service], found: [], pods: [], unreadable: {} };
+  const { findings } = evaluate({ ...observed(), objects, outputFolder: 'dist/prod/cache' });
+  expect(findings[0]?.fix).toBe('Apply the manifests again: kubectl apply -f dist/prod/cache/');
+});
+
 test('a missing object does not hide an unrelated fault', async () => {
   const deviation = { servers: { 1: null } };
   expect(await texts(without('Secret cache-auth'), { deviation })).toEqual([
