@@ -73,6 +73,15 @@ describe('the fence of a strict master', () => {
     expect(scenario.run(1000).orders('pause').length > 0).toBe(row.fenced);
   });
 
+  it('polls the Sentinels less often once only one of them has missed the master for downAfter', () => {
+    const scene = new Scene();
+    const scenario = play(scene).run(6000);
+    scene.sentinelsSay({ subjectivelyDown: true }, [scene.plan.nearest]);
+    scene.askAll();
+    expect(scenario.run(1000).needs.sentinels).toBe(50);
+    expect(scenario.run(scene.plan.downAfter).needs.sentinels).toBe(250);
+  });
+
   it('does not apply during a slow script, for which the Sentinels have a longer down-after', () => {
     const scene = new Scene();
     const scenario = play(scene).run(6000);
