@@ -4,7 +4,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { isLong, longTag } from './test/support/long.js';
+import { isLong, longTag, slowTag } from './test/support/long.js';
 import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
@@ -73,7 +73,7 @@ function localSuite(): TestUserConfig {
   const common: ProjectOptions = {
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    tags: [longTag(isLong)],
+    tags: [longTag(isLong), slowTag],
     setupFiles: ['test/support/run-cleanup.ts'],
     // Extra CA certificates triple Node's start-up time, and only long tests contact a registry.
     env: isLong ? {} : { NODE_EXTRA_CA_CERTS: '' },

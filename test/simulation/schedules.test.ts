@@ -49,19 +49,21 @@ it('no invariant is violated with node loss detection', { tags: 'long' }, async 
   expect(output).toMatch(/ pause-node \d+, .* 0 violations\n$/);
 });
 
-it('no invariant is violated while a topology receives data and is promoted', async () => {
+it('no invariant is violated while a topology receives data and is promoted', { tags: 'slow' }, async () => {
   const schedules = Math.ceil(300 * TIMES);
   const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'many', '--receive');
   expect(output).toMatch(new RegExp(`^${schedules} schedules, .* 0 violations\n$`));
 });
 
-it('no invariant is violated while a hostile client forges hello messages and announces false replicas', async () => {
+it('no invariant is violated while a hostile client forges hello messages and announces false replicas', {
+  tags: 'slow',
+}, async () => {
   const schedules = Math.ceil(200 * TIMES);
   const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'few', '--hostile');
   expect(output).toMatch(/ forge-hello \d+.* 0 violations\n$/);
 });
 
-it('no invariant is violated when switchovers are requested around the faults', async () => {
+it('no invariant is violated when switchovers are requested around the faults', { tags: 'slow' }, async () => {
   const { output } = await simulate('--seeds', `${Math.ceil(200 * TIMES)}`, '--switchovers');
   expect(output).toMatch(/ switchover \d+.* 0 violations\n$/);
 });

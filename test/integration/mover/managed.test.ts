@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { differences } from '../../support/compare-servers.js';

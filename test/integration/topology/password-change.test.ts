@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { untilLogged } from './support/agent.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { ask } from '../../../src/redis/connection.js';
 import { httpGet } from './support/agent.js';

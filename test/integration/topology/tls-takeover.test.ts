@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { Profile, Tls } from '../../../src/index.js';
 import { hasOpenssl } from '../../support/openssl.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Tests drills that fail, on real servers and Sentinels.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../src/redis/connection.js';

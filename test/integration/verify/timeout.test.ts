@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test, vi } from 'vitest';
 import { LiveTopology } from './live-topology.js';
 import { verifyLive } from './verify-live.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { CATALOGUE } from '../../../src/simulator/scenarios/catalogue.js';
 import { measure } from '../../../src/simulator/scenarios/measure.js';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
 import { drawSetting } from '../../../src/simulator/model/setting.js';
