@@ -1,7 +1,7 @@
 import { type ClientOutcome, clientTable } from '../clients/record.js';
 import { type Figure, markdownTable, median, tableOf } from '../cluster/support/figures.js';
 import type { Outcome } from './outcome.js';
-import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
+import { dayOf, daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
 /** The overview page of the measurements. */
 const INDEX = 'docs/measurements.md';
@@ -58,11 +58,16 @@ const README_FAULTS: Readonly<Record<string, string>> = {
   'node of the master crashes': "The master's node is lost",
 };
 
-/** The README's table of write outages. It includes every recorded trial of these faults, on both engines. */
+/**
+ * The README's table of write outages. It includes the trials of both engines, but only from the most recent day in the
+ * record, because earlier trials ran older code.
+ */
 function times(outcomes: readonly Outcome[]): string {
+  const day = outcomes.map(dayOf).sort().at(-1);
+  const recent = outcomes.filter((trial) => dayOf(trial) === day);
   const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   const cells = (fault: string, profile: string) => {
-    const outages = outcomes
+    const outages = recent
       .filter((trial) => trial.fault === fault && trial.topology.profile === profile)
       .map(({ writeOutage }) => writeOutage);
     if (outages.length === 0) return ['not measured', '0'];
@@ -73,7 +78,8 @@ function times(outcomes: readonly Outcome[]): string {
     ...cells(fault, 'default'),
     ...cells(fault, 'strict'),
   ]);
-  return markdownTable(['Event', '`default` profile', 'Trials', '`strict` profile', 'Trials'], rows).join('\n');
+  const table = markdownTable(['Event', '`default` profile', 'Trials', '`strict` profile', 'Trials'], rows);
+  return [...table, '', `These trials ran on ${day}.`].join('\n');
 }
 
 function inShort(outcomes: readonly Outcome[], beyond: readonly Beyond[]): string {

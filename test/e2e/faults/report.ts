@@ -42,7 +42,7 @@ export function seriesOf({ topology: { image }, pause, secured }: Outcome): stri
 }
 
 /** Returns a trial's date, from the base-36 timestamp in the name of its history file. */
-function dayOf({ history }: Outcome): string {
+export function dayOf({ history }: Outcome): string {
   const time = Number.parseInt(/-([0-9a-z]{8})\.jsonl$/.exec(history)?.[1] ?? '', 36);
   return Number.isNaN(time) ? '' : new Date(time).toISOString().slice(0, 10);
 }
