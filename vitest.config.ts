@@ -92,6 +92,7 @@ function localSuite(): TestUserConfig {
         include: ['test/{unit,simulation,repository,support}/**/*.test.ts', 'bench/**/*.test.ts'],
         maxWorkers: availableParallelism() + 1,
         testTimeout: isLong ? 900_000 : 180_000,
+        hookTimeout: isLong ? 900_000 : 180_000,
       }),
     ],
   };
