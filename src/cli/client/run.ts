@@ -25,6 +25,9 @@ function environmentText(facts: ClientFacts, prefix: string, user?: string): str
     ...secrets.map(
       ({ name, key, directory, file }) => `# mount key '${key}' of the Secret ${name} as the file ${directory}/${file}`,
     ),
+    ...(secrets.length > 0 && facts.namespace !== undefined
+      ? [`# outside the namespace ${facts.namespace}, mount copies of these keys`]
+      : []),
     `# label the pods ${labels.join(', ')}`,
     ...(facts.waitReplicas > 0 ? [`# after a write that must not be lost: WAIT ${facts.waitReplicas}`] : []),
     ...Object.entries(variables).map(([name, value]) => `${name}=${value}`),

@@ -45,12 +45,12 @@ export const GUARANTEES: readonly DiffRule[] = [
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
     describe: ifBoth((to, from, { after }) => {
-      const message = `A server holds up to ${roundedSize(Number(to))} of data, instead of ${roundedSize(Number(from))} (\`maxmemory\`)`;
+      const message = `A server's memory limit for data and buffers is ${roundedSize(Number(to))} instead of ${roundedSize(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return message;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it evicts keys';
       return {
         kind: 'danger',
-        message: `${message}. If it has more data than that, ${then}`,
+        message: `${message}. If it uses more than that, ${then}`,
         advice: 'First check the memory in use with `INFO memory`',
       };
     }),

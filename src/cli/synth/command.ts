@@ -112,9 +112,13 @@ async function write(
   else print(written.map(({ path, change }) => `${path} ${colored(CHANGE_COLORS[change], change)}`).join('\n'));
   for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(removalWarning(name, path));
   for (const [index, manifest] of built.entries()) {
-    if (written[index]?.change !== 'changed') continue;
+    const folder = written[index];
+    if (folder?.change !== 'changed') continue;
     // Load the rules of `diff` only now, because most runs change nothing and do not need them.
     const { warnings } = await import('../diff/warnings.js');
-    for (const warning of warnings(before[index] ?? [], manifest)) process.stderr.write(`${warning}\n`);
+    const found = warnings(before[index] ?? [], manifest);
+    if (found.length === 0) continue;
+    const note = `These warnings compare with the previous ${folder.path}. Ignore them if you never applied it.`;
+    process.stderr.write(`${[...found, note].join('\n')}\n`);
   }
 }

@@ -44,6 +44,11 @@ CACHE_PASSWORD_FILE=/etc/redis-sentinel/production/password
 `);
 });
 
+test("client names the Secrets' namespace, because a pod cannot mount a Secret from another one", () => {
+  const cache = new RedisSentinel(new Chart(new App(), 'chart'), 'cache', { name: 'cache', namespace: 'caches' });
+  expect(clientText(clientFacts(cache.settings), 'env')).toContain('# outside the namespace caches, mount copies');
+});
+
 test('client --json prints the connection details and no password', () => {
   const { stdout } = run(['client', join(HOME, 'charts/development.yaml'), '--json']);
   expect(JSON.parse(stdout)).toMatchObject({

@@ -111,7 +111,9 @@ function* locationRules(location: BackupLocation, prop: string, key: string): Ge
   const { claim, folder, config, serviceAccount, egress = [] } = location;
   if (claim === undefined && !/^[\w.-]+:/.test(folder)) {
     const rule = `'${prop}.${key}' must be an rclone path that starts with the name of a remote and a colon`;
-    yield violation([prop, key], rule, folder, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");
+    // A backup's folder ends with the topology's name, which is not part of the value that the user wrote.
+    const value = prop === 'backup' ? folder.replace(/\/[^/]*$/, '') : folder;
+    yield violation([prop, key], rule, value, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");
   }
   yield* nameRule([prop, 'config'], config, 'Secret');
   yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');

@@ -202,14 +202,7 @@ export const CASES: readonly Case[] = [
     /loses nothing, instead of the last second/,
   ],
   ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with the policy `allkeys-lru`/],
-  [
-    'less memory',
-    'memory: 2Gi',
-    'memory: 1Gi',
-    'guarantees',
-    'danger',
-    /If it has more data than that, it refuses writes/,
-  ],
+  ['less memory', 'memory: 2Gi', 'memory: 1Gi', 'guarantees', 'danger', /If it uses more than that, it refuses writes/],
   ['takeover after a shutdown', STRICT, '', 'guarantees', 'change', /the most up-to-date server takes over/],
   ['shared nodes', 'spread: required', 'spread: preferred', 'guarantees', 'change', /may share a node/],
   [

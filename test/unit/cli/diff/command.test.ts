@@ -11,7 +11,12 @@ const EDITS: Readonly<Record<string, readonly [string | RegExp, string, number, 
   'cache.yaml': ['memory: 512Mi', 'memory: 1Gi', 1, /cache-2, cache-1 and cache-0 are replaced/],
   'development.yaml': ['size: 1Gi', 'size: 2Gi', 3, /becomes 2Gi instead of 1Gi.*resize charts\/development\.yaml/s],
   'observed.yaml': ['read: true', 'read: false', 1, /observed-read|The proxies are replaced/],
-  'production.yaml': ['memory: 1Gi', 'memory: 4Gi', 1, /A server holds up to 3\d{3}Mi of data, instead of 7\d\dMi/],
+  'production.yaml': [
+    'memory: 1Gi',
+    'memory: 4Gi',
+    1,
+    /memory limit for data and buffers is 3\d{3}Mi instead of 7\d\dMi/,
+  ],
   'secure.yaml': ['- name: shop', '- name: blog', 1, /Applications can no longer log in as shop/],
 };
 
@@ -178,7 +183,7 @@ describe('the warnings of synth', () => {
     const { status, stderr } = run(['synth', 'shop.yaml'], { cwd });
     expect(status).toBe(0);
     expect(stderr).toMatch(
-      /^warning: shop\.yaml: The volume of each server becomes 12Gi instead of 8Gi\..*: cdk8s-redis-sentinel resize shop\.yaml\n$/,
+      /^warning: shop\.yaml: The volume of each server becomes 12Gi instead of 8Gi\..*: cdk8s-redis-sentinel resize shop\.yaml\nThese warnings compare with the previous dist\/shop\. Ignore them if you never applied it\.\n$/,
     );
     expect(run(['synth', 'shop.yaml'], { cwd }).stderr).toBe('');
   });

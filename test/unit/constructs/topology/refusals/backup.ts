@@ -5,6 +5,12 @@ const restore = (props: object) => ({ restore: { from: 's3:bucket/cache', ...pro
 
 export const BACKUP: readonly Refusal[] = [
   {
+    fault: 'a destination without a remote',
+    props: backup({ to: 'bucket/redis' }),
+    path: ['backup', 'to'],
+    message: /must be an rclone path .* got 'bucket\/redis'/,
+  },
+  {
     fault: 'a time without a time zone',
     props: restore({ time: '2026-12-22 14:03' }),
     path: ['restore', 'time'],
