@@ -65,7 +65,16 @@ jobs:
         with:
           node-version: 24 # Includes a version of npm that supports trusted publishing.
           package-manager-cache: false
-      - run: for package in ./*.tgz; do npm publish "$package" --provenance --access public; done
+      # A version that is already in the registry is skipped, so that the job can run again after a partial failure.
+      - run: |
+          for package in ./*.tgz; do
+            id=$(tar -xzOf "$package" package/package.json | jq -r '.name + "@" + .version')
+            if [ -n "$(npm view "$id" version 2>/dev/null)" ]; then
+              echo "$id is already published"
+            else
+              npm publish "$package" --provenance --access public
+            fi
+          done
 
   release:
     needs: publish
