@@ -60,7 +60,7 @@ describe('a switchover', () => {
       found: expect.stringMatching(
         /^the topology did not recover within 10 s; the drill's limit of 10 s has expired; still waiting for: .*; from 127\.\S+ to 127\.\S+, no/,
       ),
-      fix: expect.stringContaining('run the verification'),
+      fix: expect.stringContaining("raise the drill's 'limit'"),
       figures: { lost: 0, healthyMs: null },
     });
     const [master] = masters();
