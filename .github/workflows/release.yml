@@ -65,11 +65,11 @@ jobs:
         with:
           node-version: 24 # Includes a version of npm that supports trusted publishing.
           package-manager-cache: false
-      # A version that is already in the registry is skipped, so that the job can run again after a partial failure.
+      # A package is skipped if the registry has the same file, so that the job can run again after a partial failure.
       - run: |
           for package in ./*.tgz; do
             id=$(tar -xzOf "$package" package/package.json | jq -r '.name + "@" + .version')
-            if [ -n "$(npm view "$id" version 2>/dev/null)" ]; then
+            if [ "$(npm view "$id" dist.shasum 2>/dev/null)" = "$(sha1sum <"$package" | cut -d ' ' -f 1)" ]; then
               echo "$id is already published"
             else
               npm publish "$package" --provenance --access public

@@ -118,7 +118,7 @@ async function write(
     const { warnings } = await import('../diff/warnings.js');
     const found = warnings(before[index] ?? [], manifest);
     if (found.length === 0) continue;
-    const note = `These warnings compare with the previous ${folder.path}. Ignore them if you never applied it.`;
+    const note = `These warnings compare with the previous ${folder.path}. Ignore them if the topology is not deployed yet.`;
     process.stderr.write(`${[...found, note].join('\n')}\n`);
   }
 }

@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
-import { root, within } from './support/environment.js';
+import { within } from './support/environment.js';
 import { LOST_IN_FLIGHT, type MasterFault, POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';
 import { median } from './support/figures.js';
 import { START_LIMIT } from './support/start.js';
@@ -50,31 +48,13 @@ describe('a topology with TLS', { sequential: true }, () => {
   it('loads a renewed certificate without interrupting clients', { tags: 'long' }, () =>
     withDiagnostics([encrypted], async () => {
       const limit = within(100);
-      await askServers('LATENCY', 'RESET');
       const { report } = await underLoad(encrypted, RENEWED, { limit });
       expect(report.lost).toEqual([]);
       expect(report.unknown).toBe(0);
-      expect(outages(report)[0]).toBeLessThanOrEqual(limit + (await diskStallMs()));
+      expect(outages(report)[0]).toBeLessThanOrEqual(limit);
     }),
   );
 });
-
-const ASK = readFileSync(join(root, 'test/e2e/faults/scripts/ask.sh'), 'utf8');
-
-function askServers(...command: string[]): Promise<string[]> {
-  return Promise.all(encrypted.manifest.serverNames.map((pod) => encrypted.script(pod, 'redis', ASK, command)));
-}
-
-/**
- * Returns the longest time that a slow disk can have delayed one write since `LATENCY RESET`. A write waits for an fsync
- * on the master and then on a replica. The result is 0 if no fsync took over 100 ms, the servers' reporting threshold.
- */
-async function diskStallMs(): Promise<number> {
-  const replies = await askServers('LATENCY', 'LATEST');
-  const longest = replies.map((reply) => Number(/aof-fsync-always\s+\d+\s+\d+\s+(\d+)/.exec(reply)?.[1] ?? 0));
-  const [first = 0, second = 0] = longest.sort((one, other) => other - one);
-  return first + second;
-}
 
 const RENEWED: MasterFault = {
   name: 'certificate renewed',

@@ -197,11 +197,11 @@ it('reports an invalid setting in one log line', () => {
 
 it('the status subcommand prints /status, and fails if the agent is down', async () => {
   const [pod] = await topology();
+  // This key is missing at first, and must not appear between the two requests that are compared below.
+  await until(async () => 'clockAheadMs' in JSON.parse(await page(pod, '/status')), 'the clocks are compared');
   const { status, stdout } = subCommand(pod, 'status');
   expect(status).toBe(0);
-  // `clockAheadMs` is optional, and can first appear between the two requests.
-  const keysOf = (json: string) => Object.keys(JSON.parse(json)).filter((key) => key !== 'clockAheadMs');
-  expect(keysOf(stdout)).toEqual(keysOf(await page(pod, '/status')));
+  expect(Object.keys(JSON.parse(stdout))).toEqual(Object.keys(JSON.parse(await page(pod, '/status'))));
   process.kill(pod.agent.pid, 'SIGKILL');
   await until(() => subCommand(pod, 'status').status === 1, 'it is noticed that the agent is gone');
   expect(subCommand(pod, 'status').stderr).toMatch(/"event":"error".*ECONNREFUSED/);
