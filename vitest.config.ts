@@ -40,6 +40,7 @@ const SLOWEST = [
   'integration/topology/environment',
   'integration/topology/status',
   'integration/agent/driver',
+  'simulation/backups/model',
   'simulation/schedules',
   'simulation/sabotage',
   'repository/docs/simulated',
