@@ -30,7 +30,7 @@ access: { master: true, read: true }
 `,
   'with the durable profile and external clients': `
 profile: durable
-access: { master: true, external: { host: redis.example.com, firstPort: 30100 } }
+access: { master: true, external: { host: redis.example.com, firstPort: 30060 } }
 images: { programs: registry.example.com/programs:1 }
 `,
   'that is a standby': `

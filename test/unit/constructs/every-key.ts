@@ -1,5 +1,5 @@
 const RESTORE = (more: string) => `restore: { from: s3:a${more} }`;
-const EXTERNAL = (keys = '') => `network: open\naccess: { external: { host: a.example, firstPort: 30100, ${keys} } }\n`;
+const EXTERNAL = (keys = '') => `network: open\naccess: { external: { host: a.example, firstPort: 30020, ${keys} } }\n`;
 const BACKUP = (more: string) => `backup: { schedule: "0 3 * * *", to: s3:a${more} }`;
 
 /**
@@ -173,7 +173,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'access.read.replicas': 'access: { read: { replicas: 3 } }',
   'access.sentinel.annotations': 'access: { sentinel: { annotations: { a: b } } }',
   'access.external.host': [EXTERNAL(), EXTERNAL().replace('a.example', 'b.example')],
-  'access.external.firstPort': [EXTERNAL(), EXTERNAL().replace('30100', '30200')],
+  'access.external.firstPort': [EXTERNAL(), EXTERNAL().replace('30020', '30040')],
   'access.external.type': [EXTERNAL(), EXTERNAL('type: LoadBalancer')],
   'access.external.annotations': [EXTERNAL(), EXTERNAL('annotations: { a: b }')],
   'access.external.loadBalancerClass': [
