@@ -875,7 +875,7 @@ export const WRONG: readonly Wrong[] = [
     topology: 'access: { sentinel: { type: LoadBalancer } }',
     by: 'keys',
     message:
-      "1:23: 'access.sentinel.type' is unknown here. Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30100 } }' instead.",
+      "1:23: 'access.sentinel.type' is unknown here. Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30000 } }' instead.",
   },
   {
     topology: 'access: { master: { type: NodePort, nodePort: 26379 } }',

@@ -99,8 +99,8 @@ export const accessKeys: EntriesOf<AccessProps> = {
         'sentinel: { annotations: { team: shop } }',
       ),
       external: mapping<ExternalAccessOptions>(
-        { host: required(text('redis.example.com')), firstPort: required(count(30100)), ...externalServiceKeys },
-        'external: { host: redis.example.com, firstPort: 30100 }',
+        { host: required(text('redis.example.com')), firstPort: required(count(30000)), ...externalServiceKeys },
+        'external: { host: redis.example.com, firstPort: 30000 }',
       ),
     },
     'access: { master: true }',

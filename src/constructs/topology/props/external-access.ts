@@ -38,7 +38,7 @@ const TCP_PORTS = { min: 1, max: 65_535 } as const;
 
 /** The fix that validation suggests if the user tries to expose the Service `<name>-sentinel` outside the cluster. */
 export const USE_EXTERNAL_ACCESS =
-  "Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30100 } }' instead.";
+  "Sentinel would return in-cluster addresses, which external clients cannot reach. Use 'access: { external: { host: redis.example.com, firstPort: 30000 } }' instead.";
 
 const PATH = ['access', 'external'];
 
