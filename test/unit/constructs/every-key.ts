@@ -279,7 +279,7 @@ function ofService(service: string): Record<string, readonly [string, string]> {
     [`access.${service}.annotations`]: [given('annotations: {}'), given('annotations: { a: b }')],
     [`access.${service}.loadBalancerClass`]: [given(lb), given(`${lb}, loadBalancerClass: tailscale`)],
     [`access.${service}.loadBalancerSourceRanges`]: [given(lb), given(`${lb}, loadBalancerSourceRanges: [10.0.0.0/8]`)],
-    [`access.${service}.nodePort`]: [given(lb), given(`${lb}, nodePort: 30001`)],
+    [`access.${service}.nodePort`]: [given(lb), given(`${lb}, nodePort: 30050`)],
   };
 }
 
@@ -302,7 +302,7 @@ function ofStandby(): Record<string, string | readonly [string, string]> {
     'standbyOf.service.annotations': service('annotations: { a: b }'),
     'standbyOf.service.loadBalancerClass': service('loadBalancerClass: tailscale'),
     'standbyOf.service.loadBalancerSourceRanges': service('loadBalancerSourceRanges: [10.0.0.0/8]'),
-    'standbyOf.service.nodePort': service('nodePort: 30001'),
+    'standbyOf.service.nodePort': service('nodePort: 30050'),
     'standbyOf.from': [site(), site('from: [{ ipBlock: { cidr: 10.0.0.0/8 } }]')],
   };
 }

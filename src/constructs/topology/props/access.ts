@@ -82,7 +82,7 @@ export const serviceKeys: EntriesOf<ServiceOptions> = {
   annotations: textsByName('{ external-dns.alpha.kubernetes.io/hostname: a.example }'),
   loadBalancerClass: text('tailscale'),
   loadBalancerSourceRanges: listOf(text('10.0.0.0/8')),
-  nodePort: count(30001),
+  nodePort: count(30080),
 };
 
 const { nodePort: _, ...externalServiceKeys } = serviceKeys;
