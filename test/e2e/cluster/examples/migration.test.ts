@@ -138,6 +138,9 @@ it('a cutover is forced after the source has restarted, and the topology then mo
   const source = 'migrateFrom: { sentinels: { hosts: ["cache-sentinel:26379"] }, password: { name: redis } }';
   shell.write({ 'charts/cache.yaml': TOPOLOGY, 'charts/shop.yaml': TOPOLOGY + source });
   await shell.must(`${APPLY} && kubectl delete deployment,networkpolicy cache-mover`);
+  // Removing `migrateFrom` restarts the pods of `cache`. The preflight checks would fail if the replica that the next
+  // mover copies from restarted while they run.
+  await shell.must('kubectl rollout status statefulset/cache');
   await shell.must(example('docs/migration.md', 'dist/shop'));
   await shell.until('cdkrs cutover shop --check', PASSED);
   await shell.must(example('docs/migration.md', 'cutover shop'), CONFIRMED);
