@@ -43,7 +43,12 @@ it("the agents' logs and the master's slow commands are shown", async () => {
 it('a port-forward reaches the master', async () => {
   const port = await freePort();
   const connect = example('docs/runbooks.md', 'base64 -d', { 'redis-cli': `redis-cli -p ${port}` });
-  await shell.must(example('docs/runbooks.md', 'port-forward', { '6379:': `${port}:` }), {
+  // Other tests load the machine, so the agents can take longer to reply than the default timeout of `status` allows.
+  const forward = example('docs/runbooks.md', 'port-forward', {
+    '6379:': `${port}:`,
+    '--json': '--json --timeout 30s',
+  });
+  await shell.must(forward, {
     async user(terminal) {
       await terminal.waitFor(/Forwarding from/);
       expect(await shell.must(`echo ROLE | { ${connect}}`)).toMatch(/^master/);
