@@ -142,6 +142,11 @@ export class Kubectl {
   }
 }
 
+/** Whether an error message from kubectl reports a missing RBAC permission. */
+export function isForbidden(message: string): boolean {
+  return /forbidden/i.test(message);
+}
+
 /** Removes the klog lines from kubectl's standard error, which leaves the error message. */
 function withoutKlog(stderr: string): string {
   return stderr

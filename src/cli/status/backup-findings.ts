@@ -1,3 +1,4 @@
+import { isForbidden } from '../shared/kubectl.js';
 import type { BackupsUnreadable, ObservedBackups, ObservedSchedule } from './backups.js';
 import type { Finding } from './evaluation.js';
 import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
@@ -35,7 +36,9 @@ export function* backupFindings(
 ): Generator<Finding> {
   if (!seen) return;
   if ('error' in seen) {
-    const fix = 'Ask for permission to list CronJobs, Jobs and Deployments.';
+    const fix = isForbidden(seen.error)
+      ? 'Ask for permission to list CronJobs, Jobs and Deployments.'
+      : 'Run this command again with a longer --timeout.';
     yield { kind: 'unknown', message: `The state of the backups is unknown: ${seen.error}`, fix };
     return;
   }

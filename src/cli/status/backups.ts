@@ -15,7 +15,7 @@ import {
   outcomeOf,
   stuckReason,
 } from '../shared/backup-jobs.js';
-import type { Kubectl, RunOptions } from '../shared/kubectl.js';
+import { isForbidden, type Kubectl, type RunOptions } from '../shared/kubectl.js';
 import type { KubeObject, Pod } from '../shared/kubernetes.js';
 
 /** The state of a CronJob and its recent Jobs. */
@@ -43,8 +43,8 @@ export interface ObservedBackups {
 }
 
 /**
- * A failure to list the backup CronJobs. It is reported only if backup pods exist, which shows that the topology uses
- * backups.
+ * A failure to list the backup CronJobs. A missing permission is reported only if backup pods exist, which shows that
+ * the topology uses backups.
  */
 export interface BackupsUnreadable {
   readonly error: string;
@@ -66,7 +66,8 @@ export async function observeBackups(
     objects = await kubectl.listTopology('cronjobs,jobs,deployments', topology, options);
   } catch (error) {
     const hasBackups = pods.some(({ metadata }) => /^(backup|archive)$/.test(metadata.labels?.[COMPONENT] ?? ''));
-    return hasBackups ? { error: (error as Error).message } : undefined;
+    const { message } = error as Error;
+    return isForbidden(message) && !hasBackups ? undefined : { error: message };
   }
   const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
   const seen = (name: string) => {

@@ -1,5 +1,6 @@
 import { type InventoryEntry, referenceOf } from '../../contract/inventory.js';
 import { COMPONENT, TOPOLOGY } from '../../contract/labels.js';
+import { isForbidden } from '../shared/kubectl.js';
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
 import type { Finding } from './evaluation.js';
 import { findObject, type ObservedObjects } from './objects.js';
@@ -156,7 +157,7 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
  */
 function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding> {
   const kinds = Object.keys(unreadable).sort();
-  const forbidden = kinds.filter((kind) => /forbidden/i.test(unreadable[kind] ?? ''));
+  const forbidden = kinds.filter((kind) => isForbidden(unreadable[kind] ?? ''));
   if (forbidden.length > 0) {
     yield {
       kind: 'warning',

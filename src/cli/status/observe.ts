@@ -15,7 +15,7 @@ import { isReady, type PodProblem, podProblem } from './pod-problem.js';
 import { incarnationOf, isReceiving } from './receiving.js';
 import type { ObservedConnections } from './routing-findings.js';
 import { type ObservedBridge, observeBridge } from './site.js';
-import { observeSwitchedServices } from './switched-services.js';
+import { observeSwitchedServices, type RevertedServices } from './switched-services.js';
 import { type ObservedTransfer, observeTransfer } from './transfer.js';
 
 export interface ObservedPod {
@@ -57,7 +57,7 @@ export interface Observation {
   /** The state of the backup CronJobs. Undefined if the topology has no backups. */
   readonly backups?: ObservedBackups | BackupsUnreadable;
   /** The Services that `cutover --switch-service` pointed at the topology, but whose selectors have since changed. */
-  readonly revertedServices?: readonly string[];
+  readonly revertedServices?: RevertedServices;
   /** The images of all containers in the topology's pods. */
   readonly images: readonly string[];
   /** The current UTC date, as YYYY-MM-DD. */

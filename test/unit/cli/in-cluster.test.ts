@@ -41,7 +41,13 @@ function cluster(observation = observed()): Answers {
     `exec ${name} `,
     agent ? { out: json(agent) } : { err: `Error from server: ${silence}\n`, code: 1 },
   ]);
-  return { [GET_PODS]: { out: json({ items }) }, ...Object.fromEntries(answers) };
+  const none = { out: json({ items: [] }) };
+  return {
+    [GET_PODS]: { out: json({ items }) },
+    'get services': none,
+    'get cronjobs': none,
+    ...Object.fromEntries(answers),
+  };
 }
 
 describe('status', () => {
@@ -114,6 +120,21 @@ describe('status', () => {
     );
     expect(stdout.match(/the Service \w+ no longer routes/g)).toEqual(['the Service merged no longer routes']);
     expect(status).toBe(1);
+  });
+
+  describe.each(['get services', 'get cronjobs'])('if kubectl %s fails', (request) => {
+    const statusAfter = (err: string) =>
+      new FakeKubectl({ ...cluster(), [request]: { code: 1, err } }).run('status', 'cache');
+
+    test('reports that the health is unknown', async () => {
+      const { status, stdout } = await statusAfter('Error from server: etcdserver: request timed out');
+      expect(stdout).toMatch(/request timed out.*longer --timeout/s);
+      expect(status).toBe(2);
+    });
+
+    test('skips the check if the user lacks the permission', async () => {
+      expect((await statusAfter('Error from server (Forbidden)')).status).toBe(0);
+    });
   });
 
   test('takes the name and namespace from a file, and defaults to the current namespace', async () => {

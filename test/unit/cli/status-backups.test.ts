@@ -52,6 +52,7 @@ function status(runs: readonly Run[], archive: ArchiveStatus = { window: WINDOW 
     ...members,
     'get pods,statefulsets': { out: JSON.stringify({ items: [...items, ...pods, pod('archiver', 'archive', {})] }) },
     'get cronjobs': { out: JSON.stringify({ items: [...cronJobs, ...jobs, deployment] }) },
+    'get services': { out: JSON.stringify({ items: [] }) },
     'exec archiver': { out: JSON.stringify({ event: 'archive-status', message: '', status: archive }) },
     ...more,
   }).run('status', 'cache');
