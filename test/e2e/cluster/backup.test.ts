@@ -159,7 +159,7 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
     await write('after the first restore');
     const written = new Date().toISOString();
     await until('the writes are archived', 90, async () => {
-      const { text } = await shell.run('cdkrs status cache');
+      const { text } = await shell.run('cdkrs status cache --timeout 20s');
       return (/recovery window: \S+ to (\S+)/.exec(text)?.[1] ?? '') > written.slice(0, 19) ? true : new Pending(text);
     });
     const topology = ['-l', 'app.kubernetes.io/instance=cache'];

@@ -75,7 +75,7 @@ it('migrates from a standalone Redis and rolls back while an application writes 
   });
 
   async function status(): Promise<string> {
-    const words = [join('build', 'main.js'), 'status', manifest.name, '-n', kubectl.namespace];
+    const words = [join('build', 'main.js'), 'status', manifest.name, '-n', kubectl.namespace, '--timeout', '30s'];
     return (await execute(process.execPath, words, { cwd: root }).catch((error: { stdout: string }) => error)).stdout;
   }
 

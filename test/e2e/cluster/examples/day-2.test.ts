@@ -28,7 +28,11 @@ const volumes = (path: string) => shell.must(`kubectl get pvc -o jsonpath='{.ite
 it('the quick start installs the package and deploys a topology that passes its checks', async () => {
   await shell.must(PACK);
   expect(await shell.must(example('README.md', 'npm install'))).toMatch(/healthy.*REDIS_SENTINELS=/s);
-  expect(await shell.must(example('docs/getting-started.md', 'kubectl apply'))).toContain('production: healthy');
+  // Other tests load the machine, so the agents can take longer to reply than the default timeout of `status` allows.
+  const timeout = { 'status production': 'status production --timeout 30s' };
+  expect(await shell.must(example('docs/getting-started.md', 'kubectl apply', timeout))).toContain(
+    'production: healthy',
+  );
   expect(await shell.must(example('docs/output-forms.md', 'apply -f'))).not.toContain('created');
   expect(await shell.must(example('docs/hardening.md', 'verify-programs'))).toMatch(/\d+ files match/);
   expect(JSON.parse(await shell.must(example('docs/cli.md', 'agent.cjs status')))).toHaveProperty('incarnation');

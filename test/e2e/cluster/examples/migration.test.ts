@@ -13,6 +13,8 @@ const TOPOLOGY = 'memory: 256Mi\nauth: { secret: { name: redis } }\naccess: { ma
 const PASSED = /The preflight checks have passed/;
 const APPLY = 'cdkrs synth charts/cache.yaml && kubectl apply -f dist/cache';
 const CHECK = 'cdkrs cutover cache --check';
+/** Removing `migrateFrom` restarts the servers. Without this wait, a check could pass between two restarts. */
+const AWAIT_SERVERS = 'kubectl rollout status statefulset/cache';
 
 const migrating = (key: 'migrateFrom' | 'migrateTo', server: string) =>
   `${TOPOLOGY}${key}: { server: "${server}:6379", password: { name: redis } }\n`;
@@ -71,6 +73,7 @@ it('a plain Redis is migrated, rolled back and migrated again, although it resta
   shell.write({ 'charts/cache.yaml': TOPOLOGY });
   await shell.must(apply + example('docs/migration.md', 'delete deployment,networkpolicy', shop));
   await shell.until('kubectl get pods', /^(?!.*cache-mover)/s);
+  await shell.must(AWAIT_SERVERS);
   await shell.until('cdkrs status cache', /^cache: healthy/);
 
   const write = redisCli('redis', 'SET writable yes');
@@ -117,7 +120,7 @@ it('a Redis that refuses replication is migrated, and the topology is then migra
 
   await startRedis(kubectl, 'new-redis', 'redis');
   shell.write({ 'charts/cache.yaml': migrating('migrateTo', 'new-redis') });
-  await shell.must(`${APPLY} && kubectl rollout status deployment/cache-mover`);
+  await shell.must(`${APPLY} && kubectl rollout status deployment/cache-mover && ${AWAIT_SERVERS}`);
   await shell.until(CHECK, PASSED);
   await shell.must(example('docs/migration.md', 'rollout status statefulset cache'), CONFIRMED);
   await shell.must('kubectl delete deployment cache-mover --cascade=foreground');
@@ -138,9 +141,7 @@ it('a cutover is forced after the source has restarted, and the topology then mo
   const source = 'migrateFrom: { sentinels: { hosts: ["cache-sentinel:26379"] }, password: { name: redis } }';
   shell.write({ 'charts/cache.yaml': TOPOLOGY, 'charts/shop.yaml': TOPOLOGY + source });
   await shell.must(`${APPLY} && kubectl delete deployment,networkpolicy cache-mover`);
-  // Removing `migrateFrom` restarts the pods of `cache`. The preflight checks would fail if the replica that the next
-  // mover copies from restarted while they run.
-  await shell.must('kubectl rollout status statefulset/cache');
+  await shell.must(AWAIT_SERVERS);
   await shell.must(example('docs/migration.md', 'dist/shop'));
   await shell.until('cdkrs cutover shop --check', PASSED);
   await shell.must(example('docs/migration.md', 'cutover shop'), CONFIRMED);

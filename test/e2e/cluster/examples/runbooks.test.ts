@@ -82,7 +82,11 @@ it('a manual change of a guarded setting is kept and reported', async () => {
 });
 
 it('a switchover moves the master to the named pod', async () => {
-  await shell.must(example('docs/runbooks.md', 'switchover'));
+  // The lines of this block are alternatives, and each needs a healthy topology.
+  for (const line of example('docs/runbooks.md', 'switchover').trim().split('\n')) {
+    await healthy();
+    await shell.must(line);
+  }
   expect(await healthy()).toContain('production-2 is master');
 });
 
