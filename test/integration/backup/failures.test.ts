@@ -2,7 +2,6 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { runBackup } from '../../../src/programs/backup/backup-job.js';
 import { readIncarnations } from '../../../src/programs/backup/catalog.js';
@@ -49,7 +48,7 @@ describe.skipIf(!hasRclone)('a failed run lists no backup, and the next run succ
     const [{ real, store }, source] = await Promise.all([realStore(), slowServer()]);
     const taking = backUp(source, store, { now: FIRST });
     const refused = expect(taking).rejects.toThrow('The remote is unreachable');
-    await sleep(500);
+    await dumping(source);
     real.goAway();
     await refused;
     real.comeBack();
@@ -61,7 +60,7 @@ describe.skipIf(!hasRclone)('a failed run lists no backup, and the next run succ
     const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
     const taking = backUp(source, store, { now: FIRST });
     const refused = expect(taking).rejects.toThrow('closed the replication link');
-    await sleep(500);
+    await dumping(source);
     await source.end();
     await refused;
     expect(await completeIn(store)).toEqual([]);
