@@ -49,6 +49,8 @@ export function pagesOf(
   ]);
 }
 
+const DAY_MS = 24 * 60 * 60 * 1000;
+
 /** The rows of the README's table, by the name of the fault in the catalogue. */
 const README_FAULTS: Readonly<Record<string, string>> = {
   'pod of the master deleted': "The master's pod is deleted",
@@ -60,11 +62,12 @@ const README_FAULTS: Readonly<Record<string, string>> = {
 
 /**
  * The README's table of write outages. It includes the trials of both engines, but only from the most recent day in the
- * record, because earlier trials ran older code.
+ * record and the day before it. Earlier trials ran older code, and a run of several hours can cross midnight.
  */
 function times(outcomes: readonly Outcome[]): string {
-  const day = outcomes.map(dayOf).sort().at(-1);
-  const recent = outcomes.filter((trial) => dayOf(trial) === day);
+  const allDays = [...new Set(outcomes.map(dayOf))].sort();
+  const days = allDays.filter((day) => Date.parse(allDays.at(-1) ?? day) - Date.parse(day) <= DAY_MS);
+  const recent = outcomes.filter((trial) => days.includes(dayOf(trial)));
   const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   const cells = (fault: string, profile: string) => {
     const outages = recent
@@ -79,7 +82,7 @@ function times(outcomes: readonly Outcome[]): string {
     ...cells(fault, 'strict'),
   ]);
   const table = markdownTable(['Event', '`default` profile', 'Trials', '`strict` profile', 'Trials'], rows);
-  return [...table, '', `These trials ran on ${day}.`].join('\n');
+  return [...table, '', `These trials ran on ${days.join(' and ')}.`].join('\n');
 }
 
 function inShort(outcomes: readonly Outcome[], beyond: readonly Beyond[]): string {

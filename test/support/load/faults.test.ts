@@ -261,13 +261,13 @@ describe('the report pages', () => {
     ]);
   });
 
-  it('summarize the write outages of the most recent day in the README', () => {
+  it('summarize the write outages of the two most recent days in the README', () => {
     const on = (day: string, writeOutage: number) =>
       outcome({ writeOutage, history: `h-${Date.parse(day).toString(36)}.jsonl` });
-    const outcomes = [on('2026-12-27', 200), on('2026-11-25', 9000), on('2026-12-27', 400)];
+    const outcomes = [on('2026-12-27', 200), on('2026-12-26', 9000), on('2026-12-28', 400)];
     const readme = pagesOf({ outcomes, figures: [], clients: [], beyond: [] }, read).get('README.md');
     expect(readme).toMatch(/\| The master crashes +\| not measured +\| 0 +\| 0\.30 s \(0\.40 s\) +\| 2 /);
-    expect(readme).toContain('These trials ran on 2026-12-27.');
+    expect(readme).toContain('These trials ran on 2026-12-27 and 2026-12-28.');
   });
 
   it('mention the trials that exceeded the guarantees next to the claim that nothing was lost', () => {
