@@ -11,7 +11,7 @@ import type { RehearsalOptions } from './options.js';
 import type { LocalPod } from './pod.js';
 import { type ProcessInfo, signalAll } from './processes.js';
 import { disown } from './sweep.js';
-import { RehearsalView } from './view.js';
+import { COMMAND_TIMEOUT_MS, RehearsalView } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 /**
@@ -222,7 +222,7 @@ export class Rehearsal {
     };
     const message = () => `'${this.topology}' is not healthy:\n  ${problems.join('\n  ')}`;
     await this.until(isHealthy, message, { timeoutMs, everyMs: 100 });
-    return (await this.view.master()) ?? '';
+    return (await this.view.master(COMMAND_TIMEOUT_MS)) ?? '';
   }
 
   /** Waits until a server other than `pod` reports the master role, and returns its name. */

@@ -5,6 +5,11 @@ import { parseInfo } from '../../redis/info.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
 
+/** The timeout for polling a process that may be hung. It is short, because the caller polls again. */
+const POLL_TIMEOUT_MS = 1000;
+/** The timeout for a command that is sent only once. On a busy machine, connecting alone can take over a second. */
+export const COMMAND_TIMEOUT_MS = 5000;
+
 /** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
 export interface RehearsalEndpoints {
   readonly masterName: string;
@@ -94,9 +99,9 @@ export class RehearsalView {
     return this.ask(pod, this.endpoints.sentinelPort, command);
   }
 
-  /** The role that a server reports, or `down` if it does not reply within a second. */
-  async role(pod: string): Promise<Role> {
-    const reply = await this.redis(pod, 'ROLE').catch(() => undefined);
+  /** The role that a server reports, or `down` if it does not reply in time. */
+  async role(pod: string, timeoutMs = POLL_TIMEOUT_MS): Promise<Role> {
+    const reply = await this.ask(pod, this.endpoints.redisPort, ['ROLE'], timeoutMs).catch(() => undefined);
     if (reply === undefined || !isList(reply)) return 'down';
     return reply[0] === 'master' ? 'master' : 'replica';
   }
@@ -106,7 +111,8 @@ export class RehearsalView {
   }
 
   async sentinelView(pod: string): Promise<SentinelReport> {
-    const reply = await this.sentinel(pod, 'SENTINEL', 'MASTER', this.endpoints.masterName).catch(() => undefined);
+    const command = ['SENTINEL', 'MASTER', this.endpoints.masterName];
+    const reply = await this.ask(pod, this.endpoints.sentinelPort, command, POLL_TIMEOUT_MS).catch(() => undefined);
     if (reply === undefined) return { configEpoch: -1 };
     const view = viewOf(reply);
     const { host } = view.master;
@@ -119,9 +125,9 @@ export class RehearsalView {
   }
 
   /** The pod whose server reports the master role. Undefined unless there is exactly one. */
-  async master(): Promise<string | undefined> {
+  async master(timeoutMs = POLL_TIMEOUT_MS): Promise<string | undefined> {
     const { servers } = this.endpoints;
-    const roles = await Promise.all(servers.map((pod) => this.role(pod)));
+    const roles = await Promise.all(servers.map((pod) => this.role(pod, timeoutMs)));
     const masters = servers.filter((_, index) => roles[index] === 'master');
     return masters.length === 1 ? masters[0] : undefined;
   }
@@ -178,13 +184,14 @@ export class RehearsalView {
     ];
   }
 
-  private async ask(pod: string, port: number, command: string[]): Promise<Reply> {
+  private async ask(pod: string, port: number, command: string[], timeoutMs = COMMAND_TIMEOUT_MS): Promise<Reply> {
     const part = port === this.endpoints.sentinelPort ? 'sentinel' : 'server';
     const password = this.endpoints.passwordOf(pod, part);
     const tls = this.endpoints.tlsOf(pod);
     const outcome = await ask(
       { host: this.endpoints.addressOf(pod), port, user: this.endpoints.userOf(pod), password, tls },
       command,
+      timeoutMs,
     );
     if (outcome.kind === 'reply') return outcome.reply;
     throw new Error(`${command[0]} to ${pod}: ${describe(outcome)}`);

@@ -4,7 +4,13 @@ import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
 import { ReconnectingConnection } from '../../redis/reconnecting-connection.js';
 import { MasterWatch } from '../../redis/watch-master.js';
-import { type ClientLogin, discoveryOf, type RehearsalEndpoints, type RehearsalView } from './view.js';
+import {
+  type ClientLogin,
+  COMMAND_TIMEOUT_MS,
+  discoveryOf,
+  type RehearsalEndpoints,
+  type RehearsalView,
+} from './view.js';
 
 export interface WriterOptions extends ClientLogin {
   /** The number of concurrent clients. @default 4 */
@@ -146,7 +152,7 @@ export class Writer {
   }
 
   private async readBack(): Promise<Ack[]> {
-    const master = await this.view.master();
+    const master = await this.view.master(COMMAND_TIMEOUT_MS);
     if (!master) throw new Error('the writes cannot be read back, because there is no single master');
     const lost: Ack[] = [];
     for (let start = 0; start < this.acks.length; start += 1000) {

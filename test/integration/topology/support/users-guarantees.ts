@@ -1,11 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../../src/constructs/topology/profile.js';
 import type { Engine } from '../../../../src/contract/engine/engine.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
-import { isList, type Reply } from '../../../../src/redis/outcome.js';
+import { isList } from '../../../../src/redis/outcome.js';
 import { fieldsOf } from '../../../../src/redis/sentinel.js';
 import { untilLogged } from './agent.js';
 import { acknowledged, epochOf, masterTerms } from './master-terms.js';
@@ -157,7 +157,11 @@ const EXPECTED = ['default auth AUTH', 'verification command client|setinfo'];
 
 /** Returns the unexpected entries in the ACL logs of all servers and Sentinels. */
 export async function refusedIn(rehearsal: Rehearsal): Promise<string[]> {
-  const lists = await sendToAll(rehearsal, 'ACL', 'LOG');
+  const { view } = rehearsal;
+  const lists = await Promise.all([
+    ...rehearsal.servers.map((pod) => view.redis(pod, 'ACL', 'LOG')),
+    ...rehearsal.sentinels.map((pod) => view.sentinel(pod, 'ACL', 'LOG')),
+  ]);
   return lists
     .flatMap((list) => (isList(list) ? list : []))
     .map((entry) => {
@@ -167,18 +171,9 @@ export async function refusedIn(rehearsal: Rehearsal): Promise<string[]> {
     .filter((line) => !EXPECTED.includes(line));
 }
 
-/** Clears the ACL logs of all servers and Sentinels. */
-export async function forget(rehearsal: Rehearsal): Promise<void> {
-  await sendToAll(rehearsal, 'ACL', 'LOG', 'RESET');
-}
-
-/**
- * Sends an idempotent command to all servers and Sentinels, and waits up to 10 s for the replies. The view allows only
- * one second per attempt, which a TLS handshake can exceed while other tests use the CPUs.
- */
-function sendToAll({ view, servers, sentinels }: Rehearsal, ...command: string[]): Promise<Reply[]> {
-  return Promise.all([
-    ...servers.map((pod) => vi.waitFor(() => view.redis(pod, ...command), 10_000)),
-    ...sentinels.map((pod) => vi.waitFor(() => view.sentinel(pod, ...command), 10_000)),
+export async function forget({ view, servers, sentinels }: Rehearsal): Promise<void> {
+  await Promise.all([
+    ...servers.map((pod) => view.redis(pod, 'ACL', 'LOG', 'RESET')),
+    ...sentinels.map((pod) => view.sentinel(pod, 'ACL', 'LOG', 'RESET')),
   ]);
 }
