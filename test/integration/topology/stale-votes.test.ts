@@ -34,9 +34,10 @@ it.skipIf(!hasEngine('valkey'))(
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.CACHE });
     rehearsal.killServer(master, 'SIGSTOP');
     await rehearsal.masterOtherThan(master);
+    // The votes can expire after 5 s, which may be before the topology is healthy again.
+    expect(await votesCounted(rehearsal)).not.toEqual([]);
     rehearsal.killServer(master, 'SIGCONT');
     await rehearsal.healthy();
-    expect(await votesCounted(rehearsal)).not.toEqual([]);
     const isForgotten = async () => (await votesCounted(rehearsal)).length === 0;
     await rehearsal.until(isForgotten, 'votes are still counted', { timeoutMs: FORGOTTEN_MS });
     await rehearsal.healthy();
