@@ -79,7 +79,9 @@ export function serverUsers(props: AclProps): string {
     ...(props.holdsReplies && {
       gateway: [
         `&${CONFIRM_CHANNEL}`,
-        ...commands('info role spublish wait client|setname client|no-evict client|list'),
+        // WAITAOF is allowed through its category, because Redis 7.0 rejects a rule that names the command.
+        ...['-@all', '+@connection', '-@admin', '-@dangerous'],
+        ...commands('info role spublish wait client|no-evict client|list').slice(1),
       ],
     }),
     replication: commands('ping psync sync replconf'),

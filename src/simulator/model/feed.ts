@@ -10,6 +10,8 @@ interface Slot {
   readonly since: number;
   state: 'waiting' | 'copying' | 'online';
   ack: number;
+  /** The offset up to which the replica has reported its append-only file as fsynced. */
+  fsynced: number;
   ackAt: number;
 }
 
@@ -55,7 +57,16 @@ export class Feed {
     const { server } = this;
     this.remove(replica);
     const now = server.now;
-    const slot: Slot = { replica, life: replica.life, link, since: now, state: 'waiting', ack: 0, ackAt: now };
+    const slot: Slot = {
+      replica,
+      life: replica.life,
+      link,
+      since: now,
+      state: 'waiting',
+      ack: 0,
+      fsynced: 0,
+      ackAt: now,
+    };
     if (server.continues(replicationId, offset)) {
       this.continued++;
       slot.state = 'online';
@@ -122,10 +133,11 @@ export class Feed {
   }
 
   /** Handles `REPLCONF ACK`. The first acknowledgement after a full sync brings the replica online. */
-  acknowledged(replica: SimulatedServer, link: number, offset: number): void {
+  acknowledged(replica: SimulatedServer, link: number, offset: number, fsynced = 0): void {
     const slot = this.slots.find((one) => one.replica === replica && one.link === link);
     if (slot === undefined) return;
     if (offset > slot.ack) slot.ack = offset;
+    if (fsynced > slot.fsynced) slot.fsynced = fsynced;
     slot.ackAt = this.server.now;
     if (slot.state === 'copying') {
       slot.state = 'online';
@@ -183,6 +195,11 @@ export class Feed {
     const over = this.waits.filter(isOver);
     this.waits = this.waits.filter((wait) => !isOver(wait));
     for (const { offset, done } of over) done(this.confirmedBy(offset));
+  }
+
+  /** Returns the number of replicas that `WAITAOF` counts for `offset`. */
+  fsyncedBy(offset: number): number {
+    return this.slots.filter((slot) => slot.state === 'online' && slot.fsynced >= offset).length;
   }
 
   private confirmedBy(offset: number): number {

@@ -143,7 +143,8 @@ export class MasterLink {
     const { server, number } = this;
     const master = this.master as SimulatedServer;
     const { offset } = server;
-    server.replicate(master, () => master.feed.acknowledged(server, number, offset), this.since);
+    const fsynced = server.file.syncsBeforeSending ? offset : 0;
+    server.replicate(master, () => master.feed.acknowledged(server, number, offset, fsynced), this.since);
   }
 
   /** Handles the master closing the connection with the given number. */

@@ -1,8 +1,8 @@
-import { confirmingPeers } from '../../programs/gateway/relay/confirming-peers.js';
 import type { SimulatedServer } from './server.js';
-import { infoOf, publish } from './server-commands.js';
+import { publish } from './server-commands.js';
 
 const PUBLISH_BYTES = 45;
+const WAIT_TIMEOUT_MS = 50;
 /** The delay before the `durable` profile's proxy (the relay) asks the replicas to confirm a write, in milliseconds. */
 const RELAY_MS = 0.1;
 /**
@@ -20,14 +20,15 @@ const MAX_STALL_MS = 10_000;
  */
 export function holdReply(server: SimulatedServer, release: () => void): void {
   const { world, life, clients, branch } = server;
-  const { random, relayConfirmations: required, servers, engine } = world;
-  const peers = servers.filter((other) => other !== server).map(({ address }) => address);
+  const { random, relayConfirmations: required, engine } = world;
   const isSameTerm = () => server.role === 'master' && server.branch === branch && server.clients === clients;
   const confirm = () => {
     const { offset, now } = server;
     const deadline = now + engine.downAfter;
     const evaluate = () => {
-      if (isSameTerm() && confirmingPeers(infoOf(server), peers, offset) >= required) release();
+      if (!isSameTerm() || server.now >= deadline) return;
+      if (server.file.syncsBeforeSending && server.feed.fsyncedBy(offset + 1) >= required) release();
+      else server.feed.wait(server.offset, Infinity, WAIT_TIMEOUT_MS, evaluate);
     };
     publish(server, PUBLISH_BYTES, () => {
       if (isSameTerm() && server.now < deadline)

@@ -32,6 +32,11 @@ export class ServerFile {
     return this.server.world.engine.fsync;
   }
 
+  /** Whether all of the server's data is on disk by the time that a message leaves the server. */
+  get syncsBeforeSending(): boolean {
+    return this.fsync === 'always' && this.follows && !this.failing;
+  }
+
   /** Returns the dataset that the server would load from the volume, if any. */
   datasetIn(volume: SimulatedVolume): Dataset | undefined {
     return this.fsync === 'none' ? undefined : volume.aof?.written;

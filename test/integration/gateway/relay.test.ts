@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { Connection, encode } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
-import { server } from '../backup/servers.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
-import { host, relayedMaster, relayTo, replicaOf, resume, stall, until } from './relayed-servers.js';
+import { host, relayedMaster, relayTo, replicaOf, resume, server, stall, until } from './relayed-servers.js';
 
 const MIB = 2 ** 20;
 const BUSY_FOR_200_MS = `
@@ -58,6 +58,29 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     await connection.send(['PUBLISH', 'news', 'hi']);
     await until(() => expect(channels).toContain('news'));
     expect(channels).toEqual(['news']);
+  });
+});
+
+describe.for(PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')))('the relay with $name', (program) => {
+  it.for(['master', 'replica'] as const)('holds replies while the %s rewrites its only file', async (role) => {
+    const relayed = await relayedMaster(program);
+    const foreign = await replicaOf(relayed.master, 'foreign');
+    await until(async () => expect(await foreign.ask('INFO')).toContain('aof_rewrite_in_progress:0'));
+    // A server is in the same state after a full sync.
+    await relayed[role].ask('CONFIG', 'SET', 'appendonly', 'no', 'rdb-key-save-delay', '900000');
+    await relayed[role].ask('CONFIG', 'SET', 'appendonly', 'yes');
+    expect(await relayed.connection.send(['SET', 'key', '1'])).toMatchObject({ reply: 'OK' });
+    expect(await relayed[role].ask('INFO', 'persistence')).toContain('aof_rewrite_in_progress:0');
+  });
+
+  it('does not wait for an fsync of the archiver or the mover', async () => {
+    const { master, connection } = await relayedMaster(program);
+    const link = await SourceLink.open(master.endpoint);
+    onTestFinished(() => link.close());
+    for await (const _ of link.dump());
+    link.acknowledge(MIB, true);
+    await until(async () => expect(await master.ask('INFO')).toContain(`state=online,offset=${MIB}`));
+    expect(await connection.send(['SET', 'key', '1'])).toMatchObject({ reply: 'OK' });
   });
 });
 

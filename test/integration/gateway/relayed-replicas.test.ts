@@ -11,9 +11,8 @@ import { freshAddress } from '../../support/agent/addresses.js';
 import { temporary } from '../../support/agent/engine.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
-import { server } from '../backup/servers.js';
 import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
-import { host, relayedMaster, relayTo, replicaOf, stall, until } from './relayed-servers.js';
+import { host, relayedMaster, relayTo, replicaOf, server, stall, until } from './relayed-servers.js';
 
 /** Starts a Sentinel that reconfigures a false replica after 0.4 s instead of 8 s. Returns a query for its replicas. */
 async function startSentinel(master: PlainServer, masterHost: string) {

@@ -6,11 +6,15 @@ import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
 import { startRelay } from '../../../src/programs/gateway/relay/start.js';
 import { Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
 import { freePort } from '../../support/free-port.js';
-import { server } from '../backup/servers.js';
-import type { PlainServer, Program } from '../mover/support/plain-server.js';
+import { server as plainServer } from '../backup/servers.js';
+import type { PlainServer, PlainServerOptions, Program } from '../mover/support/plain-server.js';
 
 export const host = '127.0.0.1';
 export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
+
+/** Starts a server with the persistence of the durable profile. */
+export const server = (program?: Program, { config = [] }: PlainServerOptions = {}) =>
+  plainServer(program, { config: ['--appendonly', 'yes', '--appendfsync', 'always', ...config] });
 
 /** Starts a replica that announces `name`, and returns once it acknowledges writes. */
 export async function replicaOf(master: PlainServer, name: string): Promise<PlainServer> {

@@ -6,7 +6,7 @@ import { type CloseReason, RELAY_CLIENT_PREFIX, type RelayAccess } from '../../.
 import type { Address } from '../../../redis/address.js';
 import { Connection } from '../../../redis/connection.js';
 import type { Endpoint, TlsConnectOptions } from '../../../redis/endpoint.js';
-import { serverInfo } from '../../../redis/info.js';
+import { parseInfo, replicasIn, serverInfo } from '../../../redis/info.js';
 import { describe, isList, type Outcome, type Reply } from '../../../redis/outcome.js';
 import { confirmingPeers } from './confirming-peers.js';
 
@@ -48,6 +48,7 @@ export class NotConfirmed extends Error {
 export class Confirmer {
   private readonly connection: Connection;
   private role?: ServerInfo['role'];
+  private hasWaitAof = true;
 
   constructor(
     server: Address,
@@ -72,7 +73,7 @@ export class Confirmer {
   }
 
   /**
-   * On a master, waits until enough of the topology's replicas have acknowledged all writes so far. On a replica,
+   * On a master, waits until it and enough of the topology's replicas have all writes on disk. On a replica,
    * checks that it is connected to its master.
    * @throws NotConfirmed if the check fails. There is no timeout: `close()` aborts the wait.
    */
@@ -94,17 +95,33 @@ export class Confirmer {
     // PUBLISH would cause an endless loop: its message would reach clients that run `PSUBSCRIBE *`, and delivering it
     // would need another confirmation.
     const published = connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
-    for (let awaited = required; ; ) {
-      const waited = connection.send(['WAIT', String(awaited), String(WAIT_TIMEOUT_MS)]);
-      const { info, term } = this.parse(await connection.send(['INFO', 'replication']));
+    // A replica reports its fsynced offset before it fsyncs the writes that arrived with the request, and then not for
+    // a second. WAITAOF is therefore sent only after WAIT has shown that the peers have processed the writes.
+    for (let wait = ['WAIT', String(required)]; ; ) {
+      const waited = connection.send([...wait, String(WAIT_TIMEOUT_MS)]);
+      // This WAITAOF does not block, so it describes the same replicas as INFO.
+      const fsynced = this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined;
+      const listed = await connection.send(['INFO', 'replication']);
+      const { info, term } = this.parse(listed);
       const role = replyOf(await start);
       if (info.role !== 'master' || !isList(role) || role[0] !== 'master')
         throw new NotConfirmed('role-changed', 'this server is no longer the master');
       replyOf(await published);
-      if (confirmingPeers(info, peers, Number(role[1])) >= required) return { role: 'master', term };
+      const acknowledged = Number(replyOf(await waited)) || 0;
+      const { own, foreign } = confirmingPeers(replicasIn(parseInfo(String(replyOf(listed)))), peers, Number(role[1]));
       // WAIT may have counted replicas that are not part of the topology. The next WAIT therefore asks for one more.
-      awaited = Math.max(required, Number(replyOf(await waited)) + 1);
+      if (own < required) wait = ['WAIT', String(Math.max(required, acknowledged + 1))];
+      else if (this.isOnDisk(await fsynced, required + foreign)) return { role: 'master', term };
+      else wait = ['WAITAOF', '1', String(required + foreign)];
     }
+  }
+
+  /** Evaluates the reply to `WAITAOF`. Redis 7.0 lacks that command, so an acknowledgement has to suffice there. */
+  private isOnDisk(fsynced: Outcome | undefined, replicas: number): boolean {
+    if (fsynced?.kind === 'error' && fsynced.message.startsWith('ERR unknown command')) this.hasWaitAof = false;
+    if (!fsynced || !this.hasWaitAof) return true;
+    const counts = replyOf(fsynced);
+    return isList(counts) && counts[0] === 1 && Number(counts[1]) >= replicas;
   }
 
   private parse(outcome: Outcome): { info: ServerInfo; term: string } {
