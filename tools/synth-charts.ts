@@ -1,24 +1,42 @@
-// Synthesizes the cdk8s charts in charts/*.ts to dist/NAME/, with the same files as the CLI writes for a topology. Each chart
-// is the default export `(app: App) => Chart`. The build compiles them into this tool, which is not part of the package.
-//
-// Usage: node build/synth-charts.js [FOLDER]
-import { readdirSync } from 'node:fs';
+// The cdk8s app of this repository. It runs the `synth` command for the topology files in charts/, and adds the
+// TypeScript charts in the same transaction. Each of those has the default export `(app: App) => Chart`. The build
+// compiles them into this tool, which is not part of the package.
 import { basename } from 'node:path';
-import { App, type Chart } from 'cdk8s';
-import { CHARTS, isTypeScriptChart } from '../src/cli/shared/charts.js';
-import { objectFiles } from '../src/cli/synth/forms/form.js';
-import { writeFolders } from '../src/cli/synth/write.js';
+import { App } from 'cdk8s';
+import { CHARTS, chartFilesIn, idOf } from '../src/cli/shared/charts.js';
+import type { ManifestFile } from '../src/cli/shared/manifests.js';
+import { printWarningsOf, writeManifests } from '../src/cli/synth/command.js';
+import { manifestsOf } from '../src/cli/synth/run.js';
 
-async function synthesize(name: string) {
-  const { default: createChart }: { default: (app: App) => Chart } = await import(`../charts/${name}.ts`);
-  const objects = createChart(new App()).toJson();
-  return { name, source: `${CHARTS}/${name}.ts`, files: objectFiles({ name, objects }, name, false) };
+async function synthesize(file: string): Promise<ManifestFile> {
+  const name = basename(file, '.ts');
+  try {
+    const { default: createChart } = await import(`../charts/${file.slice(CHARTS.length + 1, -'.ts'.length)}.ts`);
+    const app = new App();
+    if (typeof createChart === 'function') await createChart(app);
+    const objects = app.charts.flatMap((chart) => chart.toJson());
+    if (objects.length === 0) {
+      throw new Error(
+        `The file creates no objects. Export a function (app: App) => Chart as its default, or rename it to _${name}.ts if it is a helper.`,
+      );
+    }
+    return { name, id: idOf({ file, name }), source: file, objects, warnings: [], renamed: () => objects };
+  } catch (error) {
+    throw new Error(`${file}: ${(error as Error).message}`);
+  }
 }
 
-const names = readdirSync(CHARTS)
-  .map((file) => basename(file, '.ts'))
-  .filter(isTypeScriptChart);
+async function main(): Promise<void> {
+  if (process.argv.length > 2)
+    throw new Error('The app takes no arguments. For options, run node build/main.js synth.');
+  const charts = await Promise.all(chartFilesIn(CHARTS, /(?<!\.d|\.test)\.ts$/).map(synthesize));
+  const built = manifestsOf(chartFilesIn(CHARTS), charts);
+  if (built.length === 0) throw new Error(`${CHARTS}/ contains no topology. Add a .yaml or a .ts file.`);
+  await writeManifests(built, { prune: true });
+  await printWarningsOf(built);
+}
 
-Promise.all(names.sort().map(synthesize)).then((folders) => {
-  for (const { path, change } of writeFolders(folders, { output: process.argv[2] })) console.log(path, change);
+main().catch((error: Error) => {
+  console.error(error.message);
+  process.exitCode = 1;
 });

@@ -4,7 +4,7 @@
 //   simulator.js             the simulator, which the CLI loads on demand
 //   simulate.js              runs randomized simulations of the agents in virtual time
 //   docs.js                  regenerates the generated parts of docs/
-//   synth-charts.js          synthesizes charts/*.ts
+//   synth-charts.js          the cdk8s app, which synthesizes all of charts/
 //   THIRD-PARTY-NOTICES.txt  the licenses of all bundled third-party code
 //   web/                     the simulator's web page
 //   lib/                     the library and its type declarations; peer dependencies are not bundled
@@ -143,7 +143,8 @@ function write(file, contents, mode = 0o644) {
 
 function run(command, args, options = {}) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options });
+    // tsc prints its errors on standard output, which `cdk8s synth` discards.
+    const child = spawn(command, args, { cwd: root, stdio: ['ignore', 2, 2], ...options });
     child.on('error', reject);
     child.on('exit', (status) => (status === 0 ? resolve() : reject(new Error(`${command} ${args.join(' ')} failed`))));
   });

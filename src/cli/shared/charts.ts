@@ -63,7 +63,7 @@ export function findSources(folder = CHARTS): string[] {
     const [file = 'topology.yaml'] = readdirSync('.').filter((name) => /\.ya?ml$/.test(name));
     throw new Error(`The folder ${folder}/ does not exist. Pass the topology files, for example: synth ${file}`);
   }
-  const files = topologyFilesIn(folder);
+  const files = chartFilesIn(folder);
   if (files.length === 0) {
     throw new Error(
       `${folder}/ contains no topology. Create one with: cdk8s-redis-sentinel init ${join(folder, 'cache.yaml')}`,
@@ -72,15 +72,16 @@ export function findSources(folder = CHARTS): string[] {
   return files;
 }
 
-function topologyFilesIn(folder: string): string[] {
+/** Lists the files of a folder whose names match `pattern`, by default the topology files. See `findSources`. */
+export function chartFilesIn(folder: string, pattern = /\.ya?ml$/): string[] {
   return namesIn(folder)
     .filter((name) => !IGNORED.test(name))
     .flatMap((name) => {
       const path = join(folder, name);
-      if (/\.ya?ml$/.test(name)) return [path];
+      if (pattern.test(name)) return [path];
       // Skip Helm charts, which many repositories also keep in charts/.
       const isSearched = belowCharts(folder) !== undefined && !existsSync(join(path, 'Chart.yaml'));
-      return isSearched ? topologyFilesIn(path) : [];
+      return isSearched ? chartFilesIn(path, pattern) : [];
     });
 }
 
@@ -138,7 +139,7 @@ export function fileOfTopology(name: string): string {
  * command can still select the file and report its errors.
  */
 function topologiesInCharts(): { file: string; name: string; namespace?: string }[] {
-  return topologyFilesIn(CHARTS).flatMap((file) => {
+  return chartFilesIn(CHARTS).flatMap((file) => {
     try {
       return loadTopologies([file]).map(({ name, props }) => ({ file, name, namespace: props.namespace }));
     } catch {

@@ -4,7 +4,6 @@ import { EXIT } from '../shared/exit-codes.js';
 import type { ManifestFile } from '../shared/manifests.js';
 import { print, printBytes, printJson } from '../shared/print.js';
 import { colored } from '../shared/terminal.js';
-import type { OutputFormat } from './forms/form.js';
 import { FORMATS, type Format } from './forms/formats.js';
 
 /** The package version, injected by the build. */
@@ -68,8 +67,6 @@ export const synth: Command = {
       );
     }
     const { manifests } = await import('./run.js');
-    const { imageWarnings, today } = await import('../shared/image-warnings.js');
-    const { printWarnings } = await import('../shared/manifests.js');
     const built = manifests(files);
     if (toStdout) {
       const { encode } = await import('../shared/yaml.js');
@@ -77,37 +74,49 @@ export const synth: Command = {
       if (json) printJson({ apiVersion: 'v1', kind: 'List', items });
       else printBytes(encode(items));
     } else {
-      const { outputFormatOf } = await import('./forms/index.js');
-      await write(built, { files, output, outputFormat: outputFormatOf(format, split, VERSION), json });
+      const { CHARTS } = await import('../shared/charts.js');
+      const prune = files.every((file) => resolve(file) === resolve(CHARTS));
+      await writeManifests(built, { prune, output, format, split, json });
     }
-    printWarnings(built);
-    for (const warning of imageWarnings(built, today())) process.stderr.write(`${warning}\n`);
+    await printWarningsOf(built);
     return EXIT.ok;
   },
 };
 
+/** Prints the warnings about the topologies' settings and images on standard error. */
+export async function printWarningsOf(built: readonly ManifestFile[]): Promise<void> {
+  const { imageWarnings, today } = await import('../shared/image-warnings.js');
+  const { printWarnings } = await import('../shared/manifests.js');
+  printWarnings(built);
+  for (const warning of imageWarnings(built, today())) process.stderr.write(`${warning}\n`);
+}
+
 interface WriteRequest {
-  readonly files: readonly string[];
-  readonly output: string | undefined;
-  readonly outputFormat: OutputFormat;
-  readonly json: boolean;
+  /** Whether to remove the output of all other topologies. */
+  readonly prune: boolean;
+  /** @default - the folder that `cdk8s synth` asks for, or else dist/ */
+  readonly output?: string;
+  readonly format?: Format;
+  readonly split?: boolean;
+  readonly json?: boolean;
 }
 
 /** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
-async function write(
-  built: readonly ManifestFile[],
-  { files, output, outputFormat, json }: WriteRequest,
-): Promise<void> {
-  const { CHARTS, DIST } = await import('../shared/charts.js');
+export async function writeManifests(built: readonly ManifestFile[], request: WriteRequest): Promise<void> {
+  const { DIST } = await import('../shared/charts.js');
+  const { prune, output = process.env.CDK8S_OUTDIR || DIST, format = 'plain', split = false, json } = request;
+  const { isCdk8sStream, writeFolders, writeStream } = await import('./write.js');
+  if (isCdk8sStream(output)) return writeStream(output, built);
+  const { outputFormatOf } = await import('./forms/index.js');
+  const outputFormat = outputFormatOf(format, split, VERSION);
   const { readManifestTexts } = await import('../diff/reviewed.js');
-  const { writeFolders } = await import('./write.js');
-  const before = built.map(({ id }) => readManifestTexts(join(output ?? DIST, id)));
+  const before = built.map(({ id }) => readManifestTexts(join(output, id)));
   const folders = built.map((manifest) => ({
     name: manifest.id,
     source: manifest.source,
     files: outputFormat(manifest).map(({ path, bytes }) => ({ path: join(dirname(manifest.id), path), bytes })),
   }));
-  const written = writeFolders(folders, { output, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
+  const written = writeFolders(folders, { output, prune });
   if (json) printJson({ files: written });
   else print(written.map(({ path, change }) => `${path} ${colored(CHANGE_COLORS[change], change)}`).join('\n'));
   for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(removalWarning(name, path));

@@ -9,11 +9,25 @@ import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
  * @throws TopologyFileError if any file is invalid. The error lists all problems in all files.
  */
 export function manifests(operands: readonly string[]): ManifestFile[] {
-  const topologies = loadTopologies(operands.length === 0 ? findSources() : filesOf(operands));
+  return manifestsOf(operands.length === 0 ? findSources() : filesOf(operands));
+}
+
+/**
+ * Builds the manifests of topology files, and checks them for conflicts with each other and with `charts`.
+ * @param charts the manifests of TypeScript charts, which are appended to the result
+ */
+export function manifestsOf(files: readonly string[], charts: readonly ManifestFile[] = []): ManifestFile[] {
+  const topologies = loadTopologies(files);
   const conflicts = findFolderConflicts(topologies);
   if (conflicts.length > 0) throw new TopologyFileError(conflicts);
-  const built = topologies.map(topologyManifest);
+  const built = [...topologies.map(topologyManifest), ...charts];
   const problems = findCollisions(built);
+  for (const { id, source } of charts) {
+    const overlaps = (other: string) => `${other}/`.startsWith(`${id}/`) || id.startsWith(`${other}/`);
+    const other = built.find((one) => one.source !== source && overlaps(one.id));
+    if (other)
+      problems.push({ file: source, message: `${other.source} has the same output folder. Rename one of the files.` });
+  }
   if (problems.length > 0) throw new TopologyFileError(problems);
   return built;
 }

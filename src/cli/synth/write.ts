@@ -1,15 +1,11 @@
-import { basename, join, resolve } from 'node:path';
-import { DIST } from '../shared/charts.js';
+import { existsSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { writtenIds } from '../shared/dist.js';
 import { onExit } from '../shared/interrupt.js';
+import type { ManifestFile } from '../shared/manifests.js';
+import { encode } from '../shared/yaml.js';
 import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
-
-/**
- * The `output` folder in cdk8s.yaml. `cdk8s synth` empties this folder before it runs the app. If the folder were
- * dist/, a failed run would delete the existing manifests.
- */
-const CDK8S_STAGING = 'build/synth';
 
 export interface TopologyFolder {
   /** The topology's ID, which is its path below the output folder. */
@@ -20,8 +16,8 @@ export interface TopologyFolder {
 }
 
 export interface WriteOptions {
-  /** The output folder. @default - dist/, or the folder that `cdk8s synth` asks for */
-  readonly output?: string;
+  /** The output folder. */
+  readonly output: string;
   /**
    * Whether to remove the output of topologies that are not part of this run. The output of TypeScript charts is kept.
    * @default false
@@ -43,33 +39,28 @@ export interface WrittenFolder {
  * @throws Error if a file cannot be written, or if a topology with volumes appears to have been renamed
  */
 export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
-  const [shown = DIST, ...others] = targets(output);
-  const outputs: Output[] = [];
+  const transaction = openOutput(output);
   // Defer Ctrl-C, so that it cannot leave partial output. A signal handler runs only after this synchronous work.
   const release = onExit(() => {});
   try {
-    for (const folder of [shown, ...others]) outputs.push(openOutput(folder));
     const written = folders.map(({ name, files }): WrittenFolder => {
-      const changes = files.map(({ path, bytes }) => outputs.map((each) => each.add(path, bytes))[0] ?? 'new');
-      return { name, path: join(shown, name), change: changeOfAll(changes) };
+      const changes = files.map(({ path, bytes }) => transaction.add(path, bytes));
+      return { name, path: join(output, name), change: changeOfAll(changes) };
     });
     const newSources = folders.filter((_, index) => written[index]?.change === 'new').map(({ source }) => source);
     const names = folders.map(({ name }) => name);
-    const [removed = []] = outputs.map((each) =>
-      each.removeOthers([...names, ...(prune ? writtenIds(each.folder) : [])]),
-    );
-    const withVolumes = outputs[0]?.removalsWith('volumeClaimTemplates') ?? [];
+    const removed = transaction.removeOthers([...names, ...(prune ? writtenIds(output) : [])]);
+    const withVolumes = transaction.removalsWith('volumeClaimTemplates');
     for (const name of removed) {
-      const gone = { name, path: join(shown, name), change: 'removed' } as const;
+      const gone = { name, path: join(output, name), change: 'removed' } as const;
       const hadVolumes = withVolumes.some((file) => file.startsWith(join(name, '/')));
       if (hadVolumes && newSources.length > 0) throw new Error(renamed(gone, newSources));
       written.push(hadVolumes ? { ...gone, hadVolumes } : gone);
     }
-    // dist/ is committed last, so that it is unchanged if another folder fails.
-    for (const each of outputs.reverse()) each.commit();
+    transaction.commit();
     return written;
   } catch (error) {
-    for (const each of outputs) each.discard();
+    transaction.discard();
     throw error;
   } finally {
     release();
@@ -96,14 +87,19 @@ function changeOfAll(changes: readonly FileChange[]): FileChange {
 }
 
 /**
- * Returns the folders to write to. The order of precedence is `--output`, `CDK8S_OUTDIR` (set by `cdk8s synth`), then
- * dist/. If the choice is `CDK8S_OUTDIR` and that is build/synth, also returns dist/.
+ * Whether `folder` is the temporary folder of `cdk8s synth --stdout`. The cdk8s CLI creates that folder before it starts
+ * the app, whereas it deletes a normal output folder.
  */
-function targets(output: string | undefined): string[] {
-  const { CDK8S_OUTDIR: cdk8s } = process.env;
-  if (output !== undefined) return [output];
-  if (!cdk8s) return [DIST];
-  return resolve(cdk8s) === resolve(CDK8S_STAGING) ? [DIST, cdk8s] : [cdk8s];
+export function isCdk8sStream(folder: string): boolean {
+  return folder === process.env.CDK8S_OUTDIR && /^cdk8s-\w{6}$/.test(basename(folder)) && existsSync(folder);
+}
+
+/**
+ * Writes all objects to one file. `cdk8s synth --stdout` prints several files concurrently and without separators, which
+ * gives invalid YAML.
+ */
+export function writeStream(folder: string, built: readonly ManifestFile[]): void {
+  writeFileSync(join(folder, 'all.k8s.yaml'), encode(built.flatMap(({ objects }) => objects)));
 }
 
 function openOutput(folder: string): Output {

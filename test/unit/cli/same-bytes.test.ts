@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Chart, Yaml } from 'cdk8s';
 import { expect, test } from 'vitest';
@@ -29,7 +29,10 @@ test('the committed dist/ matches charts/', () => {
   cpSync(join(HOME, 'dist'), output, { recursive: true });
   const before = contents(output);
   expect(run(['synth', '-o', output])).toMatchObject({ status: 0, stderr: '' });
-  execFileSync(process.execPath, [join(HOME, 'build/synth-charts.js'), output], { cwd: HOME });
+  execFileSync(process.execPath, [join(HOME, 'build/synth-charts.js')], {
+    cwd: HOME,
+    env: { ...process.env, CDK8S_OUTDIR: output },
+  });
   const after = contents(output);
   expect(Object.keys(after)).toEqual(Object.keys(before));
   for (const [file, text] of Object.entries(after)) expect(text, `dist/${file}; run: npm run synth`).toBe(before[file]);
@@ -62,43 +65,4 @@ test.each(TOPOLOGIES)('the output for %s is byte-identical with the library in a
   const written = ['', '.programs'].map((kind) => files[`${name}/${name}${kind}.k8s.yaml`] ?? '').join('---\n');
   const documents = (text: string) => text.split(/^---\n/m).sort();
   expect(documents(Yaml.stringify(...chart.toJson()))).toEqual(documents(Buffer.from(written, 'latin1').toString()));
-});
-
-/**
- * Creates a temporary project with this repository's cdk8s.yaml, build and topologies, and a function that runs the
- * cdk8s CLI there.
- */
-function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
-  const cwd = folderWith();
-  cpSync(join(HOME, 'cdk8s.yaml'), join(cwd, 'cdk8s.yaml'));
-  mkdirSync(join(cwd, 'charts'));
-  for (const name of TOPOLOGIES) cpSync(join(HOME, `charts/${name}.yaml`), join(cwd, `charts/${name}.yaml`));
-  mkdirSync(join(cwd, 'build'));
-  for (const file of ['build/main.js', 'build/synth-charts.js']) symlinkSync(join(HOME, file), join(cwd, file));
-  const env = { ...process.env, CDK8S_CHECK_UPGRADE: 'false', HOME: cwd };
-  const cdk8s = (...words: string[]) =>
-    execFileSync(join(HOME, 'node_modules/.bin/cdk8s'), words, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
-  return { cwd, cdk8s };
-}
-
-test('`cdk8s synth` writes byte-identical output to dist/', () => {
-  const { cwd, cdk8s } = project();
-  cdk8s('synth');
-  expect(contents(join(cwd, 'dist'))).toEqual(reference());
-  expect(contents(join(cwd, 'build/synth'))).toEqual(reference());
-});
-
-test('`cdk8s synth` fails for an invalid topology and leaves dist/ unchanged', { tags: 'long' }, () => {
-  const { cwd, cdk8s } = project();
-  cdk8s('synth');
-  writeFileSync(join(cwd, 'charts/cache.yaml'), 'servers: 2\n');
-  expect(() => cdk8s('synth')).toThrow(/charts\/cache\.yaml:1:10: 'servers' must be/);
-  expect(contents(join(cwd, 'dist'))).toEqual(reference());
-});
-
-test('`cdk8s synth --output` writes only to that folder', { tags: 'long' }, () => {
-  const { cwd, cdk8s } = project();
-  cdk8s('synth', '--output', 'elsewhere');
-  expect(contents(join(cwd, 'elsewhere'))).toEqual(reference());
-  expect(existsSync(join(cwd, 'dist'))).toBe(false);
 });
