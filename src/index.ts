@@ -106,7 +106,6 @@ export { Sentinels, type SeparateSentinelsOptions } from './constructs/topology/
 export { TopologyValidationError } from './constructs/topology/validation-error.js';
 export type { Violation } from './constructs/topology/violation.js';
 export { Drill, type DrillOptions } from './constructs/verification/drill.js';
-export { VerificationHook } from './constructs/verification/verification-hook.js';
 export type { VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineOptions } from './contract/engine/engine.js';
 export type { Component, Labels } from './contract/labels.js';

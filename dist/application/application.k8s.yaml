@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: application
@@ -506,6 +510,10 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/application-agent-55a8df64
+      ConfigMap/application-agent-ee9048e1
+      ConfigMap/application-config-941ad7c7
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
       Service/application-0
@@ -866,9 +874,9 @@ spec:
               - configMap:
                   name: application-config-941ad7c7
               - configMap:
-                  name: application-agent-0e4bd4a4
+                  name: application-agent-55a8df64
               - configMap:
-                  name: application-agent-5362d93a
+                  name: application-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288

@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: cache
@@ -176,13 +180,15 @@ subjects:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: secret
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-8d0cf9e5
+  name: cache-auth-65dd57bb
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -255,7 +261,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-44766a06
+                  name: cache-auth-72c51d22
 ---
 apiVersion: v1
 kind: Service
@@ -636,6 +642,15 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/cache-agent-55a8df64
+      ConfigMap/cache-agent-ee9048e1
+      ConfigMap/cache-auth-72c51d22
+      ConfigMap/cache-config-1f861f43
+      ConfigMap/cache-verify-970129da
+      ConfigMap/cache-verify-b6c58de9
+      Job.batch/cache-auth-65dd57bb
+      Job.batch/cache-verify-63e40b6c
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -998,9 +1013,9 @@ spec:
               - configMap:
                   name: cache-config-1f861f43
               - configMap:
-                  name: cache-agent-0e4bd4a4
+                  name: cache-agent-55a8df64
               - configMap:
-                  name: cache-agent-5362d93a
+                  name: cache-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288
@@ -1212,16 +1227,18 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: verification
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-dabb98dd
+  name: cache-verify-63e40b6c
 spec:
   activeDeadlineSeconds: 480
-  backoffLimit: 0
+  backoffLimit: 5
   podFailurePolicy:
     rules:
       - action: Ignore

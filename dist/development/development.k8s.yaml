@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: development
@@ -130,6 +134,11 @@ immutable: true
 apiVersion: v1
 kind: Secret
 metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/component: secret
     app.kubernetes.io/instance: development
@@ -520,6 +529,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/development-agent-55a8df64
+      ConfigMap/development-agent-ee9048e1
+      ConfigMap/development-config-cdc97cfe
+      ConfigMap/development-verify-970129da
+      ConfigMap/development-verify-b6c58de9
+      Job.batch/development-verify-7c31730c
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -884,9 +900,9 @@ spec:
               - configMap:
                   name: development-config-cdc97cfe
               - configMap:
-                  name: development-agent-0e4bd4a4
+                  name: development-agent-55a8df64
               - configMap:
-                  name: development-agent-5362d93a
+                  name: development-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288
@@ -1081,16 +1097,18 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: verification
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-084f7a21
+  name: development-verify-7c31730c
 spec:
   activeDeadlineSeconds: 480
-  backoffLimit: 0
+  backoffLimit: 5
   podFailurePolicy:
     rules:
       - action: Ignore

@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: observed
@@ -580,6 +584,14 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/observed-agent-55a8df64
+      ConfigMap/observed-agent-ee9048e1
+      ConfigMap/observed-config-454cd99f
+      ConfigMap/observed-proxy-4ea5e458
+      ConfigMap/observed-verify-970129da
+      ConfigMap/observed-verify-b6c58de9
+      Job.batch/observed-verify-a4d268e7
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -988,9 +1000,9 @@ spec:
               - configMap:
                   name: observed-config-454cd99f
               - configMap:
-                  name: observed-agent-0e4bd4a4
+                  name: observed-agent-55a8df64
               - configMap:
-                  name: observed-agent-5362d93a
+                  name: observed-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288
@@ -1048,6 +1060,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/component: proxy
@@ -3818,16 +3834,18 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: verification
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-608bc76d
+  name: observed-verify-a4d268e7
 spec:
   activeDeadlineSeconds: 480
-  backoffLimit: 0
+  backoffLimit: 5
   podFailurePolicy:
     rules:
       - action: Ignore

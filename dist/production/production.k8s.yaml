@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: production
@@ -538,6 +542,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/production-agent-55a8df64
+      ConfigMap/production-agent-ee9048e1
+      ConfigMap/production-config-48c8afb9
+      ConfigMap/production-verify-970129da
+      ConfigMap/production-verify-b6c58de9
+      Job.batch/production-verify-8e703aff
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -899,9 +910,9 @@ spec:
               - configMap:
                   name: production-config-48c8afb9
               - configMap:
-                  name: production-agent-0e4bd4a4
+                  name: production-agent-55a8df64
               - configMap:
-                  name: production-agent-5362d93a
+                  name: production-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288
@@ -1118,16 +1129,18 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: verification
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-969b638e
+  name: production-verify-8e703aff
 spec:
   activeDeadlineSeconds: 480
-  backoffLimit: 0
+  backoffLimit: 5
   podFailurePolicy:
     rules:
       - action: Ignore

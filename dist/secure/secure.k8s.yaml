@@ -13,6 +13,10 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
   labels:
     app.kubernetes.io/instance: secure
@@ -558,6 +562,13 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/secure-agent-55a8df64
+      ConfigMap/secure-agent-ee9048e1
+      ConfigMap/secure-config-4e32bde7
+      ConfigMap/secure-verify-970129da
+      ConfigMap/secure-verify-b6c58de9
+      Job.batch/secure-verify-68f2e0f8
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1002,9 +1013,9 @@ spec:
               - configMap:
                   name: secure-config-4e32bde7
               - configMap:
-                  name: secure-agent-0e4bd4a4
+                  name: secure-agent-55a8df64
               - configMap:
-                  name: secure-agent-5362d93a
+                  name: secure-agent-ee9048e1
         - name: auth
           secret:
             defaultMode: 288
@@ -1253,16 +1264,18 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/force: enabled
   labels:
     app.kubernetes.io/component: verification
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-be135707
+  name: secure-verify-68f2e0f8
 spec:
   activeDeadlineSeconds: 480
-  backoffLimit: 0
+  backoffLimit: 5
   podFailurePolicy:
     rules:
       - action: Ignore

@@ -13,9 +13,11 @@ import { init } from './init/command.js';
 import { monitoring } from './monitoring/command.js';
 import { exportPrograms, verifyPrograms } from './programs/commands.js';
 import { promote } from './promote/command.js';
+import { prune } from './prune/command.js';
 import { rehearse } from './rehearse/command.js';
 import { resize } from './resize/command.js';
 import { restore } from './restore/command.js';
+import { revoke } from './revoke/command.js';
 import type { Command } from './shared/command.js';
 import { simulate } from './simulate/command.js';
 import { status } from './status/command.js';
@@ -48,6 +50,8 @@ export const COMMANDS: readonly Command[] = [
   backups,
   restore,
   resize,
+  revoke,
+  prune,
   client,
   monitoring,
   exportPrograms,

@@ -13,3 +13,13 @@ export interface ConnectionTest {
 
 /** The timeout for one test connection. It is long enough for TCP to resend a lost SYN packet, which takes 1 s. */
 export const CONNECTION_TEST_TIMEOUT_MS = 2500;
+
+/** The result of logging in to one pod's server and Sentinel with a password that is being revoked. */
+export interface PasswordTest {
+  /** The users that can log in with the password. Empty if every login was refused with `WRONGPASS`. */
+  readonly acceptedFor: readonly string[];
+  /** Whether the pod's mounted Secret has the password, or the pod itself still logs in with it. */
+  readonly isCurrent: boolean;
+  /** Whether the pod accepts two passwords for any user. */
+  readonly isRotating: boolean;
+}

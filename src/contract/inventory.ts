@@ -4,6 +4,15 @@
  */
 export const INVENTORY_ANNOTATION = 'redis-sentinel.cdk8s.io/objects';
 
+/**
+ * The annotation that lists a topology's current Jobs and immutable ConfigMaps, whose names end in a hash. It
+ * distinguishes them from the leftovers of earlier revisions. It is set on the servers' StatefulSet.
+ */
+export const HASHED_INVENTORY_ANNOTATION = 'redis-sentinel.cdk8s.io/hashed-objects';
+
+/** Matches the content hash at the end of an object's name. */
+export const HASH_SUFFIX = /-[0-9a-f]{8}$/;
+
 /** An object in the topology's namespace. */
 export interface InventoryEntry {
   readonly kind: string;

@@ -21,6 +21,9 @@ export const MANAGED_BY = 'app.kubernetes.io/managed-by';
  */
 export const TOPOLOGY = 'redis-sentinel.cdk8s.io/topology';
 
+/** The label that the CLI puts on each Job that it creates, and on that Job's pods. The value is the Job's name. */
+export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
+
 /** The label keys that a topology's `labels` may not set. */
 export const OWN_LABELS: readonly string[] = [NAME, INSTANCE, COMPONENT, MANAGED_BY, TOPOLOGY];
 

@@ -21,6 +21,7 @@ const ADVICE: readonly Advice[] = [
     key: 'environment',
     advice: "Remove it. For development only, use 'allowInsecureAuth: true' instead.",
   },
+  { key: 'verification.hook', advice: 'Remove it. The manifests work with Argo CD and Flux as they are.' },
   { key: 'origin', advice: advise("'migrateFrom'") },
   { key: 'successor', advice: advise("'migrateTo'") },
   // Names, servers and Sentinels.

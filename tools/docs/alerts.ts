@@ -26,6 +26,7 @@ const EVERYTHING: MonitoredTopology = {
   hasMover: true,
   hasGateway: true,
   backup: { overdueAfter: 26 * 3600, testOverdueAfter: 170 * 3600 },
+  hasArchive: true,
   interval: 30,
 };
 
@@ -34,6 +35,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   servers: 'exporter',
   proxies: 'HAProxy',
   gateways: 'gateway',
+  archive: 'archiver',
   sites: 'bridge',
   backups: 'kube-state-metrics',
 };

@@ -26,6 +26,7 @@ export const cutover: Command = {
       example: 'redis-master',
       meaning: 'repoint this Service from the source to the topology; with --back, restore its selector',
     },
+    { name: '--sync-suspended', meaning: 'switch a Service that Argo CD or Flux manages; suspend that tool first' },
     {
       name: '--compare',
       value: 'KEYS',
@@ -84,6 +85,7 @@ export const cutover: Command = {
         compare: compare === 'all' ? compare : Number(compare),
         ignoreClients: has('--ignore-clients'),
         services: values('--switch-service'),
+        isSyncSuspended: has('--sync-suspended'),
         isConfirmed: has('--yes'),
         report: json ? (step) => steps.push(step) : report,
       }),

@@ -6,7 +6,7 @@ import { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 import { checkClients } from './blocked-clients.js';
 import { MoverPod } from './mover-pod.js';
-import { applySwitch, ownerWarning, planSwitch, type ServiceSwitch } from './switch-service.js';
+import { applySwitch, ownerWarning, planSwitch, refuseIfReconciled, type ServiceSwitch } from './switch-service.js';
 
 export interface CutoverOptions {
   readonly request: CutoverRequest;
@@ -18,6 +18,8 @@ export interface CutoverOptions {
   readonly ignoreClients: boolean;
   /** The names of the Services to point at the new master (`--switch-service`). */
   readonly services: readonly string[];
+  /** Whether the user has suspended the GitOps tool that manages these Services. */
+  readonly isSyncSuspended: boolean;
   readonly isConfirmed: boolean;
   readonly report: (line: string) => void;
 }
@@ -58,6 +60,7 @@ class Cutover {
     }
     const isBack = request.to === 'source';
     const switches = await Promise.all(services.map((name) => planSwitch(kubectl, mover, name, isBack)));
+    if (!this.options.isSyncSuspended) refuseIfReconciled(switches);
     for (const { service } of isBack ? [] : switches) this.warn(ownerWarning(service));
     if (isCheck) return this.check(switches);
 

@@ -1,6 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { Kubectl } from '../shared/kubectl.js';
+import { gitOpsToolOf } from '../shared/kubernetes.js';
 import {
   type Service,
   SWITCH_ANNOTATION,
@@ -8,12 +11,15 @@ import {
   type SwitchRecord,
   switchOf,
 } from '../shared/switched-service.js';
+import { encode } from '../shared/yaml.js';
 import type { MoverPod } from './mover-pod.js';
 
 /** A Service, and the JSON patch that changes which pods it routes to. */
 export interface ServiceSwitch {
   readonly service: Service;
   readonly patch: readonly object[];
+  /** The Service after the patch. */
+  readonly switched: Service;
 }
 
 /**
@@ -24,8 +30,6 @@ const PATCH_TIMEOUT_MS = 300_000;
 
 /** The label and annotation keys that show which tool manages an object. The first match is used. */
 const OWNERS: readonly (readonly [tool: string, key: RegExp])[] = [
-  ['Argo CD', /^argocd\.argoproj\.io\/(instance|tracking-id)$/],
-  ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
   ['Helm', /^(meta\.helm\.sh\/release-name|helm\.sh\/chart)$/],
   ['kubectl apply', /^kubectl\.kubernetes\.io\/last-applied-configuration$/],
 ];
@@ -46,7 +50,8 @@ export async function planSwitch(
   const before = earlier?.before ?? { selector: spec.selector, ports: spec.ports };
   const { [SWITCHED_LABEL]: _topology, ...labels } = metadata.labels ?? {};
   const { [SWITCH_ANNOTATION]: _switch, ...annotations } = metadata.annotations ?? {};
-  if (isBack) return { service, patch: earlier ? patchOf(before, labels, annotations) : [] };
+  if (isBack)
+    return earlier ? switchTo(service, before, labels, annotations) : { service, switched: service, patch: [] };
 
   assertSwitchable(service, mover);
   const names = new Names(mover.topology);
@@ -60,17 +65,58 @@ export async function planSwitch(
   }));
   const { selector } = model.spec;
   const note = { [SWITCH_ANNOTATION]: JSON.stringify({ before, selector } satisfies SwitchRecord) };
-  return {
+  return switchTo(
     service,
-    patch: patchOf({ selector, ports }, { ...labels, [SWITCHED_LABEL]: mover.topology }, { ...annotations, ...note }),
-  };
+    { selector, ports },
+    { ...labels, [SWITCHED_LABEL]: mover.topology },
+    { ...annotations, ...note },
+  );
+}
+
+/** Matches the labels and annotations that a tool adds when it applies an object. They do not belong in Git. */
+const ADDED_BY_TOOLS =
+  /^(argocd\.argoproj\.io\/(instance|tracking-id)|\w+\.toolkit\.fluxcd\.io\/name(space)?|kubectl\.kubernetes\.io\/.*)$/;
+
+/**
+ * Refuses to change the routing of Services that Argo CD or Flux would change back.
+ * @throws Error with the manifests to commit
+ */
+export function refuseIfReconciled(switches: readonly ServiceSwitch[]): void {
+  const reconciled = switches.filter(
+    ({ service, switched }) => gitOpsToolOf(service) && !isDeepStrictEqual(service.spec, switched.spec),
+  );
+  if (reconciled.length === 0) return;
+  const own = (all: Labels = {}) =>
+    Object.fromEntries(Object.entries(all).filter(([key]) => !ADDED_BY_TOOLS.test(key)));
+  const manifests = reconciled.map(({ switched: { metadata, spec } }) => {
+    const { name, namespace, labels, annotations } = metadata;
+    const { clusterIP: _ip, clusterIPs: _ips, ipFamilies: _families, ...declared } = spec;
+    return {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name, namespace, labels: own(labels), annotations: own(annotations) },
+      spec: declared,
+    };
+  });
+  const causes = reconciled.map(
+    ({ service }) => `${gitOpsToolOf(service)} would undo the switch of the Service ${service.metadata.name}.`,
+  );
+  throw new Error(`${causes.join(' ')} Nothing was changed.
+  1. Suspend the sync. See "Suspend syncing" in docs/gitops.md.
+  2. Repeat this command with --sync-suspended.
+  3. Commit the following manifest, then resume the sync.
+---
+${encode(manifests).toString().trimEnd()}`);
 }
 
 /**
- * Returns a warning if a tool such as Argo CD or Helm manages the Service. That tool would undo the switch to the
+ * Returns a warning if a tool such as Helm manages the Service. That tool would undo the switch to the
  * topology the next time it applies the Service.
  */
-export function ownerWarning({ metadata }: Service): string | undefined {
+export function ownerWarning(service: Service): string | undefined {
+  const { metadata } = service;
+  const reconciler = gitOpsToolOf(service);
+  if (reconciler) return `Commit the switched Service ${metadata.name} before ${reconciler} syncs it again.`;
   const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
   const operator = metadata.ownerReferences?.find(({ controller }) => controller);
   const [tool] = operator
@@ -128,16 +174,29 @@ function assertSwitchable({ metadata: { name, namespace }, spec }: Service, move
   }
 }
 
-function patchOf({ selector, ports }: SwitchRecord['before'], labels: object, annotations: object): object[] {
+function switchTo(
+  service: Service,
+  { selector, ports }: SwitchRecord['before'],
+  labels: Labels,
+  annotations: Labels,
+): ServiceSwitch {
   const values = {
     '/metadata/labels': labels,
     '/metadata/annotations': annotations,
     '/spec/selector': selector ?? {},
     '/spec/ports': ports,
   };
-  return Object.entries(values).map(([path, value]) => ({ op: 'add', path, value }));
+  return {
+    service,
+    switched: {
+      ...service,
+      metadata: { ...service.metadata, labels, annotations },
+      spec: { ...service.spec, selector, ports },
+    },
+    patch: Object.entries(values).map(([path, value]) => ({ op: 'add', path, value })),
+  };
 }
 
 async function getService(kubectl: Kubectl, name: string): Promise<Service> {
-  return JSON.parse(await kubectl.run(['get', 'service', name, '-o', 'json']));
+  return JSON.parse(await kubectl.run(['get', 'service', name, '-o', 'json', '--show-managed-fields']));
 }

@@ -3,7 +3,7 @@ import type { Component } from '../../contract/labels.js';
 import { recorded } from '../../simulator/scenarios/measured.js';
 import type { Workload } from '../shared/kubernetes.js';
 import { containersOf } from '../shared/kubernetes.js';
-import type { DiffRule, DiffSides } from './finding.js';
+import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { templateText, textOf } from './normalize.js';
 import { counted, inSeconds, listed } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
@@ -16,7 +16,7 @@ export const PODS: readonly DiffRule[] = [
       field: `${component === 'proxy' ? 'Deployment' : 'StatefulSet'} spec.template`,
       read: (topology) => {
         const workload = topology.workload(component);
-        return workload && templateText(workload.spec.template);
+        return workload && workload.spec.replicas !== 0 ? templateText(workload.spec.template) : undefined;
       },
       describe: (to, from, sides) => (to && from ? replaced(component, sides) : undefined),
     }),
@@ -24,7 +24,7 @@ export const PODS: readonly DiffRule[] = [
   {
     area: 'pods',
     field: 'StatefulSet spec.replicas',
-    read: (topology) => (topology.workload('server') ? String(topology.servers) : undefined),
+    read: (topology) => topology.workload('server')?.spec.replicas?.toString(),
     describe: (_, __, { before, after }) => (before.servers && after.servers ? resized(before, after) : undefined),
   },
   {
@@ -68,7 +68,17 @@ function switchovers({ after }: DiffSides, first: string): string {
   return `If ${first} is the master, there is one switchover; otherwise there are usually two. Writes pause for ${times}. No write is lost${fullSyncNote}`;
 }
 
-function resized(before: TopologyManifest, after: TopologyManifest): string {
+function resized(before: TopologyManifest, after: TopologyManifest): string | RuleFinding {
+  if (before.isStopped) return 'All servers start';
+  if (after.isStopped) {
+    const data =
+      before.setting('PERSISTENT') === 'no' ? 'They have no volumes, so all data is lost' : 'Their volumes are kept';
+    return {
+      kind: 'danger',
+      message: `All servers stop. ${data}`,
+      advice: 'See "Apply a change with downtime" in docs/day-2.md',
+    };
+  }
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
   if (to > from) return `${listed(others)} start at once, and copy the data`;

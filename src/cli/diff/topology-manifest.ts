@@ -69,7 +69,18 @@ export class TopologyManifest {
   }
 
   get servers(): number {
-    return this.workload('server')?.spec.replicas ?? 0;
+    return this.podsOf('server');
+  }
+
+  /** The number of pods in the StatefulSet of the servers or Sentinels, when the topology is not stopped. */
+  podsOf(component: 'server' | 'sentinel'): number {
+    const set = this.workload(component);
+    if (!set) return 0;
+    return set.spec.replicas || (this.setting(`${component.toUpperCase()}S`)?.split(/[ ,]/).length ?? 0);
+  }
+
+  get isStopped(): boolean {
+    return this.workload('server')?.spec.replicas === 0;
   }
 
   /** The topology's profile (such as `strict`), inferred from the agent's environment variables. */

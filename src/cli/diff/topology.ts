@@ -44,26 +44,30 @@ export const TOPOLOGY: readonly DiffRule[] = [
       const file = topology.setting('PASSWORD_FILE');
       return file && String(file !== 'none');
     },
-    describe: ifBoth((to) => ({
-      kind: 'danger',
-      message: `Servers require ${to === 'true' ? 'a' : 'no'} password. During a rolling update, pods with and without a password cannot connect to each other`,
-      advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
-    })),
+    describe: ifBoth((to, _, { before }) =>
+      needsDowntime(
+        before,
+        `Servers require ${to === 'true' ? 'a' : 'no'} password`,
+        'pods with and without a password cannot connect to each other',
+      ),
+    ),
   },
   {
     area: 'topology',
     field: 'agent MASTER_NAME',
     read: (topology) => topology.setting('MASTER_NAME'),
-    describe: ifBoth((to, from) => ({
-      kind: 'danger',
-      message: `The Sentinel master name changes from \`${from}\` to \`${to}\`. During a rolling update, old and new Sentinels use different names, so they can lose their majority`,
-      advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
-    })),
+    describe: ifBoth((to, from, { before }) =>
+      needsDowntime(
+        before,
+        `The Sentinel master name changes from \`${from}\` to \`${to}\``,
+        'old and new Sentinels use different names, so they can lose their majority',
+      ),
+    ),
   },
   {
     area: 'topology',
     field: 'agent SENTINELS',
-    read: (topology) => topology.workload('server') && String(topology.workload('sentinel')?.spec.replicas ?? 0),
+    read: (topology) => topology.workload('server') && String(topology.podsOf('sentinel')),
     describe: ifBoth((to, from) => ({
       kind: 'danger',
       message: `There are ${to} Sentinels in separate pods instead of ${from}. This change has not been tested while clients write`,
@@ -71,6 +75,16 @@ export const TOPOLOGY: readonly DiffRule[] = [
     })),
   },
 ];
+
+/** Describes a change that is safe only if the servers are stopped before it. */
+function needsDowntime(before: TopologyManifest, change: string, risk: string): string | RuleFinding {
+  if (before.isStopped) return change;
+  return {
+    kind: 'danger',
+    message: `${change}. During a rolling update, ${risk}`,
+    advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
+  };
+}
 
 type Setting = (name: string) => string | undefined;
 
@@ -86,8 +100,9 @@ function stages(field: string, names: readonly string[], stageOf: (of: Setting) 
     area: 'topology',
     field,
     read,
-    describe: ifBoth((to, from) => {
+    describe: ifBoth((to, from, { before }) => {
       const message = `The topology changes from ${names[Number(from)]} to ${names[Number(to)]}`;
+      if (before.isStopped) return message;
       if (Math.abs(Number(to) - Number(from)) === 1) return `${message}. Old and new pods are compatible`;
       return {
         kind: 'danger',

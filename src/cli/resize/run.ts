@@ -5,7 +5,7 @@ import { claimsOf } from '../diff/topology-manifest.js';
 import { outputFolderOf } from '../shared/charts.js';
 import { confirm, contextOf } from '../shared/confirm.js';
 import { Kubectl, type KubectlResult } from '../shared/kubectl.js';
-import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
+import { gitOpsToolOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
 import { withTargetFlags } from '../shared/suggested.js';
 import { claimText, planOf, type ResizeStep } from './plan.js';
 
@@ -76,9 +76,14 @@ async function resizeOne(
   }
   if (steps.length > 0 && byHand.length === 0 && !isDryRun) {
     const apply = `kubectl apply -f ${outputFolderOf(topology, options.operand)}`;
-    line(`Next, after synth: ${withTargetFlags(place, apply)}`);
+    line(`Next, after synth: ${pushAdvice(sets) ?? withTargetFlags(place, apply)}`);
   }
   return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(place, command)) };
+}
+
+function pushAdvice(sets: readonly Workload[]): string | undefined {
+  const tool = sets.map(gitOpsToolOf).find(Boolean);
+  return tool && `push the manifests for ${tool}, unless you already have`;
 }
 
 async function observe(topology: string, kubectl: Kubectl, signal: AbortSignal) {

@@ -62,9 +62,10 @@ export async function runInAgent<T>(
   pod: string,
   args: readonly string[],
   timeout?: number,
+  stdin?: string,
 ): Promise<T> {
-  const exec = ['exec', pod, '-c', 'agent', '--', ...AGENT, ...args];
-  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout });
+  const exec = ['exec', ...(stdin === undefined ? [] : ['-i']), pod, '-c', 'agent', '--', ...AGENT, ...args];
+  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout, stdin });
   if (code === 0) return JSON.parse(stdout);
   if (stdout.includes('usage: agent.cjs [')) {
     throw new Error(

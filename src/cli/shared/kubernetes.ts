@@ -1,4 +1,4 @@
-import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
+import type { StatefulSetSpec, StatefulSetStatus } from 'kubernetes-types/apps/v1.js';
 import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 
@@ -33,4 +33,22 @@ export function podSpecsIn(value: unknown): PodSpec[] {
   if (typeof value !== 'object' || value === null) return [];
   if ('containers' in value && Array.isArray(value.containers)) return [value as unknown as PodSpec];
   return Object.values(value).flatMap(podSpecsIn);
+}
+
+/** Whether all pods of a StatefulSet or Deployment have its current template, and are available. */
+export function isRolledOut({ metadata, spec, status }: Workload): boolean {
+  const { observedGeneration, replicas, updatedReplicas, availableReplicas } = (status ?? {}) as StatefulSetStatus;
+  const counts = [replicas, updatedReplicas, availableReplicas];
+  return observedGeneration === metadata.generation && counts.every((count = 0) => count === spec.replicas);
+}
+
+/** Returns the GitOps tool that applies an object, and may therefore undo manual changes to it. */
+export function gitOpsToolOf({ metadata }: KubeObject): 'Argo CD' | 'Flux' | undefined {
+  const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
+  if (keys.some((key) => /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/.test(key))) return 'Flux';
+  // Before version 3, Argo CD sets only the common instance label, so its field manager is the only sign.
+  const isArgo =
+    keys.some((key) => /^argocd\.argoproj\.io\/(instance|tracking-id)$/.test(key)) ||
+    metadata.managedFields?.some(({ manager }) => manager === 'argocd-controller');
+  return isArgo ? 'Argo CD' : undefined;
 }

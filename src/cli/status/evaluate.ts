@@ -12,9 +12,10 @@ import {
   trustFindings,
   versionFindings,
 } from './findings.js';
+import { leftoverFindings } from './leftovers.js';
 import { objectFindings } from './object-findings.js';
 import type { Observation, ObservedPod } from './observe.js';
-import { passwordFindings, passwordRows } from './passwords.js';
+import { passwordFindings, passwordRows, rotationFindings } from './passwords.js';
 import { podFindings, unexplainedPodFindings, waitFindings } from './pod-findings.js';
 import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';
 import {
@@ -90,6 +91,8 @@ export function evaluate(observation: Observation): Evaluation {
     ...trustFindings(agents, podOf),
     ...transitionFindings(pods),
     ...passwordFindings(passwords),
+    ...rotationFindings(topology, target, pods),
+    ...leftoverFindings(topology, target, observation.leftovers),
     ...imageFindings(observation),
   ]);
   const verdict = verdictOf(findings, agents.length > 0);

@@ -1,3 +1,4 @@
+import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
 import { type InventoryEntry, referenceOf } from '../../contract/inventory.js';
 import { COMPONENT, TOPOLOGY } from '../../contract/labels.js';
 import { isForbidden } from '../shared/kubectl.js';
@@ -68,6 +69,9 @@ function* missingFindings(topology: string, seen: ObservedObjects): Generator<Fi
 }
 
 function* scaleFindings(topology: string, { found, inventory }: ObservedObjects): Generator<Finding> {
+  const isStopped = found.some(({ metadata }) =>
+    metadata.annotations?.[SUMMARY_ANNOTATION]?.includes('"stopped": true'),
+  );
   for (const workload of found as Workload[]) {
     const { kind, metadata, spec } = workload;
     if (kind !== 'StatefulSet' && kind !== 'Deployment') continue;
@@ -78,13 +82,13 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
     const members = inventory.filter((entry) => isMember(entry) && entry.name !== metadata.name);
     const { replicas = 1 } = spec;
     if (replicas >= Math.max(1, members.length)) continue;
+    const start = isStopped
+      ? "Remove 'stopped' from the topology, then apply or push its manifests."
+      : `kubectl scale statefulset ${metadata.name} --replicas=${members.length}`;
     yield {
       kind: severityOf([componentOf(workload)]),
       message: `${kind} ${metadata.name} is scaled to ${replicas}.`,
-      fix:
-        members.length > 0
-          ? `kubectl scale statefulset ${metadata.name} --replicas=${members.length}`
-          : applyAgain(topology),
+      fix: members.length > 0 ? start : applyAgain(topology),
       explains: [
         componentSubject(componentOf(workload)),
         ...members.slice(replicas).map(({ name }) => name),

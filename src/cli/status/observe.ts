@@ -10,6 +10,7 @@ import { containersOf, type KubeObject, type Pod, type Workload } from '../share
 import type { Service } from '../shared/switched-service.js';
 import type { Target } from '../shared/target.js';
 import { type BackupsUnreadable, type ObservedBackups, observeBackups } from './backups.js';
+import { type ObservedLeftovers, observeLeftovers } from './leftovers.js';
 import { findObject, type ObservedObjects, observeObjects } from './objects.js';
 import { isReady, type PodProblem, podProblem } from './pod-problem.js';
 import { incarnationOf, isReceiving } from './receiving.js';
@@ -58,6 +59,7 @@ export interface Observation {
   readonly backups?: ObservedBackups | BackupsUnreadable;
   /** The Services that `cutover --switch-service` pointed at the topology, but whose selectors have since changed. */
   readonly revertedServices?: RevertedServices;
+  readonly leftovers?: ObservedLeftovers;
   /** The images of all containers in the topology's pods. */
   readonly images: readonly string[];
   /** The current UTC date, as YYYY-MM-DD. */
@@ -108,13 +110,14 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   if (objects.found.length === 0 && pods.length === 0) {
     throw new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
   }
-  const [connections, kubernetes, transfer, bridge, revertedServices, backups] = await Promise.all([
+  const [connections, kubernetes, transfer, bridge, revertedServices, backups, leftovers] = await Promise.all([
     observeConnections(new Names(name), pods, objects, kubectl, options),
     pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
     observeTransfer(allPods, kubectl, options),
     observeBridge(name, allPods, kubectl, options),
     observeSwitchedServices(name, kubectl, options),
     observeBackups(name, allPods, kubectl, options),
+    observeLeftovers(name, kubectl, options),
   ]);
   return {
     topology: name,
@@ -127,6 +130,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
     bridge,
     revertedServices,
     backups,
+    leftovers,
     sets,
     pods,
     images: allPods.flatMap(({ spec }) => containersOf(spec)).flatMap(({ image }) => image ?? []),

@@ -1,3 +1,5 @@
+import type { KubectlProps } from '../shared/kubectl.js';
+import { withTargetFlags } from '../shared/suggested.js';
 import type { Finding, PasswordRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 import { componentSubject } from './root-causes.js';
@@ -30,4 +32,20 @@ export function* passwordFindings(rows: readonly PasswordRow[]): Generator<Findi
       about: [componentSubject('server')],
     };
   }
+}
+
+/** Warns about pods that are in a password rotation, because they still accept the old password. */
+export function rotationFindings(topology: string, target: KubectlProps, pods: readonly ObservedPod[]): Finding[] {
+  const rotating = pods.filter(({ agent }) =>
+    Object.values(agent?.passwords ?? {}).some(({ state }) => state === 'rotating'),
+  );
+  if (rotating.length === 0) return [];
+  const revoke = withTargetFlags(target, `cdk8s-redis-sentinel revoke ${topology} --password-file OLD`);
+  return [
+    {
+      kind: 'warning',
+      message: `A password rotation is not finished on ${rotating.map(({ name }) => name).join(', ')}, so the old password still works.`,
+      fix: `When all applications use the new password, run ${revoke}`,
+    },
+  ];
 }

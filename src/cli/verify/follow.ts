@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job } from 'kubernetes-types/batch/v1.js';
+import { RUN_LABEL } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
 import type { VerificationEvent, VerificationReport } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import { describePodProblem, podProblem } from '../status/pod-problem.js';
-import { RUN_LABEL } from './job.js';
 
 const JOB_POLL_MS = 1000;
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { JobSpec } from 'kubernetes-types/batch/v1.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
-import { COMPONENT, type Labels } from '../../contract/labels.js';
+import { COMPONENT, type Labels, RUN_LABEL } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { DEFAULT_READY_TIMEOUT_SECONDS } from '../../contract/verification-limits.js';
 import type { KubeObject } from '../shared/kubernetes.js';
@@ -13,9 +13,6 @@ export interface Verification {
   /** The Job's ConfigMap and NetworkPolicy. `verify` creates them if they are missing from the cluster. */
   readonly needs: readonly KubeObject[];
 }
-
-/** The label that the CLI puts on each Job that it creates, and on that Job's pods. The value is the Job's name. */
-export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
 
 /** Synthesizes a topology's verification Job, even if its file does not enable `verification`. */
 export function verificationOf(props: NamedProps): Verification {
@@ -66,7 +63,7 @@ const CONTROLLER_LABELS = [
 
 /**
  * Copies a verification Job under a new name, because a finished Job cannot run again. Annotations are dropped, so that
- * no GitOps tool tries to manage the copy.
+ * no GitOps tool tries to manage the copy. The copy runs at once, and only once.
  */
 export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4).toString('hex')): KubeObject {
   const { apiVersion, kind, metadata } = job;
@@ -82,7 +79,12 @@ export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4
       namespace: metadata.namespace,
       labels: { ...withoutController(metadata.labels), ...runLabel },
     },
-    spec: { ...spec, template: { ...spec.template, metadata: { labels: { ...kept, ...runLabel } } } },
+    spec: {
+      ...spec,
+      backoffLimit: 0,
+      suspend: undefined,
+      template: { ...spec.template, metadata: { labels: { ...kept, ...runLabel } } },
+    },
   };
 }
 

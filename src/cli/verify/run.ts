@@ -1,9 +1,10 @@
-import { COMPONENT } from '../../contract/labels.js';
+import { COMPONENT, RUN_LABEL } from '../../contract/labels.js';
 import type { CheckReport, VerificationReport } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
+import { kubectlName, leftoversIn } from '../status/leftovers.js';
 import { JobLogFollower } from './follow.js';
 import { anotherRun, readyTimeoutOf, type Verification, verificationOf, withReadyTimeout } from './job.js';
 import { checkObjects } from './objects.js';
@@ -78,8 +79,12 @@ function reportOf(topology: string, startedAt: Date, checks: readonly CheckRepor
 }
 
 async function lastVerification(topology: string, kubectl: Kubectl): Promise<Verification> {
-  const jobs = await kubectl.listTopology('jobs', topology);
-  const items = jobs.filter(({ metadata }) => metadata.labels?.[COMPONENT] === 'verification');
+  const objects = await kubectl.listTopology('jobs,statefulsets', topology);
+  // After a revert, the newest Job is not the current one. A copy that `--keep` has left may be outdated too.
+  const leftovers = leftoversIn(topology, objects);
+  const items = objects
+    .filter(({ metadata: { labels = {} } }) => labels[COMPONENT] === 'verification' && !(RUN_LABEL in labels))
+    .filter((job) => !leftovers.includes(job));
   const created = ({ metadata }: KubeObject) => metadata.creationTimestamp ?? '';
   const [job] = [...items].sort((a, b) => created(b).localeCompare(created(a)));
   if (job) return { job, needs: [] };
@@ -91,18 +96,14 @@ async function lastVerification(topology: string, kubectl: Kubectl): Promise<Ver
 
 async function missingOf(needs: readonly KubeObject[], kubectl: Kubectl, signal: AbortSignal): Promise<KubeObject[]> {
   if (needs.length === 0) return [];
-  const found = await kubectl.run(['get', ...needs.map(reference), '--ignore-not-found', '-o', 'name'], { signal });
+  const found = await kubectl.run(['get', ...needs.map(kubectlName), '--ignore-not-found', '-o', 'name'], { signal });
   // Strip the API group, as in `networkpolicy.networking.k8s.io/NAME`.
   const existing = found.split('\n').map((line) => line.replace(/^([^./]+)[^/]*\//, '$1/'));
-  return needs.filter((object) => !existing.includes(reference(object)));
-}
-
-function reference({ kind, metadata }: KubeObject): string {
-  return `${kind.toLowerCase()}/${metadata.name}`;
+  return needs.filter((object) => !existing.includes(kubectlName(object)));
 }
 
 async function remove(objects: readonly KubeObject[], kubectl: Kubectl): Promise<void> {
-  await kubectl.run(['delete', ...objects.map(reference), '--ignore-not-found', '--wait=false'], {
+  await kubectl.run(['delete', ...objects.map(kubectlName), '--ignore-not-found', '--wait=false'], {
     uninterruptible: true,
   });
 }

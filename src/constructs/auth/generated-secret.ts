@@ -1,5 +1,6 @@
 import program from 'program:programs/create-secret/main.ts';
 import { Construct } from 'constructs';
+import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import { labels } from '../../contract/labels.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
@@ -55,7 +56,9 @@ export class GeneratedSecret extends Construct {
       template: template(props, account, config),
     };
     // A Job's template is immutable, so a changed spec creates a new Job. That Job finds the Secret and exits.
-    addObject(this, 'Resource', 'Job', metadata(props, `${account}-${contentHash(spec)}`, 'secret'), { spec });
+    const name = `${account}-${contentHash(spec)}`;
+    const annotations = { ...props.annotations, ...RECREATED_BY_FLUX };
+    addObject(this, 'Resource', 'Job', { ...common, name, annotations }, { spec });
   }
 }
 

@@ -49,12 +49,7 @@ export class Archive extends Construct {
     const access = readOnlyAccess(props);
     const pod = backupPod(props, backup, access.volumes);
     const container = backupContainer(props, backup, 'archive', access);
-    const probe = (path: string) => ({
-      httpGet: { path, port: 'archive' },
-      periodSeconds: 10,
-      timeoutSeconds: 5,
-      failureThreshold: 6,
-    });
+    const probe = { httpGet: { path: '/livez', port: 'archive' }, periodSeconds: 10, timeoutSeconds: 5 };
     addObject(this, 'Resource', 'Deployment', metadata(props, new Names(topology).archive, 'archive'), {
       spec: {
         replicas: 1,
@@ -75,9 +70,9 @@ export class Archive extends Construct {
               resources: resourcesSpec(RESOURCES),
               env: [...(container.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
               ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
-              livenessProbe: probe('/livez'),
-              // The pod is ready while recent writes can be restored.
-              readinessProbe: { ...probe('/readyz'), failureThreshold: 1 },
+              livenessProbe: { ...probe, failureThreshold: 6 },
+              // Readiness must not depend on the bucket, because deployment tools wait for every pod to be ready.
+              readinessProbe: { ...probe, failureThreshold: 1 },
             },
           ],
         }),

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
+import { NOT_SUBSTITUTED, withoutPruning } from '../../contract/gitops.js';
 import { type Component, type Labels, labels } from '../../contract/labels.js';
 import { type BuiltInBodies, isBuiltIn, type PlainManifest, render } from './generated.js';
 import type * as k8s from './k8s.js';
@@ -191,7 +192,7 @@ export function addObject<K extends keyof Bodies>(
   body: Bodies[K],
 ): ApiObject {
   const fields = {
-    metadata: kind === 'ConfigMap' ? protectedFromFlux(metadata, body as Bodies['ConfigMap']) : metadata,
+    metadata: { ...metadata, annotations: annotationsOf(kind, metadata, body) },
     ...(kind === 'Service' ? withOpaquePorts(body as Bodies['Service']) : body),
   };
   if (isBuiltIn(kind)) return new ApiObject(scope, id, render(kind, fields));
@@ -207,15 +208,17 @@ function withOpaquePorts({ spec }: Bodies['Service']): Bodies['Service'] {
 }
 
 /**
- * Disables Flux's `postBuild` substitution for a ConfigMap that contains a dollar sign. The substitution would corrupt
- * programs, scripts, dashboards and HAProxy's files.
+ * Returns an object's annotations, including those for GitOps tools.
+ *
+ * An immutable ConfigMap is never pruned, because pods of the previous revision mount it until a rolling update is
+ * complete. Passwords are never pruned either. That includes an ExternalSecret, whose Secret would be deleted with it.
  */
-function protectedFromFlux(metadata: Metadata, { data = {} }: { readonly data?: object }): Metadata {
-  if (!Object.values(data).some((text) => String(text).includes('$'))) return metadata;
-  return {
-    ...metadata,
-    annotations: { ...metadata.annotations, 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' },
-  };
+function annotationsOf(kind: keyof Bodies, { annotations }: Metadata, body: object): Labels | undefined {
+  if (kind === 'Secret' || kind === 'ExternalSecret') return withoutPruning(annotations);
+  if (kind !== 'ConfigMap') return annotations;
+  const { immutable, data = {} } = body as Bodies['ConfigMap'];
+  const own = immutable ? withoutPruning(annotations) : annotations;
+  return Object.values(data).some((text) => String(text).includes('$')) ? { ...own, ...NOT_SUBSTITUTED } : own;
 }
 
 export function metadata(part: PartProps, name: string, component?: Component): Metadata {

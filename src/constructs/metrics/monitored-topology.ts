@@ -43,6 +43,8 @@ export interface MonitoredTopology {
    * backups.
    */
   readonly backup?: { readonly overdueAfter: number; readonly testOverdueAfter?: number };
+  /** Whether writes are archived for point-in-time recovery (`backup.continuous`). @default false */
+  readonly hasArchive?: boolean;
   /** The scrape interval, in seconds. */
   readonly interval: number;
 }

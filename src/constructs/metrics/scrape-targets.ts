@@ -1,6 +1,7 @@
 import type { Component } from '../../contract/labels.js';
 import {
   AGENT_PORT,
+  ARCHIVE_PORT,
   BRIDGE_STATUS_PORT,
   EXPORTER_PORT,
   GATEWAY_PORT,
@@ -48,6 +49,12 @@ export const MOVER_TARGET: ScrapeTarget = {
 export const BRIDGE_TARGET: ScrapeTarget = {
   component: 'bridge',
   endpoints: [{ of: 'bridge', port: 'bridge', number: BRIDGE_STATUS_PORT, path: '/metrics' }],
+};
+
+/** The metrics of the archiver, the pod that uploads writes for point-in-time recovery. */
+export const ARCHIVE_TARGET: ScrapeTarget = {
+  component: 'archive',
+  endpoints: [{ of: 'archive', port: 'archive', number: ARCHIVE_PORT, path: '/metrics' }],
 };
 
 const EXPORTER_ENDPOINT = { port: EXPORTER, number: EXPORTER_PORT };

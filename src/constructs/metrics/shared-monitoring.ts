@@ -49,6 +49,7 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   hasMover: true,
   hasGateway: true,
   backup: { overdueAfter: 0, testOverdueAfter: 0 },
+  hasArchive: true,
   interval: 30,
 };
 

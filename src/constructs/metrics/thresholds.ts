@@ -23,6 +23,7 @@ const THRESHOLDS = {
   no_eviction: ({ evicts }) => (evicts ? undefined : 1),
   append_only: ({ appendOnly }) => (appendOnly ? 1 : undefined),
   snapshots: ({ snapshots }) => (snapshots ? 1 : undefined),
+  archive: ({ hasArchive }) => (hasArchive ? 1 : undefined),
   backup_age_seconds: ({ backup }) => backup?.overdueAfter,
   restore_test_age_seconds: ({ backup }) => backup?.testOverdueAfter,
 } satisfies Record<string, (monitored: MonitoredTopology) => number | undefined>;

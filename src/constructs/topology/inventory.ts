@@ -1,26 +1,31 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { formatInventory, INVENTORY_ANNOTATION } from '../../contract/inventory.js';
+import {
+  formatInventory,
+  HASH_SUFFIX,
+  HASHED_INVENTORY_ANNOTATION,
+  INVENTORY_ANNOTATION,
+  type InventoryEntry,
+} from '../../contract/inventory.js';
 
 /**
- * Lists every object below `scope` in an annotation of `holder`. The list is made at synth time, so it includes objects
- * that are added later.
+ * Lists every object below `scope` in the annotations of `holder`. The lists are made at synth time, so they include
+ * objects that are added later.
  *
- * Jobs are left out, because they may be deleted when they finish. Immutable ConfigMaps are left out too, because their
- * names change with every release. `cdkrs status` finds those ConfigMaps through the pod templates that mount them.
+ * Jobs and immutable ConfigMaps have a list of their own, because `cdkrs status` must not require them. A finished Job
+ * may be deleted, and a ConfigMap is needed only if a pod template mounts it.
+ * @param moved the ConfigMaps that have been moved to another chart
  */
-export function addInventory(scope: Construct, holder: ApiObject): void {
-  const isListed = (object: ApiObject) =>
-    object.kind !== 'Job' &&
-    object.metadata.namespace === holder.metadata.namespace &&
-    !(object.kind === 'ConfigMap' && object.toJson().immutable);
-  const produce = () =>
-    formatInventory(
-      scope.node
-        .findAll()
-        .filter((child) => ApiObject.isApiObject(child))
-        .filter(isListed)
-        .map(({ kind, apiGroup, name }) => ({ kind, group: apiGroup === 'core' ? undefined : apiGroup, name })),
-    );
-  holder.metadata.addAnnotation(INVENTORY_ANNOTATION, Lazy.any({ produce }));
+export function addInventory(scope: Construct, holder: ApiObject, moved: readonly ApiObject[]): void {
+  const isHashed = ({ kind, name }: ApiObject) => kind === 'Job' || (kind === 'ConfigMap' && HASH_SUFFIX.test(name));
+  const entries = (hashed: boolean) =>
+    [...scope.node.findAll().filter((child) => ApiObject.isApiObject(child)), ...moved]
+      .filter((object) => object.metadata.namespace === holder.metadata.namespace && isHashed(object) === hashed)
+      .map(({ kind, apiGroup, name }) => ({ kind, group: apiGroup === 'core' ? undefined : apiGroup, name }));
+  // The order must depend neither on the chart that has a ConfigMap, nor on the hashes, which differ in a Helm template.
+  const keyOf = ({ kind, name }: InventoryEntry) => `${kind}/${name.replace(HASH_SUFFIX, '')}`;
+  const sorted = () =>
+    entries(true).sort((one, other) => Number(keyOf(one) > keyOf(other)) - Number(keyOf(one) < keyOf(other)));
+  holder.metadata.addAnnotation(INVENTORY_ANNOTATION, Lazy.any({ produce: () => formatInventory(entries(false)) }));
+  holder.metadata.addAnnotation(HASHED_INVENTORY_ANNOTATION, Lazy.any({ produce: () => formatInventory(sorted()) }));
 }

@@ -36,6 +36,7 @@ export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopolo
       testOverdueAfter:
         settings.backup.restoreTest === undefined ? undefined : overdueAfter(settings.backup.restoreTest),
     },
+    hasArchive: Boolean(settings.backup?.continuous),
     interval: metrics.monitor?.interval ? seconds(metrics.monitor.interval) : DEFAULT_INTERVAL,
   };
 }

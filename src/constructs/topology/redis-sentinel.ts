@@ -101,6 +101,7 @@ export class RedisSentinel extends Construct {
 
   private readonly context: TopologyContext;
   private readonly clients: ClientAccess;
+  private readonly movedPrograms: ApiObject[] = [];
 
   /**
    * Creates the objects of the topology.
@@ -145,7 +146,7 @@ export class RedisSentinel extends Construct {
 
     this.serverSet = addServers(context, this.mounts);
     this.node.defaultChild = this.serverSet;
-    addInventory(this, ApiObject.of(this.serverSet));
+    addInventory(this, ApiObject.of(this.serverSet), this.movedPrograms);
     // Indented, so that a reviewer sees which setting a commit changes.
     const summary = JSON.stringify(summaryOf(settings, props), undefined, 2);
     ApiObject.of(this.serverSet).metadata.addAnnotation(SUMMARY_ANNOTATION, summary);
@@ -197,7 +198,7 @@ export class RedisSentinel extends Construct {
    * ACL users.
    *
    * @example
-   * cache.addVerification({ hook: VerificationHook.argoPostSync() });
+   * cache.addVerification({ readyTimeout: Duration.minutes(10) });
    */
   addVerification(options: VerificationOptions = {}): Construct {
     return addVerification(this.context, this.mounts, options);
@@ -214,7 +215,7 @@ export class RedisSentinel extends Construct {
    * cache.moveProgramsTo(new Chart(app, 'programs'));
    */
   moveProgramsTo(chart: Chart): void {
-    movePrograms(this, this.settings.namespace, chart);
+    this.movedPrograms.push(...movePrograms(this, this.settings.namespace, chart));
   }
 
   /**

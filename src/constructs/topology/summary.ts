@@ -25,6 +25,8 @@ export interface TopologySummary {
   readonly client: ClientFacts;
   /** The values that the `restore` prop needs to read this topology's backups. Undefined unless `backup` is set. */
   readonly backups?: { readonly from: string; readonly config?: string; readonly claim?: string };
+  /** Set if the servers are stopped on purpose. */
+  readonly stopped?: true;
   readonly warnings: readonly string[];
 }
 
@@ -39,6 +41,7 @@ export function summaryOf(settings: TopologySettings, props: RedisSentinelProps)
       config: nameOf(backup.config) ?? (backup.claim === undefined ? new Names(settings.name).backup : undefined),
       claim: nameOf(backup.claim),
     },
+    stopped: settings.stopped || undefined,
     warnings: topologyWarnings(props),
   };
 }

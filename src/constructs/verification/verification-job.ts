@@ -1,6 +1,7 @@
 import program from 'program:programs/verify/main.ts';
 import { Duration, Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { RECREATED_BY_FLUX } from '../../contract/gitops.js';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import {
@@ -83,6 +84,8 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    * @default - no data is loaded from outside
    */
   readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
+  /** Whether the servers are stopped, in which case the Job does not run. @default false */
+  readonly stopped?: boolean;
   /** The proxies' Services that the Job connects through. @default - none */
   readonly proxyRoles?: readonly ProxyRole[];
   /** The labels that let the pod pass the topology's NetworkPolicy. */
@@ -98,8 +101,10 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
  * failover. It exits with 0 for healthy, 1 for unhealthy and 2 for unknown. It logs one line per check, and a JSON
  * report.
  *
- * The Job waits for the topology to become ready, and is not restarted if it fails. A Job's template is immutable, so
- * the Job's name contains a hash of its spec. A changed topology therefore gets a new Job next to the old one.
+ * A Job's template is immutable, so the Job's name contains a hash of its spec, and a changed topology gets a new Job.
+ * That Job starts while pods still run the previous settings, so it is retried until `readyTimeout`. The pods of failed
+ * attempts keep their reports. The Job is not an Argo CD hook, because a sync that waits for a hook blocks all later
+ * commits, including a revert.
  */
 export class VerificationJob extends Construct {
   /** The name of the Job, `<topology>-verify-<hash>`. */
@@ -124,15 +129,16 @@ export class VerificationJob extends Construct {
     this.configMapNames = addProgram(this, 'Program', props, meta, { file: PROGRAM_FILE, text: program });
 
     const spec = {
-      // A retry could hide a real failure.
-      backoffLimit: 0,
+      suspend: props.stopped || undefined,
+      // A drill is never repeated, because a second failover could hide the lost writes of the first.
+      backoffLimit: props.drill ? 0 : retriesWithin(this.readyTimeout),
       podFailurePolicy: IGNORE_DISRUPTIONS,
       activeDeadlineSeconds: this.readyTimeout.toSeconds() + workSeconds(props.drill) + START_ALLOWANCE.toSeconds(),
       ttlSecondsAfterFinished: props.ttl?.toSeconds(),
       template: this.template(props),
     };
     this.jobName = `${props.topology}-verify-${contentHash(spec)}`;
-    const annotations = { ...props.annotations, ...props.hook?.annotations };
+    const annotations = { ...props.annotations, ...RECREATED_BY_FLUX };
     addObject(this, 'Resource', 'Job', metadata({ ...props, annotations }, this.jobName, 'verification'), { spec });
   }
 
@@ -207,6 +213,16 @@ export class VerificationJob extends Construct {
       ],
     };
   }
+}
+
+/**
+ * Returns the number of retries that spans `timeout`. Kubernetes waits 10 s before the first retry, and doubles the
+ * delay each time, up to 6 minutes.
+ */
+function retriesWithin(timeout: Duration): number {
+  let retries = 0;
+  for (let waited = 0; waited < timeout.toSeconds(); retries++) waited += Math.min(10 * 2 ** retries, 360);
+  return retries;
 }
 
 /** Returns the password of the verification user if there is one, otherwise the servers' password. */

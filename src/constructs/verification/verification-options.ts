@@ -3,7 +3,6 @@ import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../co
 import { seconds } from '../topology/units.js';
 import type { Violation } from '../topology/violation.js';
 import type { Drill } from './drill.js';
-import { ARGO_HOOK, type VerificationHook } from './verification-hook.js';
 
 /** Options for the verification Job. */
 export interface VerificationOptions {
@@ -12,11 +11,6 @@ export interface VerificationOptions {
    * @default - no failover is tested, and the Job changes nothing except its own test keys
    */
   readonly drill?: Drill;
-  /**
-   * Makes Argo CD or Flux run the verification Job again on deployment.
-   * @default - the Job runs when it is first applied, and again when its spec changes
-   */
-  readonly hook?: VerificationHook;
   /** The image of the verification Job. It must contain Node.js 20 or newer. @default - the agents' image */
   readonly image?: string;
   /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
@@ -39,13 +33,7 @@ export function* verificationViolations(options: VerificationOptions): Generator
     '5m',
   );
   yield* wholeSeconds('ttl', options.ttl, 0, 'Kubernetes does not accept fractions of a second.', '1h');
-  if (options.ttl !== undefined && options.hook && ARGO_HOOK in options.hook.annotations) {
-    yield {
-      path: ['ttl'],
-      message: `'ttl' must not be set with the Argo CD hook, got ${options.ttl.toHumanString()}. Remove it; Argo CD deletes each Job before the next run. If 'ttl' deletes the Job first, Argo CD versions before 3.0 wait for it forever (argo-cd#21055).`,
-    };
-  }
-  if (options.drill) yield* drillViolations(options.drill, options.hook);
+  if (options.drill) yield* drillViolations(options.drill);
 }
 
 function* wholeSeconds(
@@ -64,7 +52,7 @@ function* wholeSeconds(
   };
 }
 
-function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Generator<Violation> {
+function* drillViolations(drill: Drill): Generator<Violation> {
   const path = ['drill', drill.mode];
   const { min, max } = DRILL_LIMIT_BOUNDS;
   const limit = seconds(drill.limit);
@@ -78,13 +66,6 @@ function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Gen
     yield {
       path: [...path, 'writers'],
       message: `'writers' must be a whole number from 1 to ${DRILL_WRITERS.max}, got ${drill.writers}. Remove it to use ${DRILL_WRITERS.default}. Each writer connects to the master and every Sentinel.`,
-    };
-  }
-  if (drill.mode === 'observe' && hook !== undefined) {
-    yield {
-      path,
-      message:
-        "'drill' must not be 'observe' if 'hook' is set. Use 'switchover', or remove 'hook'. Otherwise, each deployment would wait for a failover that never happens, and then fail.",
     };
   }
 }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
@@ -16,6 +17,7 @@ import { podConfigOf } from './observe/pod-config.js';
 import { promote } from './promote.js';
 import { testConnections } from './report/connections.js';
 import { log, WaitTracker } from './report/log.js';
+import { testPassword } from './report/password-test.js';
 import { RoleFeed, roleOf } from './report/role-feed.js';
 import { status } from './report/status.js';
 import { awaitCertificate, awaitPassword, awaitSentinelPassword } from './startup-secrets.js';
@@ -25,7 +27,8 @@ import { memberNamesOf } from './tls/member-names.js';
 import { announcedAddresses } from './tls/tls-store.js';
 import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
-const USAGE = 'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login]';
+const USAGE =
+  'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]';
 
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
@@ -38,6 +41,7 @@ async function main(words: readonly string[]): Promise<void> {
   }
   if (words[0] === 'switchover') return printResult(() => requestSwitchover(settings, words.slice(1)));
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
+  if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
   if (!['promote', 'promote --incomplete', 'status'].includes(words.join(' '))) {
     throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   }

@@ -10,6 +10,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { text } from 'node:stream/consumers';
+import { withoutPruning } from '../../contract/gitops.js';
 import type { LogEvent } from '../../contract/log.js';
 import { sendRequest } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
@@ -34,7 +35,8 @@ async function main(): Promise<void> {
   const secret = {
     apiVersion: 'v1',
     kind: 'Secret',
-    metadata: { name, labels: JSON.parse(labels) },
+    // If Argo CD tracks objects by their instance label, it would otherwise prune this Secret.
+    metadata: { name, labels: JSON.parse(labels), annotations: withoutPruning() },
     type: 'Opaque',
     stringData: Object.fromEntries(keys.map((key) => [key, password(length)])),
   };

@@ -1,7 +1,6 @@
 import { Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { Drill } from '../../../src/constructs/verification/drill.js';
-import { VerificationHook } from '../../../src/constructs/verification/verification-hook.js';
 import { VerificationJob, type VerificationJobProps } from '../../../src/constructs/verification/verification-job.js';
 import { readSettings } from '../../../src/programs/verify/job-settings.js';
 
@@ -66,9 +65,11 @@ describe('the verification Job', () => {
     expect(synth().construct.jobName).toBe(synth().job.metadata.name);
   });
 
-  test('runs once, with a deadline that is longer than the readiness timeout', () => {
+  test('is retried during the readiness timeout unless it is a drill, and has a longer deadline', () => {
     const { job, pod } = synth({ readyTimeout: Duration.minutes(10) });
-    expect(job.spec.backoffLimit).toBe(0);
+    // The delays of 10, 20, 40, 80, 160 and 320 s are the fewest that span ten minutes.
+    expect(job.spec.backoffLimit).toBe(6);
+    expect(synth({ drill: Drill.switchover() }).job.spec.backoffLimit).toBe(0);
     expect(pod.spec.restartPolicy).toBe('Never');
     expect(job.spec.activeDeadlineSeconds).toBeGreaterThan(600 + 60);
     expect(job.spec.ttlSecondsAfterFinished).toBeUndefined();
@@ -152,17 +153,6 @@ describe('the verification Job', () => {
     expect(job.metadata.labels[client]).toBeUndefined();
   });
 
-  test('has Argo CD or Flux annotations only on request', () => {
-    expect(synth().job.metadata.annotations).toBeUndefined();
-    expect(synth({ hook: VerificationHook.argoPostSync() }).job.metadata.annotations).toEqual({
-      'argocd.argoproj.io/hook': 'PostSync',
-      'argocd.argoproj.io/hook-delete-policy': 'BeforeHookCreation',
-    });
-    expect(synth({ hook: VerificationHook.fluxForce() }).job.metadata.annotations).toEqual({
-      'kustomize.toolkit.fluxcd.io/force': 'enabled',
-    });
-  });
-
   test('has a namespace only when it is given one', () => {
     expect(synth().job.metadata.namespace).toBeUndefined();
     const { job, configMap } = synth({ namespace: 'caches' });
@@ -176,20 +166,18 @@ describe('the verification Job', () => {
     );
   });
 
-  const hook = VerificationHook.argoPostSync();
   test.each<[Partial<VerificationJobProps>, string]>([
     [{ drill: Drill.switchover({ limit: Duration.seconds(9) }) }, "'limit' must be whole seconds from 10 to 600 s"],
     [{ drill: Drill.switchover({ limit: Duration.minutes(11) }) }, 'got 660 s. Choose a value in this range'],
     [{ drill: Drill.observe({ limit: Duration.millis(10_500) }) }, 'got 10.5 s. .*, or remove it to use 300 s'],
     [{ drill: Drill.switchover({ writers: 0 }) }, "'writers' must be a whole number from 1 to 8, got 0. Remove it"],
     [{ drill: Drill.observe({ writers: 2.5 }) }, 'got 2.5'],
-    [{ drill: Drill.observe(), hook }, "'drill' must not be 'observe' if 'hook' is set"],
   ])('rejects an invalid drill (%#)', (props, message) => {
     expect(() => synth(props)).toThrow(new RegExp(message));
   });
 
-  test('accepts the boundary values of a drill, and a switchover as a deployment hook', () => {
-    expect(() => synth({ drill: Drill.switchover({ limit: Duration.seconds(10), writers: 1 }), hook })).not.toThrow();
+  test('accepts the boundary values of a drill', () => {
+    expect(() => synth({ drill: Drill.switchover({ limit: Duration.seconds(10), writers: 1 }) })).not.toThrow();
     expect(() => synth({ drill: Drill.observe({ limit: Duration.minutes(10), writers: 8 }) })).not.toThrow();
   });
 });

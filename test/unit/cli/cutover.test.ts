@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { clientLabels, selector } from '../../../src/contract/labels.js';
 import type { MigrationSide, MoverEvent } from '../../../src/contract/mover.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
@@ -140,6 +141,24 @@ test('warns about a Service that Helm manages, and repairs one whose manifest wa
   const back = new FakeKubectl({ ...answers, [command('writer')]: writerIs('target') });
   await back.run(...SWITCH, '--back');
   expect(selectorIn(back)).toEqual(before.selector);
+});
+
+test.each([
+  ['Argo CD', { annotations: { 'argocd.argoproj.io/tracking-id': 'shop:/Service:shop/redis' } }],
+  ['Argo CD', { managedFields: [{ manager: 'argocd-controller' }] }],
+  ['Flux', { labels: { 'kustomize.toolkit.fluxcd.io/name': 'shop' } }],
+])('refuses a Service that %s would switch back, and prints the manifest to commit', async (tool, metadata) => {
+  const standIn = new FakeKubectl({
+    ...cluster(),
+    'get service redis': service('redis', { clusterIP: '10.0.0.9' }, metadata),
+  });
+  const { status, stderr } = await standIn.run(...SWITCH);
+  expect([status, hasCutOver(standIn), patchIn(standIn)]).toEqual([1, false, undefined]);
+  const [message, manifest = ''] = stderr.split('\n---\n');
+  expect(message).toContain(`${tool} would undo`);
+  expect(parse(manifest).spec.selector).toEqual({ app: 'cache-sentinel' });
+  expect(manifest).not.toMatch(/argo|flux|clusterIP/);
+  expect((await standIn.run(...SWITCH, '--sync-suspended')).status).toBe(0);
 });
 
 test('does not switch a Service if the cutover was undone', async () => {

@@ -76,7 +76,7 @@ function within(object: KubeObject, namespace: string | undefined): KubeObject {
 function withoutHelm(objects: readonly KubeObject[]): KubeObject[] {
   return objects.map((object) => {
     const { annotations = {}, ...metadata } = object.metadata;
-    const others = Object.entries(annotations).filter(([name]) => !name.startsWith('helm.sh/'));
+    const others = Object.entries(annotations).filter(([name]) => !name.startsWith('helm.sh/hook'));
     const kept = others.length > 0 ? { annotations: Object.fromEntries(others) } : {};
     return { ...object, metadata: { ...metadata, ...kept } };
   });
@@ -380,11 +380,9 @@ describe('a Helm chart', () => {
     const kept = chartObjects(files, 'cache').filter(
       ({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] === 'keep',
     );
-    const mounted = manifest.objects
-      .map(({ metadata }) => metadata.name)
-      .filter((name) => /-(config|agent)-/.test(name));
+    const mounted = manifest.objects.filter(({ immutable }) => immutable).map(({ metadata }) => metadata.name);
     expect(mounted.length).toBeGreaterThan(2);
-    expect(kept.map(({ metadata }) => metadata.name)).toEqual(mounted);
+    expect(kept.map(({ metadata }) => metadata.name).sort()).toEqual(mounted.sort());
   });
 
   it('runs the verification as a Helm test', () => {

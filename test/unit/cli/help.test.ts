@@ -134,6 +134,8 @@ const JSON_CALLS = [
   ['backups', 'no-such.yaml'],
   ['restore', 'no-such.yaml'],
   ['resize', 'no-such.yaml'],
+  ['revoke', 'no-such.yaml'],
+  ['prune', 'no-such.yaml'],
   ['cli', 'no-such.yaml'],
   ['switchover', 'no-such.yaml'],
   ['promote', 'no-such.yaml'],

@@ -46,6 +46,7 @@ function cluster(observation = observed()): Answers {
     [GET_PODS]: { out: json({ items }) },
     'get services': none,
     'get cronjobs': none,
+    'get statefulsets,configmaps': none,
     ...Object.fromEntries(answers),
   };
 }
@@ -59,11 +60,12 @@ describe('status', () => {
     // Piped output has no colours.
     expect(stdout).not.toContain('\x1b');
     const place = ['--context', 'there', '--namespace', 'caches'];
-    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(6).fill(place));
+    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(7).fill(place));
     const [list, ...execs] = standIn.calls.map(({ words }) => words.slice(4).join(' '));
     expect(execs.splice(3).sort()).toEqual([
       'get cronjobs,jobs,deployments -l app.kubernetes.io/name=redis-sentinel -o json',
       'get services -l redis-sentinel.cdk8s.io/switched-to=cache -o json',
+      expect.stringMatching(/^get statefulsets,configmaps,/),
     ]);
     expect(list).toBe('get pods,statefulsets -l app.kubernetes.io/name=redis-sentinel -o json');
     expect(execs.sort()).toEqual(
@@ -336,7 +338,7 @@ describe('verify', () => {
       const job = structuredClone(verificationOf({ name: 'cache' }).job) as KubeObject & Record<string, never>;
       return { ...job, metadata: { ...job.metadata, creationTimestamp, uid: 'x' }, status: { failed: 1 } };
     });
-    const standIn = new FakeKubectl({ ...VERIFY, 'get jobs -l': { out: JSON.stringify({ items: jobs }) } });
+    const standIn = new FakeKubectl({ ...VERIFY, 'get jobs,statefulsets': { out: JSON.stringify({ items: jobs }) } });
     expect((await standIn.run('verify', 'cache')).status).toBe(1);
     const [job] = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '').items;
     expect(Object.keys(job).sort()).toEqual(['apiVersion', 'kind', 'metadata', 'spec']);
@@ -344,7 +346,10 @@ describe('verify', () => {
   });
 
   test('fails if there is no Job to rerun', async () => {
-    const { status, stderr } = await new FakeKubectl({ 'get jobs -l': { out: '{"items":[]}' } }).run('verify', 'cache');
+    const { status, stderr } = await new FakeKubectl({ 'get jobs,statefulsets': { out: '{"items":[]}' } }).run(
+      'verify',
+      'cache',
+    );
     expect(status).toBe(2);
     expect(stderr).toMatch(/^error: There is no verification Job of 'cache' .* Pass the topology's file instead/);
   });

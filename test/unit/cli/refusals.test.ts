@@ -73,7 +73,7 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
 });
 
 const COMMANDS =
-  'init, convert, validate, synth, diff, explain, simulate, rehearse, verify, status, cli, switchover, cutover, promote, follow, backup, backups, restore, resize, client, monitoring, export-programs, verify-programs, completion, help, version';
+  'init, convert, validate, synth, diff, explain, simulate, rehearse, verify, status, cli, switchover, cutover, promote, follow, backup, backups, restore, resize, revoke, prune, client, monitoring, export-programs, verify-programs, completion, help, version';
 
 test.each<[string[], RegExp]>([
   [['synht'], new RegExp(`^Unknown command 'synht', did you mean 'synth'\\? Commands: ${COMMANDS}\\.\n`)],

@@ -7,7 +7,7 @@ import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 const BEFORE = 'persistence: { size: 8Gi }\n';
 const GET = 'get statefulsets,persistentvolumeclaims';
 const MANAGED = [
-  { manager: 'argocd-controller', operation: 'Apply' },
+  { manager: 'pipeline', operation: 'Apply' },
   { manager: 'kube-controller-manager', operation: 'Update', subresource: 'status' },
 ];
 
@@ -73,7 +73,7 @@ describe('resize', () => {
     expect(done(standIn)).toEqual([
       ...[0, 1, 2].map((i) => `patch persistentvolumeclaim data-shop-${i} --type=merge -p ${GROW}`),
       'delete statefulset shop --cascade=orphan',
-      'apply --server-side --force-conflicts --field-manager=argocd-controller -f -',
+      'apply --server-side --force-conflicts --field-manager=pipeline -f -',
     ]);
     // All PVC patches are dry-run before the first real change.
     const dry = standIn.calls.map(({ words }) => words.includes('--dry-run=server'));

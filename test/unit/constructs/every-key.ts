@@ -224,7 +224,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
     'verification: { drill: observe }',
     'verification: { drill: { observe: { writers: 2 } } }',
   ],
-  'verification.hook': ['verification: true', 'verification: { hook: argo }'],
+  stopped: ['servers: 3', 'stopped: true'],
   'verification.image': ['verification: true', 'verification: { image: x/y:1 }'],
   'verification.readyTimeout': ['verification: true', 'verification: { readyTimeout: 1m }'],
   'verification.ttl': ['verification: true', 'verification: { ttl: 1h }'],

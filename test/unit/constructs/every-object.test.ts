@@ -157,6 +157,21 @@ describe.each(TOPOLOGIES)('a topology $title', ({ objects }: { objects: readonly
     }
   });
 
+  test('protects exactly the immutable ConfigMaps and the passwords from pruning, and makes no sync wait', () => {
+    for (const object of objects) {
+      const annotations = object.metadata.annotations ?? {};
+      const isKept = 'immutable' in object || object.kind.endsWith('Secret');
+      const protections = [
+        annotations['argocd.argoproj.io/sync-options'] === 'Prune=false',
+        annotations['argocd.argoproj.io/compare-options'] === 'IgnoreExtraneous',
+        annotations['kustomize.toolkit.fluxcd.io/prune'] === 'disabled',
+        annotations['helm.sh/resource-policy'] === 'keep',
+      ];
+      expect(protections, titleOf(object)).toEqual(Array(4).fill(isKept));
+      expect(Object.keys(annotations).join()).not.toMatch(/hook|sync-wave/);
+    }
+  });
+
   test('selects no Service by the instance label, which Argo CD overwrites', () => {
     for (const { spec } of ofKind('ServiceMonitor')) {
       expect(spec.selector.matchLabels).not.toHaveProperty(['app.kubernetes.io/instance']);

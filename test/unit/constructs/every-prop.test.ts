@@ -1,13 +1,12 @@
 import { Duration } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { Auth, Drill, Persistence, VerificationHook, type VerificationOptions } from '../../../src/index.js';
+import { Auth, Drill, Persistence, type VerificationOptions } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 import { EVERY_PROP } from './topologies.js';
 
 /** Sets every verification option. */
 const EVERY_OPTION: Required<VerificationOptions> = {
   drill: Drill.switchover({ limit: Duration.seconds(90), writers: 2 }),
-  hook: VerificationHook.fluxForce(),
   image: 'registry.example/node:22',
   readyTimeout: Duration.seconds(200),
   ttl: Duration.hours(2),

@@ -39,6 +39,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
   servers: 4,
   sentinels: Sentinels.separate({ count: 5, size: Size.mebibytes(200), storageClass: 'slow' }),
   quorum: 4,
+  stopped: false,
   memory: Size.gibibytes(8),
   dataSize: Size.gibibytes(1),
   profile: Profile.DEFAULT,

@@ -79,7 +79,7 @@ test.each([
   ['verification: yes', "1:15: 'verification' must be true, false or { drill: … }, got 'yes'"],
   [
     'verification: { argoHook: true }',
-    "1:17: 'verification.argoHook' is unknown here. The valid keys are drill, hook, image, readyTimeout, ttl",
+    "1:17: 'verification.argoHook' is unknown here. The valid keys are drill, image, readyTimeout, ttl",
   ],
   [
     'verification: { drill: true }',
@@ -95,7 +95,7 @@ test.each([
     'verification: { drill: { switchover: { writer: 2 } } }',
     "1:40: 'verification.drill.switchover.writer' is unknown here; did you mean 'writers'?",
   ],
-  ['verification: { hook: argo, drill: observe }', "1:36: 'drill' must not be 'observe' if 'hook' is set"],
+  ['verification: { hook: argo }', "1:17: 'verification.hook' is unknown here. Remove it"],
   [
     'network: { clients: { namespaces: shop } }',
     "1:35: 'network.clients.namespaces' must be a list such as [shop], got 'shop'",

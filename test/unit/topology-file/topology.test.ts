@@ -14,7 +14,6 @@ import { Profile } from '../../../src/constructs/topology/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
-import { VerificationHook } from '../../../src/constructs/verification/verification-hook.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { loadTopologies, parseTopology } from '../../../src/topology-file/load.js';
 
@@ -36,6 +35,7 @@ images: { redis: "ghcr.io/x/redis:8", node: "ghcr.io/x/node:24", exporter: "ghcr
 servers: 5
 sentinels: { separate: { count: 3, size: 200Mi, storageClass: fast } }
 quorum: 2
+stopped: false
 memory: 2Gi
 dataSize: 100Mi
 profile: default
@@ -117,6 +117,7 @@ annotations: { contact: shop@example.com }
     servers: 5,
     sentinels: Sentinels.separate({ count: 3, size: Size.mebibytes(200), storageClass: 'fast' }),
     quorum: 2,
+    stopped: false,
     memory: Size.gibibytes(2),
     dataSize: Size.mebibytes(100),
     profile: Profile.DEFAULT,
@@ -263,8 +264,7 @@ test.each([
   ['memory: 1Gi', undefined],
   ['verification: false', false],
   ['verification: true', true],
-  ['verification: { hook: flux, ttl: 1h }', { hook: VerificationHook.fluxForce(), ttl: Duration.hours(1) }],
-  ['verification: { hook: flux }', { hook: VerificationHook.fluxForce() }],
+  ['verification: { ttl: 1h }', { ttl: Duration.hours(1) }],
   ['verification: { drill: switchover }', { drill: Drill.switchover() }],
   ['verification: { drill: observe }', { drill: Drill.observe() }],
   [

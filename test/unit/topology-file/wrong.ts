@@ -388,10 +388,10 @@ export const WRONG: readonly Wrong[] = [
       "1:31: 'readyTimeout' must be whole seconds, at least 1, got 0.5 s. Use a value such as 5m, or remove it. It limits how long the Job waits for the topology.",
   },
   {
-    topology: 'verification: { hook: argo, ttl: 1m }',
+    topology: 'stopped: true\npersistence: { retention: { whenScaled: Delete } }',
     by: 'rules',
     message:
-      "1:34: 'ttl' must not be set with the Argo CD hook, got 1 minute. Remove it; Argo CD deletes each Job before the next run. If 'ttl' deletes the Job first, Argo CD versions before 3.0 wait for it forever (argo-cd#21055).",
+      "1:10: 'stopped' must not be set while 'persistence.retention.whenScaled' is Delete. Set that key to Retain. Otherwise, Kubernetes deletes all volumes when the servers stop.",
   },
   {
     topology: 'verification: { ttl: 1500ms }',

@@ -3,7 +3,7 @@ import type { MonitoredTopology } from '../monitored-topology.js';
 import { onlyWith } from '../thresholds.js';
 import { agentAlerts } from './agent-alerts.js';
 import { type AlertProps, alert } from './alert.js';
-import { backupAlerts } from './backup-alerts.js';
+import { archiveAlerts, backupAlerts } from './backup-alerts.js';
 import { gatewayAlerts } from './gateway-alerts.js';
 import { proxyAlerts, serverAlerts } from './server-alerts.js';
 import { siteAlerts } from './site-alerts.js';
@@ -20,6 +20,7 @@ export function alertGroups(monitored: MonitoredTopology, runbooks?: string): Ru
     ['proxies', proxyAlerts(monitored)],
     ['gateways', gatewayAlerts(monitored)],
     ['backups', backupAlerts(monitored)],
+    ['archive', archiveAlerts(monitored)],
     ['sites', siteAlerts(monitored)],
   ];
   return groups

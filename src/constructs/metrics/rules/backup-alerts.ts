@@ -1,8 +1,8 @@
 import { Names } from '../../../contract/names.js';
 import { CronJobSeries } from '../cron-jobs.js';
-import type { MonitoredTopology } from '../monitored-topology.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { type ThresholdName, thresholdSeries } from '../thresholds.js';
-import type { AlertProps } from './alert.js';
+import { type AlertProps, BY_TOPOLOGY } from './alert.js';
 import { AlertDurations } from './durations.js';
 
 /** Returns the alerts for overdue backups and restore tests. They need kube-state-metrics. */
@@ -42,6 +42,25 @@ export function backupAlerts(monitored: MonitoredTopology): AlertProps[] {
         'The last successful backup is too old, or kube-state-metrics does not report the CronJob. Recent writes may not be in any backup.',
     },
     ...untested,
+  ];
+}
+
+/** Returns the alert for continuous backups. It also fires if the archiver has no pod. */
+export function archiveAlerts(monitored: MonitoredTopology): AlertProps[] {
+  if (!monitored.hasArchive) return [];
+  const series = new SeriesSelectors(monitored);
+  const healthy = `max ${BY_TOPOLOGY} (${series.other('redis_sentinel_archive_healthy')})`;
+  return [
+    {
+      name: 'ArchiveFailing',
+      severity: 'warning',
+      requires: 'archive',
+      expr: `count ${BY_TOPOLOGY} (${series.agent('build_info')}) unless ${healthy} == 1`,
+      forSeconds: new AlertDurations(monitored).forPod,
+      summary: 'does not archive its recent writes',
+      description:
+        'The archiver is down or cannot upload to the bucket. Point-in-time recovery lacks the recent writes.',
+    },
   ];
 }
 

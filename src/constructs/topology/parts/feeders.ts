@@ -1,5 +1,5 @@
 // The pods that copy data into or out of the topology: the mover, the bridge to a standby site, backups and restores.
-import { FEED_PORT } from '../../../contract/ports.js';
+import { ARCHIVE_PORT, FEED_PORT } from '../../../contract/ports.js';
 import { Backups } from '../../backup/backups.js';
 import { bucketEgress } from '../../backup/rclone.js';
 import { BRIDGE_LISTENERS, BridgeDeployment } from '../../mover/bridge.js';
@@ -17,6 +17,7 @@ import { addPolicy } from './network-policies.js';
  * replicating from that pod.
  */
 const FEED_LISTENER: Listener = { port: FEED_PORT, audience: ['members'] };
+const ARCHIVE_LISTENER: Listener = { port: ARCHIVE_PORT, audience: ['metrics'] };
 
 export function addMover(context: TopologyContext, mounts: Mounts): void {
   const { migrateFrom, migrateTo } = context.settings;
@@ -60,7 +61,7 @@ export function addBackups(context: TopologyContext, mounts: Mounts): void {
   addPolicy(context, 'BackupPolicy', {
     name: context.names.backup,
     components: ['backup', ...(backup?.continuous ? (['archive'] as const) : [])],
-    listens: [FEED_LISTENER],
+    listens: [FEED_LISTENER, ...(backup?.continuous ? [ARCHIVE_LISTENER] : [])],
     reaches: ['members', 'dns', ...bucketEgress([backup, restore])],
   });
   new Backups(context.scope, 'Backups', {

@@ -2,6 +2,7 @@ import { AlertRules } from '../../metrics/alert-rules.js';
 import { DashboardConfig } from '../../metrics/dashboard-config.js';
 import { Monitors } from '../../metrics/monitors.js';
 import {
+  ARCHIVE_TARGET,
   BRIDGE_TARGET,
   MOVER_TARGET,
   memberTargets,
@@ -35,5 +36,6 @@ function scrapeTargets({ settings, proxyRoles }: TopologyContext): ScrapeTarget[
     ...(proxyRoles.length > 0 ? [PROXY_TARGET] : []),
     ...(migrateFrom || migrateTo ? [MOVER_TARGET] : []),
     ...(standbyOf ? [BRIDGE_TARGET] : []),
+    ...(settings.backup?.continuous ? [ARCHIVE_TARGET] : []),
   ];
 }

@@ -46,6 +46,7 @@ export function addVerification(context: TopologyContext, mounts: Mounts, option
     quorum: settings.quorum,
     externalHost: settings.access.external?.host,
     receiving,
+    stopped: settings.stopped,
     proxyRoles,
     minReplicasToWrite: settings.minReplicasToWrite,
     maxLagSeconds: settings.maxLag.toSeconds(),

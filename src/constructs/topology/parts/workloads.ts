@@ -14,21 +14,21 @@ export function addServiceAccount({ scope, settings, names, part }: TopologyCont
 }
 
 export function addServers(context: TopologyContext, mounts: Mounts): Construct {
-  const { servers, storage, hasSeparateSentinels } = context.settings;
+  const { servers, stopped, storage, hasSeparateSentinels } = context.settings;
   return new ServerSet(context.scope, 'Servers', {
     ...memberSetProps(context, mounts),
-    replicas: servers,
+    replicas: stopped ? 0 : servers,
     storage,
     withSentinels: !hasSeparateSentinels,
   });
 }
 
 export function addSentinels(context: TopologyContext, mounts: Mounts): Construct | undefined {
-  const { sentinels, sentinelStorage, hasSeparateSentinels } = context.settings;
+  const { sentinels, stopped, sentinelStorage, hasSeparateSentinels } = context.settings;
   if (!hasSeparateSentinels) return undefined;
   return new SentinelSet(context.scope, 'Sentinels', {
     ...memberSetProps(context, mounts),
-    replicas: sentinels,
+    replicas: stopped ? 0 : sentinels,
     storage: sentinelStorage,
   });
 }

@@ -1,7 +1,7 @@
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
-import { count, text } from '../../schema/values.js';
+import { count, flag, text } from '../../schema/values.js';
 import { Sentinels, type SeparateSentinelsOptions } from '../sentinels.js';
 import type { Violation } from '../violation.js';
 import type { ProfileSettings } from './profile.js';
@@ -24,9 +24,17 @@ export interface MemberProps {
    * @default - the smallest majority, or all Sentinels with the strict or durable profile
    */
   readonly quorum?: number;
+  /**
+   * Stops all servers and Sentinels, for a change that needs downtime. The volumes are kept. Without persistence, all
+   * data is lost.
+   * @default false
+   */
+  readonly stopped?: boolean;
 }
 
-export interface MemberSettings extends Required<Omit<MemberProps, 'sentinels'>> {
+export interface MemberSettings
+  extends Required<Pick<MemberProps, 'servers' | 'quorum'>>,
+    Pick<MemberProps, 'stopped'> {
   /** The number of Sentinels. */
   readonly sentinels: number;
   /** Whether the Sentinels run in their own pods instead of the servers' pods. */
@@ -59,6 +67,7 @@ export const memberKeys: EntriesOf<MemberProps> = {
     ),
   ),
   quorum: count(2),
+  stopped: flag(),
 };
 
 export function majority(sentinels: number): number {
@@ -82,6 +91,7 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
   return {
     servers,
     sentinels,
+    stopped: props.stopped,
     hasSeparateSentinels: separate !== undefined,
     // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, a failover
     // by Sentinel could therefore lose the writes that were confirmed in that second. The strict and durable profiles

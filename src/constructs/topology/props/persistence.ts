@@ -122,6 +122,13 @@ export function* persistenceRules(
   props: PersistenceProps & MemberProps,
 ): Generator<Violation> {
   const { storageClass, claim = {}, snapshots } = props.persistence?.props ?? {};
+  if (props.stopped && props.persistence?.props?.retention?.whenScaled === 'Delete') {
+    yield {
+      path: ['stopped'],
+      message:
+        "'stopped' must not be set while 'persistence.retention.whenScaled' is Delete. Set that key to Retain. Otherwise, Kubernetes deletes all volumes when the servers stop.",
+    };
+  }
   if (settings.storage) {
     // During an AOF rewrite, the volume must hold three things of about the size of the data: the old base file, the
     // writes appended since, and the new base file. With the default memory budget, the data takes up to about two

@@ -1,9 +1,8 @@
 import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { count, named, text } from '../../schema/values.js';
+import { count, text } from '../../schema/values.js';
 import { Drill, type DrillOptions } from '../../verification/drill.js';
-import { VerificationHook } from '../../verification/verification-hook.js';
 import { type VerificationOptions, verificationViolations } from '../../verification/verification-options.js';
 import type { Violation } from '../violation.js';
 import { imageRules } from './engine.js';
@@ -44,12 +43,11 @@ export const verificationKeys: EntriesOf<VerificationProps> = {
   verification: flagOr<VerificationOptions>(
     {
       drill: either({ switchover: Drill.switchover(), observe: Drill.observe() }, drill),
-      hook: named({ argo: VerificationHook.argoPostSync(), flux: VerificationHook.fluxForce() }),
       image: text(NODE_IMAGE),
       readyTimeout: duration('5m'),
       ttl: duration('1h'),
     },
-    'verification: { hook: argo }',
+    'verification: { readyTimeout: 10m }',
   ),
 };
 

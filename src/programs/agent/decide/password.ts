@@ -207,11 +207,7 @@ function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: b
   const applied = isUnchanged ? { orders: [], log: [], memory: before } : applyStep(observed, before, 'use');
   if (applied.memory.settled || !observed.parts.includes('sentinel')) {
     if (isChangedBack) return idle(applied.memory, 'the Secret was changed back');
-    return {
-      ...applied,
-      isStable: observed.accepted === undefined,
-      why: observed.accepted === undefined ? 'one password' : 'using the new password, and still accepting the old one',
-    };
+    return { ...applied, ...acceptedPasswords(observed) };
   }
   return reconnectSentinel(observed, applied, isPollDue);
 }
@@ -242,7 +238,7 @@ function reconnectSentinel(
     if (due) orders.push({ do: 'survey', password: used });
   }
   if (survey?.password !== used || survey.askedAt <= memory.surveyedAt)
-    return { memory, orders, log, why: 'one password', isStable: true };
+    return { memory, orders, log, ...acceptedPasswords(observed) };
   const { rejectedBy, unanswered } = survey;
   const changed = memory.rejectedBy.length > 0 && memory.rejectedBy.join(' ') !== rejectedBy.join(' ');
   const allAccept = rejectedBy.length === 0 && unanswered.length === 0;
@@ -254,7 +250,10 @@ function reconnectSentinel(
   }
   const settled =
     allAccept && !changed && !survey.seesDown && memory.polls * SECRET_POLL_MS > downAfter + SILENT_PEER_GRACE_MS;
-  const why = rejectedBy.length > 0 ? `refused by ${rejectedBy.join(' ')}` : 'one password';
+  const state =
+    rejectedBy.length > 0
+      ? { why: `refused by ${rejectedBy.join(' ')}`, isStable: false }
+      : acceptedPasswords(observed);
   const polled: PasswordMemory = {
     ...memory,
     settled,
@@ -262,7 +261,12 @@ function reconnectSentinel(
     seesDownSince: isStuck ? undefined : seesDownSince,
     surveyedAt: survey.askedAt,
   };
-  return { memory: polled, orders, log, why, isStable: rejectedBy.length === 0 };
+  return { memory: polled, orders, log, ...state };
+}
+
+function acceptedPasswords({ accepted }: PasswordObservation): Pick<PasswordStep, 'why' | 'isStable'> {
+  const isStable = accepted === undefined;
+  return { isStable, why: isStable ? 'one password' : 'using the new password, and still accepting the old one' };
 }
 
 /**

@@ -64,7 +64,7 @@ function sentinelPassword({ passwordsDir, sentinelPassword: source }: AgentSetti
  * Returns the TLS options for the connection tests. They verify the CA but not the host name, because a certificate
  * that the user supplies need not include the full name of every Service.
  */
-function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
+export function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
   if (!settings.tls || !dialsTls(settings)) return undefined;
   const { value, fault } = readCertificate(settings.tls.dir, certificateRequirements(settings, settings.tls));
   if (!value) throw new Error(`tls: ${fault}`);

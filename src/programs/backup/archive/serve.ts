@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus } from '../../../contract/backup.js';
-import { jsonReply, probeReply, sendRequest, serveHttp } from '../../runtime/http.js';
+import { jsonReply, metricsReply, probeReply, sendRequest, serveHttp } from '../../runtime/http.js';
+import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { retry } from '../../runtime/retry.js';
 import { textOf } from '../store.js';
 import { Archiver, type ArchiverOptions } from './archive.js';
@@ -38,13 +39,18 @@ export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>
     port,
     get: {
       '/livez': () => probeReply(),
-      '/readyz': () => probeReply(status().problem),
+      '/metrics': () => metricsReply(archiveMetrics(status())),
       '/status': () => jsonReply(status()),
     },
   });
   await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
   isTerminating = true;
   await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);
+}
+
+export function archiveMetrics({ problem }: ArchiveStatus): string {
+  const healthy = gauge('healthy', 'Whether recent writes can be restored.', flag(problem === undefined));
+  return renderMetrics('redis_sentinel_archive_', [healthy]);
 }
 
 export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {

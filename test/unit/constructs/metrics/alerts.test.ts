@@ -218,6 +218,16 @@ const FAULTS: readonly Case[] = [
     fires: [[35.5, { BackupTooOld: 1 }]],
   },
   {
+    what: 'the archiver cannot reach the bucket',
+    history: history().set('redis_sentinel_archive_healthy', {}, FAULT, 0),
+    fires: [[25, { ArchiveFailing: 1 }]],
+  },
+  {
+    what: 'the archiver is down',
+    history: history().unread({ endpoint: 'archive' }, FAULT),
+    fires: [[25, { ArchiveFailing: 1 }]],
+  },
+  {
     what: 'no backup has ever succeeded',
     history: cronJobs('backup', 'gone').set(
       'kube_cronjob_created',

@@ -8,6 +8,7 @@ import { event } from '../../../../src/programs/agent/events.js';
 import { metrics } from '../../../../src/programs/agent/http/metrics.js';
 import { clientsDisconnected } from '../../../../src/programs/agent/observe/clients-disconnected.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
+import { archiveMetrics } from '../../../../src/programs/backup/archive/serve.js';
 import { metricsOf } from '../../../../src/programs/mover/status.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
@@ -48,6 +49,7 @@ function ofAgent(): string[] {
 
 const KNOWN = new Set([
   ...ofAgent(),
+  ...(archiveMetrics({}).match(/^\w+/gm) ?? []),
   ...['redis_exporter', 'haproxy', 'kube-state-metrics'].flatMap((program) => recorded(program)),
 ]);
 /** Matches a label selector for this topology or its CronJobs. kube-state-metrics has no topology label. */
@@ -115,12 +117,12 @@ describe('alerts are omitted', () => {
       'for backups without backups',
       MONITORED,
       { ...MONITORED, backup: undefined },
-      ['BackupTooOld', 'RestoreTestTooOld'],
+      ['BackupTooOld', 'RestoreTestTooOld', 'ArchiveFailing'],
     ],
     [
       'for restore tests if they are disabled',
       MONITORED,
-      { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', restoreTest: 'never' } },
+      { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', continuous: true, restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
     ['for the fence in the default profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],

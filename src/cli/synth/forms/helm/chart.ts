@@ -1,4 +1,5 @@
 import { contentHash } from '../../../../constructs/kube/hash.js';
+import { HASHED_INVENTORY_ANNOTATION } from '../../../../contract/inventory.js';
 import { COMPONENT } from '../../../../contract/labels.js';
 import { tagOf } from '../../../../contract/versions/images.js';
 import { TopologyManifest } from '../../../diff/topology-manifest.js';
@@ -14,7 +15,7 @@ import { valuesSchema, valuesText } from './values-files.js';
 
 /**
  * Generates a Helm chart for a topology. With its default values, it renders the same objects as the plain format,
- * except for three Helm annotations.
+ * except for the annotations of the `helm test` hook.
  * @param version the version of this package, which is the first part of the chart's version
  */
 export function helmFiles(manifest: ManifestFile, split: boolean, version: string): OutputFile[] {
@@ -22,7 +23,7 @@ export function helmFiles(manifest: ManifestFile, split: boolean, version: strin
   const objects = templateObjects(manifest);
   const values = useValues(objects, name);
   const notes = notesText(objects);
-  const templates = objects.map((object) => adapted(object, objects, name));
+  const templates = objects.map((object) => adapted(object, name));
   const encoded = (of: readonly KubeObject[]) => Buffer.from(withOptionalLines(encode(of).toString()));
   const files = [
     text('values.yaml', valuesText(values)),
@@ -72,25 +73,18 @@ function helpersText(chart: string): string {
  * Adapts an object for Helm. The verification Job becomes a `helm test` hook. The names of other Jobs are made to
  * depend on the image registry: a Job's image cannot be changed, so a new registry needs a new Job.
  */
-function adapted(object: KubeObject, all: readonly KubeObject[], chart: string): KubeObject {
+function adapted(object: KubeObject, chart: string): KubeObject {
   const { kind, metadata } = object;
+  const rehashed = (name: string) => name.replace(/[0-9a-f]{8}$/, (hash) => included(`${chart}.hash`, hash));
   if (kind === 'Job' && metadata.labels?.[COMPONENT] === 'verification') {
     return annotated(object, { 'helm.sh/hook': 'test', 'helm.sh/hook-delete-policy': 'before-hook-creation' });
   }
-  if (kind === 'Job') {
-    const name = metadata.name.replace(/[0-9a-f]{8}$/, (hash) => included(`${chart}.hash`, hash));
-    return { ...object, metadata: { ...metadata, name } };
-  }
-  // Make Helm keep mounted ConfigMaps. Otherwise an upgrade would delete the previous ConfigMap while old pods still
-  // mount it.
-  return kind === 'ConfigMap' && object.immutable === true && isMounted(metadata.name, all)
-    ? annotated(object, { 'helm.sh/resource-policy': 'keep' })
-    : object;
-}
-
-function isMounted(configMap: string, objects: readonly KubeObject[]): boolean {
-  const workloads = objects.filter(({ kind }) => kind === 'StatefulSet' || kind === 'Deployment');
-  return JSON.stringify(workloads).includes(JSON.stringify(configMap));
+  if (kind === 'Job') return { ...object, metadata: { ...metadata, name: rehashed(metadata.name) } };
+  const inventory = metadata.annotations?.[HASHED_INVENTORY_ANNOTATION];
+  if (inventory === undefined) return object;
+  return annotated(object, {
+    [HASHED_INVENTORY_ANNOTATION]: inventory.replace(/^Job(?!.*-verify-\w+$).*/gm, rehashed),
+  });
 }
 
 function annotated(object: KubeObject, annotations: Readonly<Record<string, string>>): KubeObject {

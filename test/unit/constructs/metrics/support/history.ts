@@ -71,6 +71,11 @@ export class History {
       const pod = { namespace, topology, pod: `${topology}-proxy-${name}`, endpoint: 'haproxy' };
       this.add('haproxy_backend_active_servers', { ...pod, proxy: 'master' }, 1);
     }
+    this.add(
+      'redis_sentinel_archive_healthy',
+      { namespace, topology, pod: `${topology}-archive-abc`, endpoint: 'archive' },
+      1,
+    );
     for (const [cronjob, hoursAgo] of [
       [`${topology}-backup`, 20],
       [`${topology}-restore-test`, 6 * 24],

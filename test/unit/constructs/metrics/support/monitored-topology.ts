@@ -11,7 +11,7 @@ export const MONITORED: RedisSentinelProps = {
   persistence: Persistence.of({ appendOnly: {}, snapshots: {} }),
   access: { master: true },
   tls: Tls.fromSecret(),
-  backup: { schedule: '0 3 * * *', to: 's3:bucket' },
+  backup: { schedule: '0 3 * * *', to: 's3:bucket', continuous: true },
   metrics: {
     exporter: true,
     monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) },

@@ -1,0 +1,69 @@
+import { HASHED_INVENTORY_ANNOTATION, parseInventory } from '../../contract/inventory.js';
+import { TOPOLOGY } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
+import { type BackupJob, outcomeOf } from '../shared/backup-jobs.js';
+import { Kubectl } from '../shared/kubectl.js';
+import { isRolledOut, type KubeObject, type Pod, podSpecsIn, type Workload } from '../shared/kubernetes.js';
+import type { Target } from '../shared/target.js';
+import { isPrunable, kubectlName, leftoversIn } from '../status/leftovers.js';
+import { findObject } from '../status/objects.js';
+import { referencesOf } from '../status/references.js';
+
+/**
+ * Deletes the ConfigMaps and Jobs of a topology's earlier revisions, and returns their names.
+ * @throws Error if the topology does not exist, or is being updated
+ */
+export async function pruneInCluster({ name, kubectl: place }: Target, isDryRun: boolean) {
+  const kubectl = new Kubectl(place);
+  // The candidates are listed first, so that none is newer than the StatefulSet that decides whether it is current.
+  const candidates = await kubectl.listTopology('configmaps,jobs', name);
+  const users = await kubectl.list('statefulsets,deployments,cronjobs,jobs,pods', {});
+  const workloads = users.filter(
+    ({ kind, metadata }) => /^(StatefulSet|Deployment)$/.test(kind) && metadata.labels?.[TOPOLOGY] === name,
+  ) as Workload[];
+  currentObjects(name, workloads);
+  // Until an update is complete, Kubernetes recreates a lost pod from the previous template.
+  const updating = workloads.find((workload) => !isRolledOut(workload));
+  if (updating) {
+    throw new Error(
+      `${updating.kind} ${updating.metadata.name} is being updated or has unavailable pods, so nothing was deleted. Run prune again when its rollout is complete. A recreated pod may still need an old ConfigMap.`,
+    );
+  }
+  const active = users.filter((object) => !isFinished(object));
+  const needed = [
+    ...active.map(({ kind, metadata }) => ({ kind, name: metadata.name })),
+    ...podSpecsIn(active).flatMap(referencesOf),
+  ];
+  const leftovers = leftoversIn(name, [...workloads, ...candidates]).filter(isPrunable);
+  const inUse = leftovers.filter((object) => needed.some((entry) => findObject([object], entry)));
+  const unused = leftovers.filter((object) => !inUse.includes(object));
+  if (!isDryRun && unused.length > 0) {
+    await kubectl.run(['delete', ...unused.map(kubectlName), '--ignore-not-found', '--wait=false']);
+    const current = currentObjects(name, await kubectl.listTopology('statefulsets', name));
+    const revived = current.find((entry) => findObject(unused, entry));
+    if (revived) {
+      throw new Error(
+        `The topology was changed during the pruning, and now needs the deleted ${revived.kind} ${revived.name}. Apply or sync the manifests again.`,
+      );
+    }
+  }
+  return { deleted: unused.map(kubectlName), inUse: inUse.map(kubectlName) };
+}
+
+/** Returns the Jobs and immutable ConfigMaps of the applied manifests, or throws if they are unknown. */
+function currentObjects(topology: string, workloads: readonly KubeObject[]) {
+  const servers = findObject(workloads, { kind: 'StatefulSet', name: new Names(topology).servers });
+  if (!servers) {
+    throw new Error(
+      `There is no topology '${topology}' in this namespace. Use --namespace, or list all with status -A.`,
+    );
+  }
+  const current = parseInventory(servers.metadata.annotations?.[HASHED_INVENTORY_ANNOTATION] ?? '');
+  if (current.length > 0) return current;
+  throw new Error(`StatefulSet ${topology} does not list its ConfigMaps. Apply the manifests of this release first.`);
+}
+
+function isFinished(object: KubeObject): boolean {
+  if (object.kind === 'Job') return Boolean(outcomeOf(object as BackupJob) ?? (object as BackupJob).spec.suspend);
+  return object.kind === 'Pod' && /^(Succeeded|Failed)$/.test((object as Pod).status?.phase ?? '');
+}

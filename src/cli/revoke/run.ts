@@ -1,0 +1,143 @@
+import { readFile } from 'node:fs/promises';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PasswordTest } from '../../contract/connection-test.js';
+import { findMaster, observeRunning, runInAgent } from '../shared/agents.js';
+import { UsageError } from '../shared/command.js';
+import { confirm, contextOf } from '../shared/confirm.js';
+import { Kubectl } from '../shared/kubectl.js';
+import { isRolledOut, type Pod, type Workload } from '../shared/kubernetes.js';
+import type { Target } from '../shared/target.js';
+import { membersOf } from '../status/observe.js';
+import { isReady } from '../status/pod-problem.js';
+
+const POLL_MS = 3000;
+
+export interface RevokeOptions {
+  readonly password: string;
+  /** The timeout of each wait, in milliseconds. */
+  readonly timeout: number;
+  readonly isConfirmed: boolean;
+  readonly report: (line: string) => void;
+}
+
+type TestedPod = PasswordTest & Pod['metadata'];
+
+/** Reads a password from a file, or from standard input if `file` is `-`. A final line break is ignored. */
+export async function readPassword(file: string): Promise<string> {
+  const content = await (file === '-' ? text(process.stdin) : readFile(file, 'utf8')).catch(({ message }: Error) => {
+    throw new UsageError(`--password-file cannot be read: ${message}`);
+  });
+  const [, password] = /^(.+)\r?\n?$/.exec(content) ?? [];
+  if (password === undefined) throw new UsageError('--password-file must contain the old password, on one line.');
+  return password;
+}
+
+/**
+ * Replaces the pods that accept a password, until all pods refuse it. Removing the password from a running server would
+ * not be enough, because connections that have logged in with it would stay open.
+ * @throws Error if a pod may still accept the password
+ */
+export async function revokeInCluster({ name, kubectl: place }: Target, options: RevokeOptions) {
+  const { password, isConfirmed, report } = options;
+  const kubectl = new Kubectl(place);
+  // A wrong name or namespace must fail at once, instead of after the timeout.
+  await observeRunning(name, kubectl);
+  const replaced: string[] = [];
+  for (;;) {
+    const pods = await waitFor(() => testPods(name, password, kubectl), options);
+    const accepting = pods.filter(({ acceptedFor }) => acceptedFor.length > 0);
+    if (accepting.length === 0) {
+      if (replaced.length > 0 || !pods.some(({ isRotating }) => isRotating))
+        return { replaced, refusedBy: namesOf(pods) };
+      throw new Error(
+        'No pod accepts this password, but another old password still works. Pass that one in --password-file.',
+      );
+    }
+    const again = accepting.find((pod) => replaced.includes(pod.name));
+    if (again) {
+      throw new Error(
+        `The new pod ${again.name} accepts the password for ${again.acceptedFor.join(', ')}. Check that no tool restores the old Secret.`,
+      );
+    }
+    if (replaced.length === 0) {
+      report(`Context: ${await contextOf(kubectl)}. Namespace: ${pods[0]?.namespace}.`);
+      report(`This replaces ${namesOf(accepting).join(', ')}. Clients with an old password can then no longer log in.`);
+      if (!isConfirmed) await confirm();
+    }
+    const master = await masterOf(name, kubectl);
+    const next = (accepting.findLast((pod) => pod.name !== master) ?? accepting[0]) as TestedPod;
+    report(`Replacing ${next.name}.`);
+    await evict(next, kubectl);
+    replaced.push(next.name);
+  }
+}
+
+/** Tries the password in every pod. Throws unless it is safe to replace a pod. */
+async function testPods(topology: string, password: string, kubectl: Kubectl): Promise<TestedPod[]> {
+  const listed = await kubectl.listTopology('pods,statefulsets', topology);
+  const { sets, pods: members, allPods } = membersOf(listed);
+  const pods = allPods.filter(({ metadata }) => namesOf(members).includes(metadata.name));
+  const isAvailable =
+    pods.length > 0 &&
+    pods.length === sets.reduce((sum, { replicas }) => sum + replicas, 0) &&
+    pods.every((pod) => isReady(pod) && !pod.metadata.deletionTimestamp) &&
+    listed.every((object) => object.kind !== 'StatefulSet' || isRolledOut(object as Workload));
+  if (!isAvailable) throw new Error('Not all pods are up to date and available yet.');
+  const tested = await Promise.all(
+    pods.map(async ({ metadata }) => ({
+      ...metadata,
+      ...(await runInAgent<PasswordTest>(kubectl, metadata.name, ['test-password'], undefined, password)),
+    })),
+  );
+  const outdated = namesOf(tested.filter(({ isCurrent }) => isCurrent));
+  if (outdated.length === 0) return tested;
+  throw new Error(
+    `The password is still the current one on ${outdated.join(', ')}. Change it in the Secret, which takes up to two minutes to reach the pods.`,
+  );
+}
+
+/** Repeats `attempt` until it succeeds, and reports each new reason for the wait. */
+async function waitFor<T>(attempt: () => Promise<T>, { timeout, report }: RevokeOptions): Promise<T> {
+  let reported: string | undefined;
+  for (const deadline = Date.now() + timeout; ; await sleep(POLL_MS)) {
+    try {
+      return await attempt();
+    } catch (error) {
+      const { message } = error as Error;
+      if (Date.now() >= deadline)
+        throw new Error(`The password may still work. ${message} Run status, then run revoke again.`);
+      if (message !== reported) report(`Waiting: ${message}`);
+      reported = message;
+    }
+  }
+}
+
+/** Returns the name of the master's pod. A standby site, or a topology that is loading its data, has no master. */
+function masterOf(topology: string, kubectl: Kubectl): Promise<string | undefined> {
+  return observeRunning(topology, kubectl)
+    .then((pods) => findMaster(pods, '').pod.name)
+    .catch(() => undefined);
+}
+
+/** Evicts a pod. Unlike a deletion, this respects the PodDisruptionBudget if a drain or a second `revoke` is running. */
+async function evict({ name, namespace, uid }: TestedPod, kubectl: Kubectl): Promise<void> {
+  const eviction = {
+    apiVersion: 'policy/v1',
+    kind: 'Eviction',
+    metadata: { name },
+    deleteOptions: { preconditions: { uid } },
+  };
+  const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
+  await kubectl
+    .run(['create', '--raw', path, '-f', '-'], { stdin: JSON.stringify(eviction) })
+    .catch(({ message }: Error) => {
+      throw new Error(
+        `Pod ${name} could not be evicted, so the password still works. Remove the cause, then run revoke again. ${message}`,
+      );
+    });
+}
+
+function namesOf(pods: readonly { readonly name: string }[]): string[] {
+  return pods.map(({ name }) => name);
+}
