@@ -46,6 +46,7 @@ const SLOWEST = [
   'repository/docs/simulated',
   'unit/constructs/every-key',
   'repository/package/published',
+  'e2e/cluster/gitops',
   'e2e/cluster/backup',
   'e2e/cluster/resize',
   'e2e/cluster/apply-twice',

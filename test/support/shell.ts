@@ -64,6 +64,7 @@ export class Shell {
       // npx must never download a package of the same name.
       npm_config_yes: 'false',
       npm_config_update_notifier: 'false',
+      CDK8S_CHECK_UPGRADE: 'false',
       npm_config_audit: 'false',
       npm_config_progress: 'false',
       // npm sets these for its scripts. They would point a nested npm at this repository.

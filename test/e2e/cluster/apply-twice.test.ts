@@ -86,35 +86,6 @@ describe('applying the manifests a second time', () => {
   });
 });
 
-it('the documented prune command removes only old ConfigMaps and Jobs', async () => {
-  await withoutPods('prune', async (kubectl) => {
-    const folder = mkdtempSync(join(resultsFolder(), 'before-'));
-    const text = readFileSync(join(root, 'charts/production.yaml'), 'utf8');
-    writeFileSync(join(folder, 'production.yaml'), text.replace(/^memory: 1Gi$/m, 'memory: 2Gi\nservers: 5'));
-    const words = ['synth', join(folder, 'production.yaml'), '-o', folder];
-    await execute(process.execPath, [join(root, 'build/main.js'), ...words], { cwd: root });
-    await kubectl.run(['apply', '-f', join(folder, 'production')]);
-    await kubectl.create([SECRET]);
-    const before = Object.keys(await versions(kubectl));
-
-    await kubectl.run(['apply', '-f', join(manifests, 'production'), ...theWordsOf('--prune')]);
-
-    const after = Object.keys(await versions(kubectl));
-    const gone = before.filter((object) => !after.includes(object));
-    expect(gone.length).toBeGreaterThan(1);
-    expect(gone.filter((object) => !/^(ConfigMap|Job) production-(config|verify)-/.test(object))).toEqual([]);
-    expect(after.filter((object) => /^ConfigMap production-config-/.test(object))).toHaveLength(1);
-    expect(await kubectl.get('secret', 'production-auth')).toMatchObject({ kind: 'Secret' });
-  });
-});
-
-const SECRET = {
-  apiVersion: 'v1',
-  kind: 'Secret',
-  metadata: { name: 'production-auth', labels: { 'app.kubernetes.io/instance': 'production' } },
-  stringData: { password: 'a-plain-password' },
-} as KubeObject;
-
 describe('an overlay of the Kustomize base', () => {
   it.each([['namePrefix: staging-'], ['nameSuffix: -blue'], ['replicas: [{ name: production, count: 5 }]']])(
     'with %s is refused by the API server',

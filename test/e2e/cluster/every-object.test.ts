@@ -71,14 +71,15 @@ describe('the documented commands', () => {
     return { kubectl, shell, names };
   }
 
-  it("prune and uninstall only the topology's objects", async () => {
+  it("prune nothing during an update, and uninstall only the topology's objects", async () => {
     const { shell, names } = await installed('uninstall');
     const apply = 'cdkrs synth production.yaml && kubectl apply -f dist/production';
     await shell.must(`${apply} && echo 'redisConfig: { hz: 20 }' >>production.yaml && ${apply}`);
     const configs = async () => (await names('configmaps')).filter((name) => name.includes('production-config'));
     expect(await configs()).toHaveLength(2);
-    await shell.must(example('docs/gitops.md', '--prune', { 'kubectl rollout status statefulset/production': '' }));
-    expect(await configs()).toHaveLength(1);
+    // No pod is scheduled, so the rolling update never completes.
+    expect(await shell.must('cdkrs prune production', { failures: [1] })).toContain('nothing was deleted');
+    expect(await configs()).toHaveLength(2);
 
     expect(await names('pvc')).toHaveLength(4);
     await shell.must(example('docs/day-2.md', 'delete -f dist/production'));

@@ -66,7 +66,7 @@ describe.skipIf(!hasRegistry)('the documented commands (need an npm registry)', 
       git config user.name test && git config user.email test@example.org && git config push.default current
       ${PACK}`);
     await shell.must(example('docs/gitops.md', 'npm install', { [GIT_URL]: ARCHIVE }));
-    await shell.must(example('docs/gitops.md', 'git push'));
+    await shell.must(example('docs/gitops.md', 'git commit'));
     const pushed = await shell.must('git -C ../origin ls-tree -r --name-only main');
     expect(pushed).toContain('dist/production/production.k8s.yaml');
     expect(pushed).not.toContain('node_modules');

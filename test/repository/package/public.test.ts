@@ -18,6 +18,5 @@ it('the library exports exactly these values', () => {
     'Spread',
     'Tls',
     'TopologyValidationError',
-    'VerificationHook',
   ]);
 });

@@ -255,7 +255,7 @@ describe('a Helm chart', () => {
   it('with another name gives the same objects as a topology of that name', () => {
     const other = topologyManifest({ ...LOADED, name: 'sessions', props: { ...LOADED.props, name: 'sessions' } });
     const withoutHashes = (of: readonly KubeObject[]) =>
-      JSON.parse(JSON.stringify(sorted(of)).replaceAll(/-[0-9a-f]{8}"/g, '-HASH"'));
+      JSON.parse(JSON.stringify(sorted(of)).replaceAll(/-[0-9a-f]{8}(?=["\\])/g, '-HASH'));
     const given = withoutHelm(chartObjects(files, 'cache', { name: 'sessions' }));
     expect(withoutHashes(given)).toEqual(withoutHashes(other.objects));
   });

@@ -48,7 +48,7 @@ it('the verification runs again, and its drill moves the master', async () => {
 });
 
 it('the CI checks pass unless dist/ is outdated', async () => {
-  const checks = example('docs/gitops.md', 'kubectl diff');
+  const checks = example('docs/gitops.md', 'git diff');
   await shell.must('git init -q && git add charts dist && git -c user.name=a -c user.email=a@example.org commit -m a');
   await shell.must(checks);
   await shell.must(`echo 'maxmemoryPolicy: allkeys-lru' >>charts/production.yaml\n${checks}`, { failures: [1] });
@@ -102,7 +102,7 @@ it('the volumes move to another storage class and grow, and so does the memory',
 it('pruning deletes the old ConfigMap, and uninstalling deletes the rest', async () => {
   const configs = async () => (await names('configmaps')).filter((name) => name.includes('production-config'));
   expect((await configs()).length).toBeGreaterThan(1);
-  await shell.must(example('docs/gitops.md', '--prune'));
+  await shell.must(example('docs/gitops.md', 'prune production', { ' -n redis': '' }));
   expect(await configs()).toHaveLength(1);
   await shell.must(example('docs/day-2.md', 'delete -f dist/production'));
   expect(await names('statefulsets,services,pvc,secrets,jobs,configmaps')).toEqual(['configmap/kube-root-ca.crt']);

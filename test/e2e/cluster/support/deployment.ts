@@ -213,7 +213,8 @@ export class Deployment {
     const name = this.manifest.verification.metadata.name;
     await until(`verification Job of ${this.kubectl.namespace}`, seconds, async () => {
       const job = await this.kubectl.get<Job>('job', name);
-      if (hasCondition(job.status?.conditions, 'Failed')) {
+      // Kubernetes would retry the Job, but the tests require its first attempt to pass.
+      if (job.status?.failed || hasCondition(job.status?.conditions, 'Failed')) {
         throw new PermanentFailure(
           `the verification Job failed: ${await this.kubectl.run(['logs', `job/${name}`, '--tail=-1'])}`,
         );

@@ -7,6 +7,9 @@
 //   IMAGES         A command `IMAGES KIND NAME` that gives the nodes a stand-in for the image NAME. KIND is redis,
 //                  redis-alpine, valkey, valkey-alpine, node, haproxy, exporter or rclone. It is not needed if the
 //                  nodes can pull images.
+//   GITOPS         A command with the subcommands `up TOOL`, `down TOOL` and `repo NAME`; see CONTRIBUTING.md. Without
+//                  it, the tests with Argo CD and Flux are skipped.
+//   GITOPS_URL     The URL below which those tools read the repositories.
 //   MANIFESTS      The folder of the synthesized topologies (default: dist/).
 //   CLUSTER_SLACK  A factor for the limits on startup times and outages, for a slow or busy machine (default: 1).
 //                  It does not relax the limits on lost writes.
@@ -52,7 +55,7 @@ export function runId(): string {
 export const namespaceOf = (purpose: string): string => `sentinel-${runId()}-${purpose}`;
 
 /** Splits the command in an environment variable into words. Returns undefined if it is not set. */
-export function commandOf(variable: 'FAULTS' | 'IMAGES'): readonly [string, ...string[]] | undefined {
+export function commandOf(variable: 'FAULTS' | 'IMAGES' | 'GITOPS'): readonly [string, ...string[]] | undefined {
   const [program, ...args] = (process.env[variable] ?? '').split(' ').filter((word) => word !== '');
   return program ? [program, ...args] : undefined;
 }

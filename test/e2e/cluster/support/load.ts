@@ -57,6 +57,8 @@ export interface LoadProps {
    * @default 0
    */
   readonly first?: number;
+  /** The time after which the load stops by itself, in seconds. @default - the load program's limit */
+  readonly seconds?: number;
 }
 
 /** The default number of writers. */
@@ -98,6 +100,7 @@ export class Load {
       ...(pinned ? ['--pinned', pinned] : []),
       ...(pinnedName ? ['--pinned-name', pinnedName] : []),
       ...(plain ? ['--plain', plain] : []),
+      ...(props.seconds ? ['--for', `${props.seconds}`] : []),
       ...client.access,
     ];
     const clock = await Clock.read(client);

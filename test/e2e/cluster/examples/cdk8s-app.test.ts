@@ -1,0 +1,18 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { example } from '../../../repository/docs/support/examples.js';
+import { CLONE } from '../../../support/clone.js';
+import { workspace } from './support.js';
+
+it('a fresh clone is deployed with `cdk8s synth`, and passes its verification', async () => {
+  const { shell } = await workspace('clone', 'memory: 256Mi');
+  await shell.must(`${CLONE}\nrm -r dist\n${example('docs/library.md', 'cdk8s synth')}`);
+  await shell.must('kubectl wait job --all --for=condition=complete --timeout=5m');
+  expect(await shell.must('kubectl logs --tail=-1 -l app.kubernetes.io/component=verification')).toContain(
+    '"verdict":"healthy"',
+  );
+  const applied = await shell.must(
+    'rm charts/observed.yaml && npx cdk8s synth --stdout | kubectl apply --dry-run=server -f -',
+  );
+  expect(applied).toMatch(/service\/development-0 unchanged.*statefulset.apps\/application created/s);
+});

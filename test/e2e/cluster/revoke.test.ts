@@ -1,0 +1,25 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { podIds, workspace } from './examples/support.js';
+import { PASSWORD } from './support/deployment.js';
+
+const USERS = 'auth: { secret: { name: cache-auth }, users: [{ name: shop, keys: ["shop:*"] }] }';
+
+it.each([
+  { key: 'shop', old: `${PASSWORD}-of-shop`, more: 'profile: durable' },
+  { key: 'password', old: PASSWORD, more: 'tls: { secret: { name: cache-tls } }' },
+])('revoke proves that the old value of $key is refused, with ACL users and $more', async ({ key, old, more }) => {
+  const { topology, shell } = await workspace(`revoke-${key}`, `memory: 256Mi\n${USERS}\n${more}`);
+  const revoke = (password: string) => `echo ${password} | cdkrs revoke cache --password-file - --yes`;
+  await topology.apply();
+  await shell.until(`${revoke(old)} --timeout 1s`, /still the current one/, 1);
+  const before = await podIds(topology);
+
+  await shell.must(`kubectl patch secret cache-auth -p '{"stringData":{"${key}":"a-new-password"}}'`);
+  await topology.hurryKubelets();
+  await shell.until('cdkrs status cache', /the old password still works/);
+  expect(await shell.must(revoke('mistyped'), { failures: [1] })).toContain('another old password');
+  expect(await shell.must(revoke(old))).toContain('refuses the password: cache-0, cache-1, cache-2.');
+  expect((await podIds(topology)).filter((id) => before.includes(id))).toEqual([]);
+  expect(await shell.must(revoke(old))).toContain('none was replaced');
+});
