@@ -238,8 +238,11 @@ describe.runIf(commandOf('GITOPS'))('with self-heal and pruning (needs GITOPS)',
         await repository.synced();
         await repository.push(SMALL + TOO_MUCH_CPU, 'helm');
         await expectStuck(repository, /Pending/);
+        await repository.shell.must('kubectl delete pod production-0');
+        await repository.shell.until('kubectl get pod production-0', /(\d)\/\1 +Running/);
+        // Kubernetes gives this pod the bad template, so the revert must also end an outage.
         await repository.shell.must('kubectl delete pod production-1');
-        await repository.shell.until('kubectl get pod production-1', /(\d)\/\1 +Running/);
+        await repository.shell.until('kubectl get pod production-1', /Pending/);
         await revert(repository);
         expect(await repository.shell.must('cdkrs prune production')).toMatch(
           /^configmap\/production-config-\w+ deleted\n$/,

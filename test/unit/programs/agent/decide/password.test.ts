@@ -261,3 +261,8 @@ describe('a Sentinel whose password may have been rejected', () => {
     expect(decidePassword(alone, memory({ polls: 4 }), true).orders).toEqual([]);
   });
 });
+
+it.each([undefined, survey()])('a pod that accepts the old password never reports a stable state (%#)', (last) => {
+  const rotated = observed({ secret: { value: NEW }, used: NEW, accepted: OLD, survey: last });
+  expect(decidePassword(rotated, memory(), true)).toMatchObject({ isStable: false });
+});
