@@ -21,7 +21,7 @@ export const revoke: Command = {
       name: '--password-file',
       value: 'FILE',
       example: 'old-password',
-      meaning: 'the file with the old password, or - for standard input',
+      meaning: 'the file with the old password, or /dev/stdin',
     },
     {
       name: '--timeout',
@@ -36,7 +36,7 @@ export const revoke: Command = {
   async run({ operands: [operand = ''], json, value, has }) {
     const file = value('--password-file');
     if (file === undefined) throw new UsageError('revoke needs the old password. Pass it with --password-file FILE.');
-    if (!has('--yes') && (!process.stdin.isTTY || json || file === '-'))
+    if (!has('--yes') && (!process.stdin.isTTY || json))
       throw new UsageError('revoke asks for confirmation on a terminal. In a script, or with --json, add --yes.');
     const timeout = parseTimeout(value('--timeout')) ?? DEFAULT_TIMEOUT_MS;
     const { targetOf } = await import('../shared/target.js');

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PasswordTest } from '../../contract/connection-test.js';
 import { findMaster, observeRunning, runInAgent } from '../shared/agents.js';
@@ -23,9 +22,9 @@ export interface RevokeOptions {
 
 type TestedPod = PasswordTest & Pod['metadata'];
 
-/** Reads a password from a file, or from standard input if `file` is `-`. A final line break is ignored. */
+/** Reads a password from a file. A final line break is ignored. */
 export async function readPassword(file: string): Promise<string> {
-  const content = await (file === '-' ? text(process.stdin) : readFile(file, 'utf8')).catch(({ message }: Error) => {
+  const content = await readFile(file, 'utf8').catch(({ message }: Error) => {
     throw new UsageError(`--password-file cannot be read: ${message}`);
   });
   const [, password] = /^(.+)\r?\n?$/.exec(content) ?? [];

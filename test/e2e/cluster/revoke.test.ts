@@ -10,7 +10,7 @@ it.each([
   { key: 'password', old: PASSWORD, more: 'tls: { secret: { name: cache-tls } }' },
 ])('revoke proves that the old value of $key is refused, with ACL users and $more', async ({ key, old, more }) => {
   const { topology, shell } = await workspace(`revoke-${key}`, `memory: 256Mi\n${USERS}\n${more}`);
-  const revoke = (password: string) => `echo ${password} | cdkrs revoke cache --password-file - --yes`;
+  const revoke = (password: string) => `echo ${password} | cdkrs revoke cache --password-file /dev/stdin --yes`;
   await topology.apply();
   await shell.until(`${revoke(old)} --timeout 1s`, /still the current one/, 1);
   const before = await podIds(topology);
