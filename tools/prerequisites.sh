@@ -3,8 +3,8 @@
 #
 # Installs the programs that a rehearsal (a local run of a topology) or the tests need. Both require redis-server, and
 # the tests also require BusyBox. The other test dependencies are optional: valkey-server, shellcheck, strace, haproxy,
-# openssl, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages. If one of these is
-# unavailable, its tests are listed as skipped.
+# spin, openssl, chromium, prometheus, the Redis exporter, a Redis module, and clients in other languages. If one of
+# these is unavailable, its tests are listed as skipped.
 #
 # Missing programs are installed with apt-get (as root, or with passwordless sudo) or with brew. If nothing is missing,
 # the script changes nothing. The distribution's packages would start a server on port 6379, so the script prevents
@@ -17,6 +17,7 @@ main() {
   need busybox busybox busybox || say "busybox is missing: its tests fail; install the package busybox"
   want valkey-server valkey-server valkey
   want shellcheck shellcheck shellcheck
+  want spin spin spin
   want strace strace strace
   want haproxy haproxy haproxy
   want openssl openssl openssl

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-config-941ad7c7
+  name: application-config-f39c7913
 data:
   launch.sh: |
     #!/bin/sh
@@ -96,6 +96,7 @@ data:
     appendfsync everysec
     aof-use-rdb-preamble yes
     repl-backlog-size 33554432
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
@@ -159,6 +160,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -194,6 +199,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -229,6 +238,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -265,6 +278,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -511,9 +528,9 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-55a8df64
-      ConfigMap/application-agent-ee9048e1
-      ConfigMap/application-config-941ad7c7
+      ConfigMap/application-agent-0316040d
+      ConfigMap/application-agent-3bf08c15
+      ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
       Service/application-0
@@ -661,6 +678,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -724,6 +743,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -742,8 +763,6 @@ spec:
               value: stay-down
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -751,6 +770,10 @@ spec:
             - name: MAX_LAG
               value: "3"
             - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "no"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -872,11 +895,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-941ad7c7
+                  name: application-config-f39c7913
               - configMap:
-                  name: application-agent-55a8df64
+                  name: application-agent-0316040d
               - configMap:
-                  name: application-agent-ee9048e1
+                  name: application-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -944,6 +967,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -995,6 +1020,15 @@ spec:
             matchLabels:
               app.kubernetes.io/instance: application
               app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: application
+              app.kubernetes.io/name: redis-sentinel
       ports:
         - port: 8379
           protocol: TCP
@@ -1004,6 +1038,20 @@ spec:
               redis-sentinel.cdk8s.io/client-application: "true"
       ports:
         - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: application
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
           protocol: TCP
   podSelector:
     matchExpressions:

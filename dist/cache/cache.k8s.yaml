@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-config-1f861f43
+  name: cache-config-e0d9868b
 data:
   launch.sh: |
     #!/bin/sh
@@ -95,6 +95,7 @@ data:
     appendonly no
     rdb-del-sync-files yes
     repl-backlog-size 16777216
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     dual-channel-replication-enabled yes
@@ -188,7 +189,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-65dd57bb
+  name: cache-auth-47876162
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -261,7 +262,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-72c51d22
+                  name: cache-auth-77870add
 ---
 apiVersion: v1
 kind: Service
@@ -291,6 +292,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -326,6 +331,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -361,6 +370,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -397,6 +410,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -643,14 +660,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-55a8df64
-      ConfigMap/cache-agent-ee9048e1
-      ConfigMap/cache-auth-72c51d22
-      ConfigMap/cache-config-1f861f43
-      ConfigMap/cache-verify-970129da
-      ConfigMap/cache-verify-b6c58de9
-      Job.batch/cache-auth-65dd57bb
-      Job.batch/cache-verify-63e40b6c
+      ConfigMap/cache-agent-0316040d
+      ConfigMap/cache-agent-3bf08c15
+      ConfigMap/cache-auth-77870add
+      ConfigMap/cache-config-e0d9868b
+      ConfigMap/cache-verify-bfbea296
+      ConfigMap/cache-verify-bc524cc3
+      Job.batch/cache-auth-47876162
+      Job.batch/cache-verify-3cf71796
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -798,6 +815,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -863,6 +882,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -881,8 +902,6 @@ spec:
               value: start
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -890,6 +909,10 @@ spec:
             - name: MAX_LAG
               value: "0"
             - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "no"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -1011,11 +1034,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-1f861f43
+                  name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-55a8df64
+                  name: cache-agent-0316040d
               - configMap:
-                  name: cache-agent-ee9048e1
+                  name: cache-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -1071,6 +1094,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -1122,6 +1147,15 @@ spec:
             matchLabels:
               app.kubernetes.io/instance: cache
               app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: redis-sentinel
       ports:
         - port: 8379
           protocol: TCP
@@ -1131,6 +1165,20 @@ spec:
               redis-sentinel.cdk8s.io/client-cache: "true"
       ports:
         - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
           protocol: TCP
   podSelector:
     matchExpressions:
@@ -1203,6 +1251,20 @@ spec:
               app.kubernetes.io/instance: cache
               app.kubernetes.io/name: redis-sentinel
     - ports:
+        - port: 8379
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: cache
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
         - port: 53
           protocol: UDP
         - port: 53
@@ -1235,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-63e40b6c
+  name: cache-verify-3cf71796
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1323,9 +1385,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-970129da
+                  name: cache-verify-bfbea296
               - configMap:
-                  name: cache-verify-b6c58de9
+                  name: cache-verify-bc524cc3
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-config-cdc97cfe
+  name: development-config-e5d625f7
 data:
   launch.sh: |
     #!/bin/sh
@@ -96,6 +96,7 @@ data:
     appendfsync everysec
     aof-use-rdb-preamble yes
     repl-backlog-size 8388608
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
@@ -178,6 +179,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -213,6 +218,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -248,6 +257,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -284,6 +297,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -530,12 +547,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-55a8df64
-      ConfigMap/development-agent-ee9048e1
-      ConfigMap/development-config-cdc97cfe
-      ConfigMap/development-verify-970129da
-      ConfigMap/development-verify-b6c58de9
-      Job.batch/development-verify-7c31730c
+      ConfigMap/development-agent-0316040d
+      ConfigMap/development-agent-3bf08c15
+      ConfigMap/development-config-e5d625f7
+      ConfigMap/development-verify-bfbea296
+      ConfigMap/development-verify-bc524cc3
+      Job.batch/development-verify-83dcf5a1
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -687,6 +704,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -750,6 +769,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -768,8 +789,6 @@ spec:
               value: stay-down
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -777,6 +796,10 @@ spec:
             - name: MAX_LAG
               value: "3"
             - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "no"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -898,11 +921,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-cdc97cfe
+                  name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-55a8df64
+                  name: development-agent-0316040d
               - configMap:
-                  name: development-agent-ee9048e1
+                  name: development-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -970,6 +993,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -1021,6 +1046,15 @@ spec:
             matchLabels:
               app.kubernetes.io/instance: development
               app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: development
+              app.kubernetes.io/name: redis-sentinel
       ports:
         - port: 8379
           protocol: TCP
@@ -1030,6 +1064,20 @@ spec:
               redis-sentinel.cdk8s.io/client-development: "true"
       ports:
         - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: development
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
           protocol: TCP
   podSelector:
     matchExpressions:
@@ -1060,6 +1108,20 @@ spec:
         - port: 6379
           protocol: TCP
         - port: 26379
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: development
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
+        - port: 8379
           protocol: TCP
       to:
         - podSelector:
@@ -1105,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-7c31730c
+  name: development-verify-83dcf5a1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1193,9 +1255,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-970129da
+                  name: development-verify-bfbea296
               - configMap:
-                  name: development-verify-b6c58de9
+                  name: development-verify-bc524cc3
         - name: password
           secret:
             defaultMode: 288

@@ -12,1082 +12,1067 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-55a8df64
+  name: development-agent-0316040d
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program c7777fc1, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program ca7b8898, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var Sp=require("node:fs");var fn=require("node:fs"),zs=require("node:path");function He(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function ot(t){
-    let e=He(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",o=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
-    "1",offset:rt(e,r?"slave_repl_offset":"master_repl_offset",0),priority:rt(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:o,syncing:e.get("master_\
-    sync_in_progress")==="1",heardMs:r?Mo(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!o?Mo(e,"master_link_down_since_seconds"):0,replicas:Np(e).map(({host:s,offset:i,
-    lagMs:a,state:d})=>({address:s,offset:i,lagMs:a,online:d==="online"})),changes:rt(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")===
-    "1"||e.get("aof_rewrite_scheduled")==="1"}}function Np(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let o=new Map(r.split(",").map(s=>s.split(
-    "=",2)));e.push({host:o.get("ip")??"",port:rt(o,"port",0),state:o.get("state")??"",offset:rt(o,"offset",0),lagMs:Mo(o,"lag")})}return e}function rt(t,e,n){let r=Number(
-    t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Mo(t,e){let n=rt(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function B(t){return Array.isArray(t)}function mi(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function wn(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}function fe(t){let e=ke(t),n=r=>Number(e.get(r)??-1);return{master:Eo(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    "use strict";var Su=require("node:fs");var _p=require("node:crypto"),fn=require("node:fs"),qo=require("node:path");var li={downAfter:rt("DOWN_AFTER_MS",1,100),failoverTimeout:rt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Au("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:rt("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:rt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
+    maxLag:rt("MAX_LAG",1e3),strict:gn("FENCE"),holdsReplies:gn("HOLDS_REPLIES"),syncsWrites:gn("SYNCS_WRITES"),detectNodeLoss:gn("DETECT_NODE_LOSS"),grace:rt("GRAC\
+    E",1e3,1)};function rt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function gn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
+    oneOf(t,["yes","no"])==="yes"}}function Au(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var pi=Object.keys(li);function ui(t){return Object.fromEntries(pi.map(e=>[e,li[e].read(t)]))}function fi(t){return Object.fromEntries(pi.map(e=>[e,t[e]]))}function st({detectNodeLoss:t,
+    holdsReplies:e}){return t&&!e}function Ue(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function ot(t){
+    let e=Ue(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
+    "1",offset:$e(e,r?"slave_repl_offset":"master_repl_offset",0),priority:$e(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:s,syncing:e.get("master_\
+    sync_in_progress")==="1",heardMs:r?bs(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?bs(e,"master_link_down_since_seconds"):0,replicas:Mu(e).map(({host:o,offset:i,
+    lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),replicationId:e.get("master_replid")??"",streamOffset:e.get("repl_backlog_active")==="1"?
+    $e(e,"master_repl_offset",0):void 0,changes:$e(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")===
+    "1"}}function Mu(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=new Map(r.split(",").map(o=>o.split("=",2)));e.push({host:s.get("ip")??"",
+    port:$e(s,"port",0),state:s.get("state")??"",offset:$e(s,"offset",0),lagMs:bs(s,"lag")})}return e}function $e(t,e,n){let r=Number(t.get(e)??Number.NaN);return Number.
+    isNaN(r)?n:r}function bs(t,e){let n=$e(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function Y(t){return Array.isArray(t)}function mi(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function Sn(t){return t.kind!=="silent"?t.message:t.message??`n\
+    o reply within ${Math.round(t.afterMs)} ms`}function pe(t){let e=Ie(t),n=r=>Number(e.get(r)??-1);return{master:Es(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),pingPendingMs:n(
-    "last-ping-sent")}}function bn(t){return B(t)?t.map(e=>Eo(ke(e))):[]}function st(t){return(B(t)?t.map(ke):[]).map(n=>({...Eo(n),priority:Number(n.get("slave-pri\
+    "last-ping-sent")}}function vn(t){return Y(t)?t.map(e=>Es(Ie(e))):[]}function it(t){return(Y(t)?t.map(Ie):[]).map(n=>({...Es(n),priority:Number(n.get("slave-pri\
     ority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}
-    function An(t){if(!B(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function ke(t){let e=new Map;if(B(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Eo(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function fi(t,e){let{current:n,resolved:r,former:o,now:s}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
-    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:s}}:i.some(([,c])=>o.includes(c))&&s-e.since<45e3?{pending:e}:{adopt:a}}function hi(t,e,n){
-    let{master:r,sentinel:o,isChangingMaster:s}=t,i=Cp(t),{restartedAt:a}=e,d=o?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!s,u=d!==
-    void 0&&n-d>=1e4||c&&(o?.isOutdated||o?.listsFormerReplica),p=a===void 0||n-a>=1e4;return u&&p?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
-    memory:{outdatedSince:d,restartedAt:a}}}function Cp({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
-    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}function Ge(t,e,n){return t-n<=Math.min(250,e*.25)}var j=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
-    this.period}startIfDue(e){return Ge(this.due,this.period,e)?(this.doneAt=e,!0):!1}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Lp={};function h(t,e=Lp,n=""){return{name:t,fields:e,text:n}}function yi({name:t,fields:e,text:n}){let r=t;for(let[o,s]of Object.entries(e))s!==void 0&&(r+=
-    ` ${o}=${s}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var xo=require("node:fs"),We=require("node:path"),Ei=require("node:timers/promises");var Re=require("node:fs"),Vt=require("node:fs/promises"),gi=require("node:path"),Ro=384;function $(t,e){let n=`${t}.new`;(0,Re.writeFileSync)(n,e,{mode:Ro}),(0,Re.renameSync)(
-    n,t)}async function Ye(t,e){let n=`${t}.new`,r=await(0,Vt.open)(n,"w",Ro);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,Vt.rename)(n,t),
-    await Bt((0,gi.dirname)(t))}async function Bt(t){let e=await(0,Vt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function x(t){try{return(0,Re.readFileSync)(
-    t,"utf8")}catch{return}}function H(t){(0,Re.rmSync)(t,{force:!0})}function ne(t,e){(0,Re.writeFileSync)(t,e,{mode:Ro})}var vi=require("node:dns/promises"),Ne=require("node:fs"),Mn=require("node:net"),Oo=require("node:path"),wi=require("node:timers/promises");var Dp="hosts",jp=500;async function bi(t){let{settings:e,resolve:n=Io,everyMs:r=jp}=t,o=To(e);if(o)return o;let s=[...new Set([...e.servers,...e.sentinels])],i=new Map,
-    a=new Set,d=async u=>{a.has(u)||i.has(u)||(a.add(u),await n(u).then(p=>i.set(u,p),()=>{}),a.delete(u))};for(;;){let u=(0,wi.setTimeout)(r);await Promise.race([Promise.
-    all(s.map(d)),u]);let p=s.filter(m=>!i.has(m));if(p.length===0)break;t.waiting(`names do not resolve: ${p.join(" ")} (check that the Service exists, that DNS wo\
-    rks, and that the NetworkPolicies allow DNS)`),await u}let c=u=>u.map(p=>i.get(p)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Po(e,l),l}function Po(t,{
-    servers:e,sentinels:n}){$(Mi(t),`${e.join(" ")}
+    function wn(t){if(!Y(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ie(t){let e=new Map;if(Y(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Es(t){return{id:t.get("runid")??"",host:t.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function hi(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,p])=>p!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
+    JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function yi(t,e,n){
+    let{master:r,sentinel:s,isChangingMaster:o}=t,i=Ou(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,l=d!==
+    void 0&&n-d>=1e4||c&&(s?.isOutdated||s?.listsFormerReplica),u=a===void 0||n-a>=1e4;return l&&u?{orders:[...i,"restart-sentinel"],memory:{restartedAt:n}}:{orders:i,
+    memory:{outdatedSince:d,restartedAt:a}}}function Ou({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
+    ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}function He(t,e,n){return t-n<=Math.min(250,e*.25)}var V=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
+    this.period}startIfDue(e){return He(this.due,this.period,e)?(this.doneAt=e,!0):!1}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var Pu={};function y(t,e=Pu,n=""){return{name:t,fields:e,text:n}}function gi({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var xs=require("node:fs"),We=require("node:path"),Mi=require("node:timers/promises");var Se=require("node:fs"),kt=require("node:fs/promises"),Si=require("node:path"),Rs=384;function U(t,e){let n=`${t}.new`;(0,Se.writeFileSync)(n,e,{mode:Rs}),(0,Se.renameSync)(
+    n,t)}async function Ve(t,e){let n=`${t}.new`,r=await(0,kt.open)(n,"w",Rs);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,kt.rename)(n,t),
+    await Be((0,Si.dirname)(t))}async function Be(t){let e=await(0,kt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function N(t){try{return(0,Se.readFileSync)(
+    t,"utf8")}catch{return}}function B(t){(0,Se.rmSync)(t,{force:!0})}function ee(t,e){(0,Se.writeFileSync)(t,e,{mode:Rs})}var wi=require("node:dns/promises"),_e=require("node:fs"),bn=require("node:net"),As=require("node:path"),bi=require("node:timers/promises");var xu="hosts",Tu=500;async function Ei(t){let{settings:e,resolve:n=Os,everyMs:r=Tu}=t,s=Ps(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    a=new Set,d=async l=>{a.has(l)||i.has(l)||(a.add(l),await n(l).then(u=>i.set(l,u),()=>{}),a.delete(l))};for(;;){let l=(0,bi.setTimeout)(r);await Promise.race([Promise.
+    all(o.map(d)),l]);let u=o.filter(f=>!i.has(f));if(u.length===0)break;t.waiting(`names do not resolve: ${u.join(" ")} (check that the Service exists, that DNS wo\
+    rks, and that the NetworkPolicies allow DNS)`),await l}let c=l=>l.map(u=>i.get(u)),p={servers:c(e.servers),sentinels:c(e.sentinels)};return Ms(e,p),p}function Ms(t,{
+    servers:e,sentinels:n}){U(Ai(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function Io(t){return(0,Mn.isIP)(t)!==0?t:(await(0,vi.lookup)(t)).address}function Ai({servers:t,sentinels:e,runDir:n},r){let s=[...new Map([...Si(t,r.
-    servers),...Si(e,r.sentinels)])].filter(([a])=>(0,Mn.isIP)(a)===0).map(([a,d])=>`${d} ${he(a)}`),i=(0,Oo.join)(n,Dp);(0,Ne.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
-    (0,Ne.rmdirSync)(i),(0,Ne.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...s].join(`
+    `)}async function Os(t){return(0,bn.isIP)(t)!==0?t:(await(0,wi.lookup)(t)).address}function Ri({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...vi(t,r.
+    servers),...vi(e,r.sentinels)])].filter(([a])=>(0,bn.isIP)(a)===0).map(([a,d])=>`${d} ${ue(a)}`),i=(0,As.join)(n,xu);(0,_e.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    (0,_e.rmdirSync)(i),(0,_e.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
     `)}
-    `,{mode:420})}function Si(t,e){return t.map((n,r)=>[n,e[r]])}function he(t){return t.replace(/\.$/,"")}function To(t){try{let[e=[],n=[]]=(0,Ne.readFileSync)(Mi(
+    `,{mode:420})}function vi(t,e){return t.map((n,r)=>[n,e[r]])}function ue(t){return t.replace(/\.$/,"")}function Ps(t){try{let[e=[],n=[]]=(0,_e.readFileSync)(Ai(
     t),"utf8").split(`
-    `).map(o=>o.split(" ").filter(s=>(0,Mn.isIP)(s)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Mi({runDir:t}){return(0,Oo.join)(t,"located")}var Fp=5e3,_o="former-addresses.json",ko="sentinel.outdated";function En(t){return JSON.parse(x((0,We.join)(t,_o))??"{}")}function Ri(t){return(0,xo.existsSync)(
-    (0,We.join)(t,_o))}function Oi(t){return(0,xo.existsSync)((0,We.join)(t,ko))}function Pi(t){H((0,We.join)(t,ko))}async function Ii(t,e){let{settings:n,resolve:r=Io,
-    everyMs:o=Fp}=t,s=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,u)=>[l,s[u]])),d=Object.keys(En(n.runDir)),c;for(;;){
-    await(0,Ei.setTimeout)(o);let l={};for(let p of Object.keys(a)){let m=await r(p).catch(()=>{});m!==void 0&&(l[p]=m)}let u=fi({current:a,resolved:l,former:d,now:performance.
-    now()},c);if(c=u.pending,!!u.adopt)return $p(n,a,u.adopt),u.adopt}}function $p(t,e,n){let{runDir:r}=t,o={...e,...n},s=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(En(r)),...s].filter(([c])=>!Object.values(o).includes(c));$((0,We.join)(r,_o),JSON.stringify(Object.fromEntries(a))),ne((0,We.join)(r,ko),"");let d=c=>c.
-    map(l=>o[l]);Po(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var Up=1e3,Vp=1e3,Rn=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new j(Up);memory={};isRunning=!1;tick(e){
+    `).map(s=>s.split(" ").filter(o=>(0,bn.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Ai({runDir:t}){return(0,As.join)(t,"located")}var Iu=5e3,Ts="former-addresses.json",Is="sentinel.outdated";function En(t){return JSON.parse(N((0,We.join)(t,Ts))??"{}")}function Oi(t){return(0,xs.existsSync)(
+    (0,We.join)(t,Ts))}function Pi(t){return(0,xs.existsSync)((0,We.join)(t,Is))}function xi(t){B((0,We.join)(t,Is))}async function Ti(t,e){let{settings:n,resolve:r=Os,
+    everyMs:s=Iu}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((p,l)=>[p,o[l]])),d=Object.keys(En(n.runDir)),c;for(;;){
+    await(0,Mi.setTimeout)(s);let p={};for(let u of Object.keys(a)){let f=await r(u).catch(()=>{});f!==void 0&&(p[u]=f)}let l=hi({current:a,resolved:p,former:d,now:performance.
+    now()},c);if(c=l.pending,!!l.adopt)return _u(n,a,l.adopt),l.adopt}}function _u(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
+    entries(En(r)),...o].filter(([c])=>!Object.values(s).includes(c));U((0,We.join)(r,Ts),JSON.stringify(Object.fromEntries(a))),ee((0,We.join)(r,Is),"");let d=c=>c.
+    map(p=>s[p]);Ms(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var Nu=1e3,ku=1e3,Rn=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new V(Nu);memory={};isRunning=!1;tick(e){
     return this.schedule.startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,
-    plan:n,clock:r,log:o}=this.context,s=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await it(s,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
-    master:a}=await this.observe(),{orders:d,memory:c}=hi(i,this.memory,r.now());this.memory=c;for(let l of d)o(h("address-repair",{order:l,master:a})),l==="restart\
-    -sentinel"?this.hooks.restartSentinel():l==="reconnect-to-master"?await it(s,"CLIENT","KILL","TYPE","master"):a!==void 0&&await it(s,"REPLICAOF",a,String(e.redisPort))}async observe(){
-    let{plan:e,memberNames:n}=this.context,{canonical:r,isFormer:o}=n,s=f=>f?.role==="replica"?r(f.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.
-    observeSentinel(),d=s(await i())??a?.master,l=(d===void 0?void 0:(await this.info(d))?.replicas)?.map(({address:f})=>f).filter(o),u=await i();return{usage:{replica:u!==
-    void 0&&d!==e.me&&s(u)===d&&d!==void 0?{usesFormerMaster:o(u.master),isSyncing:u.syncing}:void 0,master:l&&{listsFormerReplica:l.length>0,listsThisReplicaAsFormer:l.
-    map(r).includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;
-    if(!n.hasSentinel)return;let o=this.transport.sentinels.link(n.nearest),s=await it(o,"SENTINEL","MASTER",e.masterName),i=await it(o,"SENTINEL","REPLICAS",e.masterName);
-    if(s===void 0||i===void 0)return;let{host:a}=fe(s).master;return{master:r.canonical(a),isOutdated:Oi(e.runDir)||r.isFormer(a),listsFormerReplica:st(i).some(d=>r.
-    isFormer(d.host))}}async info(e){let n=await it(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?ot(n):void 0}};function it(t,...e){
-    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),Vp)})}var Vo=require("node:fs/promises"),Ke=require("node:path");function xi(t,e){let n=Ti(t),r=Ti(e);for(let o=0;o<3;o++){let s=(n[o]??0)-(r[o]??0);if(s!==0)return s>0}return!0}function _i(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Ti(t){return t.split("-",1).join().split(".").map(Number)}var Bp={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    plan:n,clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await Lt(o,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
+    master:a}=await this.observe(),{orders:d,memory:c}=yi(i,this.memory,r.now());this.memory=c;for(let p of d)s(y("address-repair",{order:p,master:a})),p==="restart\
+    -sentinel"?this.hooks.restartSentinel():p==="reconnect-to-master"?await Lt(o,"CLIENT","KILL","TYPE","master"):this.hooks.reapplyRole()}async observe(){let{plan:e,
+    memberNames:n}=this.context,{canonical:r,isFormer:s}=n,o=h=>h?.role==="replica"?r(h.master):void 0,i=()=>e.hasServer?this.info(e.me):void 0,a=await this.observeSentinel(),
+    d=o(await i())??a?.master,p=(d===void 0?void 0:(await this.info(d))?.replicas)?.map(({address:h})=>h).filter(s),l=await i();return{usage:{replica:l!==void 0&&d!==
+    e.me&&o(l)===d&&d!==void 0?{usesFormerMaster:s(l.master),isSyncing:l.syncing}:void 0,master:p&&{listsFormerReplica:p.length>0,listsThisReplicaAsFormer:p.map(r).
+    includes(e.me)},sentinel:a,isChangingMaster:this.hooks.isChangingMaster()},master:d}}async observeSentinel(){let{settings:e,plan:n,memberNames:r}=this.context;if(!n.
+    hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await Lt(s,"SENTINEL","MASTER",e.masterName),i=await Lt(s,"SENTINEL","REPLICAS",e.masterName);
+    if(o===void 0||i===void 0)return;let{host:a}=pe(o).master;return{master:r.canonical(a),isOutdated:Pi(e.runDir)||r.isFormer(a),listsFormerReplica:it(i).some(d=>r.
+    isFormer(d.host))}}async info(e){let n=await Lt(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?ot(n):void 0}};function Lt(t,...e){
+    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),ku)})}var Ws=require("node:fs/promises"),ze=require("node:path");function _i(t,e){let n=Ii(t),r=Ii(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Ni(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Ii(t){return t.split("-",1).join().split(".").map(Number)}var Lu={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function Hp(t){return Bp[t]}function Gp(t,e,n){let r=Hp(t);return!r||r.engine===e&&xi(n,r.version)}function ki(t,e,n){let r=t.split(`
-    `),o=s=>[s,s.split(" ",1).join()].every(i=>Gp(i,e,n));return r.filter(o).join(`
-    `)}var Di=require("node:crypto"),No=require("node:fs"),Co=require("node:path");var Ni=require("node:crypto"),Ht=["agent","replication","sentinel","exporter","mover","gateway"];function Oe(t,e){return(0,Ni.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function W(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ci({used:t,accepted:e},n=[]){let r=(...s)=>["user default on",...s,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let o=`\
-    requirepass ${W(t)}`;return e!==void 0?[o,r(W(`>${t}`),W(`>${e}`))]:n.length===0?[o]:[o,r(W(`>${t}`))]}var ji={server:"users.acl",sentinel:"sentinel-users.acl"};function L({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Oe(
-    n,e)}}function at(t,e){return{user:L(t,"agent","").user,get used(){return L(t,"agent",e.used).password},get accepted(){return L(t,"agent",e.accepted).password}}}
-    var On=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
-    this.userLines(e).map(o=>[o,...r].join(" ")):[...Ci(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
-    let o=this.hashesOf(n,r);return o===void 0?`user ${n} ${r}`:`user ${n} ${Ui(o)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:o}of this.templates(
-    e)){let s=this.hasOwnSecret(r)?void 0:this.hashesOf(r,o);s&&n.push(Li(r,s))}return n}userPasswordCommand(e){return Li(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){
-    if(/^(off|on nopass)\b/.test(n))return;if(this.hasOwnSecret(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:o}=this.passwords,s=Ht.includes(e);
-    return[r,o].flatMap(i=>i===void 0?[]:Lo(s?Oe(i,e):i))}hasOwnSecret(e){return Fi(e)}templates(e){return $i((0,No.readFileSync)((0,Co.join)(this.settings.configDir,
-    ji[e]),"utf8"))}};function dt({configDir:t}){let e=(0,No.readFileSync)((0,Co.join)(t,ji.server),"utf8");return $i(e).flatMap(({name:n})=>Fi(n)?n:[])}function Fi(t){
-    return t!=="default"&&!Ht.includes(t)}function $i(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function Lo(t){return(0,Di.createHash)("sha25\
-    6").update(t).digest("hex")}function Ui(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Li(t,e){return["ACL","SETUSER",t,"resetpass",
-    ...Ui(e).split(" ")]}var Pn=require("node:path"),Yp={incomplete:"redis.incomplete",outdated:"redis.outdated","first-start":"redis.first-start","had-data":"sentinel/had-data"};function ye(t,e){
-    return(0,Pn.join)(t,Yp[e])}function In(t){return(0,Pn.join)(t,"sentinel","addresses")}function Tn(t){return(0,Pn.join)(t,"redis.pid")}var Wp=1e3,qp=1e4,Vi=13e3,Kp=5e3;function Bi({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Wp,Math.floor(r/2))}function Ce({downAfter:t}){return t+
-    2e4}function Hi(t,e,n,r){let{plan:o,now:s,busySince:i}=t;if(i===void 0||t.server.state!=="running"||!n)return{memory:e.order===void 0?e:{},orders:[],needs:{},why:"\
-    no long script is running"};let a=s-i,d={own:100};if(e.order===void 0){let m=r(),f={do:"set-down-after",ms:Ce(o),of:"all",number:m},y=[h("busy",{downAfterMs:f.ms,
-    reason:"long-script"})];return{memory:{order:m},orders:[f],needs:d,why:"a long script is running; raising the Sentinels' down-after-milliseconds to delay a fail\
-    over",log:y,again:50}}let c=e.isConfirmed||t.results.get(e.order)==="done",l={...e,isConfirmed:c},u=(m,f,y)=>({memory:l,orders:m,needs:d,why:f,log:y,again:50});
-    if(o.strict&&a>=(c?Vi:o.maxLag)){if(e.killedAt!==void 0&&s-e.killedAt<Kp)return u([],"the server was killed");let m=c?"script-timeout":"long-script-and-down-aft\
-    er-not-raised";return{...u([{do:"end-server"}],"a script has run for too long",[h("server-killed",{busyMs:Math.round(a),reason:m})]),memory:{...l,killedAt:s}}}let p=a>=
-    Vi?"all":a>=qp?"own":void 0;return p===void 0||e.leftTo===p?u([],"a long script is running; the Sentinels' down-after-milliseconds is raised to delay a failover"):
-    {...u([{do:"set-down-after",ms:o.downAfter,of:p}],"a script has run for too long",[h("busy-timeout",{restoredOn:p==="own"?"local-sentinel":"all-sentinels",busyMs:Math.
-    round(a)})]),memory:{...l,leftTo:p}}}var ra=require("node:path");var Gi="relay.json",Do="/drain";var re=require("node:fs"),ea=require("node:net"),ct=require("node:path"),ta=require("node:tls");var Xp="/etc/redis-sentinel/auth",pw=`${Xp}/password`,Qp="/etc/redis-sentinel/sentinel-auth",mw=`${Qp}/password`;var jo="/etc/redis-sentinel/program",fw=`${jo}/backup.cjs`,hw=`${jo}/mover.cjs`,yw=`${jo}/bridge.cjs`;var Yi="certificate",Jp="/run/redis-sentinel-exporter",gw=`${Jp}/passwords.json`;var qe=require("node:crypto"),Xi=require("node:fs"),Qi=require("node:net"),xn=require("node:path"),D={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},zp="Create the S\
-    ecret, or add the missing key to it",Zp="1.3.6.1.5.5.7.3.1",em="1.3.6.1.5.5.7.3.2";function Le(t,e){let n={};for(let[i,a]of Object.entries(D))try{n[i]=(0,Xi.readFileSync)(
-    (0,xn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,xn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,xn.join)(t,a)} is missing. ${zp}`}}let{cert:r="",key:o="",ca:s=""}=n;try{return{value:tm({cert:r,key:o,ca:s},e)}}catch(i){return{fault:i.message}}}function tm(t,{
-    host:e,asClient:n,now:r}){let o=Wi(t.cert,D.cert),s=Wi(t.ca,D.ca),[i]=o;if(!i.checkPrivateKey(nm(t.key)))throw new Error(`${D.key} does not match the certificat\
-    e in ${D.cert}. Use the key that the certificate was issued for`);let a=rm(o,s);for(let c of a)om(c,r);sm(i,e),im(i,n);let d=(0,qe.createHash)("sha256").update(
-    Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function Wi(t,e){let n=t.match(
+    function Cu(t){return Lu[t]}function Du(t,e,n){let r=Cu(t);return!r||r.engine===e&&_i(n,r.version)}function ki(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>Du(i,e,n));return r.filter(s).join(`
+    `)}var ji=require("node:crypto"),_s=require("node:fs"),Ns=require("node:path");var Li=require("node:crypto"),Ct=["agent","replication","sentinel","exporter","mover","gateway"];function ie(t,e){return(0,Li.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function q(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ci({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
+    requirepass ${q(t)}`;return e!==void 0?[s,r(q(`>${t}`),q(`>${e}`))]:n.length===0?[s]:[s,r(q(`>${t}`))]}var Fi={server:"users.acl",sentinel:"sentinel-users.acl"};function F({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:ie(
+    n,e)}}function at(t,e){return{user:F(t,"agent","").user,get used(){return F(t,"agent",e.used).password},get accepted(){return F(t,"agent",e.accepted).password}}}
+    var An=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
+    this.userLines(e).map(s=>[s,...r].join(" ")):[...Ci(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
+    let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Hi(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
+    e)){let o=this.hasOwnSecret(r)?void 0:this.hashesOf(r,s);o&&n.push(Di(r,o))}return n}userPasswordCommand(e){return Di(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){
+    if(/^(off|on nopass)\b/.test(n))return;if(this.hasOwnSecret(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Ct.includes(e);
+    return[r,s].flatMap(i=>i===void 0?[]:ve(o?ie(i,e):i))}hasOwnSecret(e){return $i(e)}templates(e){return Ui((0,_s.readFileSync)((0,Ns.join)(this.settings.configDir,
+    Fi[e]),"utf8"))}};function dt({configDir:t}){let e=(0,_s.readFileSync)((0,Ns.join)(t,Fi.server),"utf8");return Ui(e).flatMap(({name:n})=>$i(n)?n:[])}function $i(t){
+    return t!=="default"&&!Ct.includes(t)}function Ui(t){return t.split(`
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function ve(t){return(0,ji.createHash)("sha25\
+    6").update(t).digest("hex")}function Hi(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Di(t,e){return["ACL","SETUSER",t,"resetpass",
+    ...Hi(e).split(" ")]}var Mn=require("node:path"),ju={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function we(t,e){return(0,Mn.join)(t,ju[e])}
+    function On(t){return(0,Mn.join)(t,"sentinel","addresses")}function Pn(t){return(0,Mn.join)(t,"redis.pid")}function m(t,e,n=Fu){return{memory:t,orders:[],needs:n,why:e}}var Fu={};var Vi={proposed:[]};function P(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=P(e)}function ct(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
+    return{settled:n,proposed:r}}function Dt(t){let{settled:e,proposed:n}=ct(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function Bi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
+    !t.mayHaveLostWrites?!0:t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Tn(t.file,e.file)>=0}function xn(t,e){return e.stream?
+    t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||t.file!==void 0&&Tn(t.file,e.file)>=0}function Tn(t,e){
+    return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ae={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function jt(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function ks(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Wi({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:ct([t.membership,{proposed:n}])}}function Ft({record:t,ballot:e}){return jt(t.promised,e)}function Gi({
+    ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function Yi(t,e){return e.filter(n=>n.position!==void 0&&jt(
+    n.ballot,t))}function qi(t,e){let n=e.filter(({position:s})=>Bi(t.position,s)).map(({ordinal:s})=>s),r=Dt(e.map(({membership:s})=>s));return t.ballot.sizes.includes(
+    t.size)&&r.every(s=>be(n,s))}function Ge({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}function Ki(t,e,n){let{ordinal:r,size:s,
+    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Ge(t)||!xn(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:p,coordinator:l}=i,u=o.term.lineage??
+    Ls(d)??l,f={epoch:c,master:r,isWritable:p,startOffset:e.info.streamOffset??0,lineage:u},h=Qi(t,e,f);return h&&a.isForced?{...h,membership:{settled:{size:s,epoch:c},
+    proposed:[]}}:h}function Ye({record:t,ballot:e,peers:n}){let r=({epoch:s,master:o})=>s===e.epoch&&o!==void 0;return r(t.term)?t.term:n.find(({ordinal:s,term:o,isLeading:i})=>r(
+    o)&&(i||o.master!==s))?.term}function Xi(t,e){let n=Ye(t);return n&&n.master!==t.ordinal?Qi(t,e,n):void 0}function Qi(t,{run:e,info:n,position:r},s){if(!Ft(t)||
+    n.role!=="replica")return;let o=ct([t.record,...t.peers].map(i=>i.membership));return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:n.replicationId,
+    position:r}}}function zi({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&
+    d.epoch===s),a=o===t&&be([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:ct(
+    [n.membership,{settled:a,proposed:[]}])}}function Ji(t,e,n){let r=Math.max(e,...Dt(ta(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
+    o=>o!==t&&!n.some(i=>i.ordinal===o))}function Zi(t,e){let n=ta(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=ks({...ae,epoch:r},n),i=n.flatMap(
+    ({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...ae,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Ls(n)},membership:ct(
+    [{proposed:i},...n.map(({membership:a})=>a)])}}function $t({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function ea({term:t},e){let n=e.find(
+    s=>s.isLeading&&!$t(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.lineage===n.term.lineage).map(({ordinal:s})=>s);return be(r,n.size)}function ta(t){let e=Ls(
+    t);return t.filter(n=>$t(n,e))}function Ls(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.
+    sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var Ut=1e3,In=400,$u=2.5*Ut;function qe({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())$t(r,e?.term.lineage)&&n.push(r);return n}function W({
+    agents:t,epochRecord:e,now:n},r,s=$u){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return $t(o.report,e?.term.lineage)?o.report:void 0}function Ke(t){
+    return[...t.agents.keys()].flatMap(e=>W(t,e)??[])}function D({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.report.address}function _n(t,e){
+    let n=t.plan.servers.indexOf(e??"");return n>=0?n:qe(t).find(r=>r.address===e)?.ordinal}function Ee(t){let e=t.at(-1);return t.length===1?`server ${e}`:`servers\
+     ${t.slice(0,-1).join(", ")} and ${e}`}function M({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var Uu=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[p,l]of t.sentinels){let u=p===n?void 0:T(l,e);u&&(r++,o||=u.failoverInProgress,u.epoch>s&&(s=u.epoch,i=!1),u.epoch===
+    s&&(i||=!u.failoverInProgress))}let a,d=!1;for(let[p,l]of t.sentinels){let u=p===n?void 0:T(l,e);u?.epoch!==s||i&&u.failoverInProgress||(a??=u.master,d||=u.master!==
+    a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[p,l]of t.sentinels){let u=p===n?void 0:T(l,e);u?.epoch===s&&u.master===a&&c++}return{
+    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function T(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Nn(t,e){for(let n of t.sentinels.values())
+    if(T(n,e)?.elected)return!0;return!1}function A(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Hu=2e3;function Ht(t){return t.linkUp&&
+    t.heardMs<Hu}function J(t,e,n=Uu){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function fe(t){return t?.contact==="denied"||
+    t?.contact==="untrusted"||t?.contact==="busy"}function k(t){return t.servers.get(t.plan.me)}function Vt({role:t,master:e},n){return t==="replica"&&e===n}function me(t){
+    return k(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?A(k(t),t.server.since):void 0}function na(t){return k(t)?.contact===
+    "refused"}function he(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
+    contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${P(t.sentinels.length)} are required`+r("d\
+    enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
+    nnections to")}var ra=6e4,Vu=400,Bu=1e3,Wu=1e4,Gu=13e3,Yu=500;function sa({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Bu,Math.floor(r/2))}function Ln({now:t,
+    busySince:e}){return e!==void 0&&t-e<Gu}function oa(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=T(d,
+    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return m(e,"no Sentinel is running");let{busyAt:p,log:l}=qu(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),u=n||
+    p!==void 0?ra:o.downAfter,f=r?Vu:u,h=e.ms===f&&e.run===a.run;if(h&&e.isConfirmed&&p===e.busyAt)return m(e,"down-after is set");let{orderedAt:g=-1/0}=e,v=h&&e.isConfirmed||
+    c.downAfter===f&&d.viewAt>=g,S=!v&&(!h||i-g>=Yu);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:p,orderedAt:S?i:g},orders:S?[{do:"set-down-after",ms:f}]:[],
+    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:l}}function qu(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<Wu?"busy":"unre\
+    sponsive",c=n?d:W(t,i.servers.indexOf(r))?.server;if(c==="busy"){let p=y("busy",{downAfterMs:ra,reason:"long-script"});return{busyAt:o,log:e===void 0?[p]:[]}}return e===
+    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var wa=require("node:path");var ia="relay.json",aa="/drain";var te=require("node:fs"),ga=require("node:net"),lt=require("node:path"),Sa=require("node:tls");var Ku="/etc/redis-sentinel/auth",iw=`${Ku}/password`,Xu="/etc/redis-sentinel/sentinel-auth",aw=`${Xu}/password`;var Cs="/etc/redis-sentinel/program",dw=`${Cs}/backup.cjs`,cw=`${Cs}/mover.cjs`,lw=`${Cs}/bridge.cjs`;var da="certificate",Qu="/run/redis-sentinel-exporter",pw=`${Qu}/passwords.json`;var Xe=require("node:crypto"),ua=require("node:fs"),fa=require("node:net"),Cn=require("node:path"),H={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},zu="Create the S\
+    ecret, or add the missing key to it",Ju="1.3.6.1.5.5.7.3.1",Zu="1.3.6.1.5.5.7.3.2";function Ne(t,e){let n={};for(let[i,a]of Object.entries(H))try{n[i]=(0,ua.readFileSync)(
+    (0,Cn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Cn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
+    fault:`${(0,Cn.join)(t,a)} is missing. ${zu}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:ef({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function ef(t,{
+    host:e,asClient:n,now:r}){let s=ca(t.cert,H.cert),o=ca(t.ca,H.ca),[i]=s;if(!i.checkPrivateKey(tf(t.key)))throw new Error(`${H.key} does not match the certificat\
+    e in ${H.cert}. Use the key that the certificate was issued for`);let a=nf(s,o);for(let c of a)rf(c,r);sf(i,e),of(i,n);let d=(0,Xe.createHash)("sha256").update(
+    Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function ca(t,e){let n=t.match(
     /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains no PEM certificate (-----BEGIN CERTIFICATE--\
-    ---)`);return n.map((r,o)=>{try{return new qe.X509Certificate(r)}catch{throw new Error(`certificate ${o+1} of ${e} is damaged`)}})}function nm(t){if(t.includes(
-    "ENCRYPTED"))throw new Error(`${D.key} has a passphrase. Store the key unencrypted`);try{return(0,qe.createPrivateKey)(t)}catch{throw new Error(`${D.key} contai\
-    ns no PEM private key`)}}function rm(t,e){let n=[t[0]];for(let o=0;o<=t.length;o++){let s=n.at(-1),i=e.find(d=>qi(d,s));if(i)return i.fingerprint256===s.fingerprint256?
-    n:[...n,i];let a=t.find(d=>!n.includes(d)&&qi(d,s));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${D.ca} has signed the certificate in\
-     ${D.cert}, whose issuer is ${Zi(r)}. Add the root CA to ${D.ca}, and append any intermediate CAs to the certificate`)}function qi(t,e){try{return e.checkIssued(
-    t)&&e.verify(t.publicKey)}catch{return!1}}function om({validFrom:t,validTo:e,subject:n},r){let o=`the certificate ${Zi(n)}`;if(r>Date.parse(e))throw new Error(`${o}\
-     expired on ${Ki(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${o} is not valid before ${Ki(t)}. Wait, or correct the node's clock`)}function Ji({cert:t},e){
-    return zi(new qe.X509Certificate(t),e)}function zi(t,e){return((0,Qi.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function sm(t,e){if(zi(t,e))return;let n=t.
+    ---)`);return n.map((r,s)=>{try{return new Xe.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function tf(t){if(t.includes(
+    "ENCRYPTED"))throw new Error(`${H.key} has a passphrase. Store the key unencrypted`);try{return(0,Xe.createPrivateKey)(t)}catch{throw new Error(`${H.key} contai\
+    ns no PEM private key`)}}function nf(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>la(d,o));if(i)return i.fingerprint256===o.fingerprint256?
+    n:[...n,i];let a=t.find(d=>!n.includes(d)&&la(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${H.ca} has signed the certificate in\
+     ${H.cert}, whose issuer is ${ya(r)}. Add the root CA to ${H.ca}, and append any intermediate CAs to the certificate`)}function la(t,e){try{return e.checkIssued(
+    t)&&e.verify(t.publicKey)}catch{return!1}}function rf({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${ya(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
+     expired on ${pa(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${pa(t)}. Wait, or correct the node's clock`)}function ma({cert:t},e){
+    return ha(new Xe.X509Certificate(t),e)}function ha(t,e){return((0,fa.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function sf(t,e){if(ha(t,e))return;let n=t.
     subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not include this pod's host name ${e}. Its names are ${r}`)}
-    function im({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(Zp))throw new Error("the certificate is not valid for a server. Issue it with extende\
-    dKeyUsage serverAuth");if(e&&!t.includes(em))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
-    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function Ki(t){return new Date(t).toISOString().replace(".\
-    000Z","Z")}function Zi(t){return`'${(t??"").split(`
-    `).join(", ")}'`}var am=/^tls\.([0-9a-f]{16})$/,lt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    function of({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(Ju))throw new Error("the certificate is not valid for a server. Issue it with extende\
+    dKeyUsage serverAuth");if(e&&!t.includes(Zu))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
+    emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function pa(t){return new Date(t).toISOString().replace(".\
+    000Z","Z")}function ya(t){return`'${(t??"").split(`
+    `).join(", ")}'`}var af=/^tls\.([0-9a-f]{16})$/,pt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
-    let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,o)=>{let s=r===this.settings.local?
-    e:r,i=(0,ea.isIP)(s)===0?s:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
-    get(r)??r,port:o,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:o}){let s=(0,ta.createSecureContext)({cert:n,key:r,ca:o,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
-    .new`;(0,re.rmSync)(a,{recursive:!0,force:!0}),(0,re.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:o}))(0,re.writeFileSync)((0,ct.join)(
-    a,D[d]),c,{mode:384});try{(0,re.renameSync)(a,i)}catch(d){if((0,re.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return $(
-    (0,ct.join)(this.settings.runDir,Yi),(0,ct.basename)(i)),s}removeAllExcept(...e){for(let n of(0,re.readdirSync)(this.settings.runDir)){let[,r]=am.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,re.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ct.join)(this.settings.runDir,`tls.${e}`)}};function _n(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function kn(t,e){return Pe(t)?{servers:t.servers.map(he),sentinels:t.sentinels.map(he)}:e}function na(t,e){let n=(r,o)=>r.map((s,i)=>[he(s),o[i]]);
-    return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function De(t,{clients:e}){return{host:Gt(t),asClient:e!=="none",now:Date.now()}}function Gt({
-    hasServer:t,servers:e,sentinels:n,ordinal:r}){return he((t?e:n)[r])}function Pe({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Nn({tls:t,bind:e,local:n}){return t?.transition?n:e}function Cn({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Ln(t,e,n){
-    let r=na(t,n),o=e?.resolver(Gt(t),r),s=t.tls?.transition;if(!s)return o;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Pe(t)&&o?o:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
-    d?a(l,u):{host:d,port:(u===c?s.redis:s.sentinel).plain}}var dm=1e3,Dn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
-    retryAt)return this.retryAt;let r=(0,ra.join)(this.context.settings.runDir,Gi);try{return $(r,n),this.written=n,1/0}catch(o){return this.context.log(h("error",{},
-    `volume: cannot write ${r}: ${o.message}`)),this.retryAt=e+dm,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:o}=this.context;return{...L(
-    e,"gateway",r.used),tlsDir:o?.config.dir,peers:n.servers.filter(s=>s!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function oa(t){return t.podIps?[...new Set(
-    [t.local,...t.podIps])].join(" "):Nn(t)}function sa({engine:t,gatewayPort:e}){return t==="valkey"&&e!==void 0?["-client|capa"]:[]}var cm={none:"no",optional:"optional",required:"yes"};function jn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(Fo(n.dir)).map(([o,s])=>`${o} ${W(s)}`),`tls-auth-clients ${cm[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
-    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function Fo(t){return{"tls-cert-file":`${t}/${D.cert}`,"tls-key-file":`${t}/${D.key}`,"tls-ca-cert-file":`${t}/${D.
-    ca}`}}var Fn=1;function ia(t){let{common:e,busyReplyMs:n,bind:r,port:o,dir:s,pidFile:i,me:a,authLines:d,login:c,tls:l,master:u,position:p}=t;return`${[`busy-reply-thr\
-    eshold ${n}`,e.trimEnd(),`bind ${r}`,...jn("redis",o,l),`dir ${W(s)}`,`pidfile ${W(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${o}`,...d,...c.user===
-    void 0?[]:[`masteruser ${c.user}`],...c.password===void 0?[]:[`masterauth ${W(c.password)}`],"replica-priority 0",...p?[`cluster-announce-hostname ${$o(p)}`]:[],
-    ...u===void 0?[]:[`replicaof ${u} ${t.masterPort??o}`]].join(`
+    let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
+    e:r,i=(0,ga.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
+    get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,Sa.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
+    .new`;(0,te.rmSync)(a,{recursive:!0,force:!0}),(0,te.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,te.writeFileSync)((0,lt.join)(
+    a,H[d]),c,{mode:384});try{(0,te.renameSync)(a,i)}catch(d){if((0,te.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return U(
+    (0,lt.join)(this.settings.runDir,da),(0,lt.basename)(i)),o}removeAllExcept(...e){for(let n of(0,te.readdirSync)(this.settings.runDir)){let[,r]=af.exec(n)??[];r!==
+    void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,lt.join)(this.settings.runDir,`tls.${e}`)}};function Dn(t){return/\/tls\.([0-9a-f]{16})\//.
+    exec(t)?.[1]}function jn(t,e){return Re(t)?{servers:t.servers.map(ue),sentinels:t.sentinels.map(ue)}:e}function va(t,e){let n=(r,s)=>r.map((o,i)=>[ue(o),s[i]]);
+    return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function ke(t,{clients:e}){return{host:Bt(t),asClient:e!=="none",now:Date.now()}}function Bt({
+    hasServer:t,servers:e,sentinels:n,ordinal:r}){return ue((t?e:n)[r])}function Re({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Fn({tls:t,bind:e,local:n}){return t?.transition?n:e}function $n({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Un(t,e,n){
+    let r=va(t,n),s=e?.resolver(Bt(t),r),o=t.tls?.transition;if(!o)return s;let i=(p,l)=>({host:r.get(p)??p,port:l}),a=Re(t)&&s?s:i,{local:d,redisPort:c}=t;return(p,l)=>p!==
+    d?a(p,l):{host:d,port:(l===c?o.redis:o.sentinel).plain}}var df=1e3,Hn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    retryAt)return this.retryAt;let r=(0,wa.join)(this.context.settings.runDir,ia);try{return U(r,n),this.written=n,1/0}catch(s){return this.context.log(y("error",{},
+    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+df,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...F(
+    e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function ba(t){return t.podIps?[...new Set(
+    [t.local,...t.podIps])].join(" "):Fn(t)}function Ea({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var cf={none:"no",optional:"optional",required:"yes"};function Vn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
+    t ${r?.tls??e}`,...Object.entries(Ds(n.dir)).map(([s,o])=>`${s} ${q(o)}`),`tls-auth-clients ${cf[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function Ds(t){return{"tls-cert-file":`${t}/${H.cert}`,"tls-key-file":`${t}/${H.key}`,"tls-ca-cert-file":`${t}/${H.
+    ca}`}}var js=1;function Ra(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:p}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    `bind ${r}`,...Vn("redis",s,p),`dir ${q(o)}`,`pidfile ${q(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
+    user}`],...c.password===void 0?[]:[`masterauth ${q(c.password)}`],"replica-priority 0",`replicaof ${a} ${js}`].join(`
     `)}
-    `}function $o({epoch:t,offset:e,bytes:n}){return`position.${t}.${e}.${n}`}function aa(t){let e=/^position\.(\d+)\.(\d+)\.(\d+)$/.exec(t);return e?{epoch:Number(
-    e[1]),offset:Number(e[2]),bytes:Number(e[3])}:void 0}var ca=require("node:crypto");function la(t){let{masterName:e,port:n,redisPort:r,me:o,master:s,serverLogin:i,sentinelLogin:a}=t,d=[...jn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${W(t.dir)}`,
-    ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${W(a.password)}`],`sentinel myid ${t.
-    sentinelIds[t.sentinels.indexOf(o)]}`,`sentinel announce-ip ${o}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${s} ${r} ${t.quorum}`,...i.user===void 0?
-    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${W(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
-    configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==s&&d.push(`sentinel known-rep\
-    lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==o&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
+    `}var Ma=require("node:crypto");function Oa(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Vn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${q(t.dir)}`,
+    ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${q(a.password)}`],`sentinel myid ${t.
+    sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
+    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${q(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
+    configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
+    lica ${e} ${c} ${r}`);for(let[c,p]of t.sentinels.entries())p!==s&&d.push(`sentinel known-sentinel ${e} ${p} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function Uo(...t){return(0,ca.createHash)("sha1").update(t.join("/")).digest("hex")}function $n(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
-    for(let o of(t??"").split(`
-    `)){let[s,i,...a]=o.trim().split(/\s+/);s==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=da(a[0]):(i==="config-epoch"||i==="leader-epo\
-    ch")&&a[0]===e&&(r[i]=da(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function da(t){return t!==
-    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var Un=class{constructor(e,n,r,o,s){this.context=e;this.redis=n;this.sentinel=r;this.volume=o;this.serverStarted=s}context;redis;sentinel;volume;serverStarted;async startServer({
-    master:e,position:n,setAside:r}){let o=this.redis.waitingRun;if(!o)return;let{settings:s,plan:i,passwords:a,accounts:d,tlsStore:c,log:l}=this.context;r&&l(h("da\
-    ta-moved-aside",{files:await this.volume.setAside(),reason:"unreadable"}));let u=await(0,Vo.readFile)((0,Ke.join)(s.configDir,"redis.conf"),"utf8"),p=Tn(s.runDir);
-    H(p);let m=ia({common:ki(u,s.engine,_i(o.version)??""),busyReplyMs:Bi(i),bind:oa(s),port:s.redisPort,dir:(0,Ke.join)(s.dataDir,"redis"),pidFile:p,me:s.tls?Gt(s):
-    i.me,authLines:d.lines("server",a,sa(s)),login:L(s,"replication",a.used),tls:c?.config,master:e,...e===i.me&&{masterPort:Fn},position:n});$((0,Ke.join)(s.runDir,
-    "redis.conf"),m),this.serverStarted({token:o.token,aside:r===!0}),this.redis.order("start",o.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.
-    redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.
-    sentinel.waitingRun;if(!r)return;let{settings:o,plan:s,passwords:i,sentinelPasswords:a,accounts:d,tlsStore:c}=this.context,l=(0,Ke.join)(o.dataDir,"sentinel"),u=la(
-    {common:await(0,Vo.readFile)((0,Ke.join)(o.configDir,"sentinel.conf"),"utf8"),bind:Nn(o),port:o.sentinelPort,redisPort:o.redisPort,dir:l,masterName:o.masterName,
-    quorum:o.quorum,me:s.nearest,servers:s.servers,sentinels:s.sentinels,sentinelIds:s.sentinelIds,authLines:d.lines("sentinel",a),serverLogin:L(o,"sentinel",i.used),
-    sentinelLogin:L(o,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all(
-    [Ye((0,Ke.join)(l,"sentinel.conf"),u),Ye(In(o.dataDir),lm(s.servers))]),Pi(o.runDir),this.sentinel.order("start",r.token)}};function lm(t){return t.map((e,n)=>`${n}\
-     ${e}
-    `).join("")}var Qa=require("node:fs/promises"),ht=require("node:path");var ua=require("node:http");var um=1e3;function pa(t,e){let n=e===void 0?Do:`${Do}/${e}`,r=AbortSignal.timeout(um);return new Promise(o=>{(0,ua.request)({...t,path:n,method:"POST",agent:!1,
-    signal:r},s=>s.resume()).on("error",()=>{}).once("close",o).end()})}var ma=require("node:net"),fa=require("node:tls");function ha({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function ya(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var pm=1e4;function ga({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:pm};return n?(0,fa.connect)({...r,...n}):
-    (0,ma.connect)(r)}var mm=["ECONNRESET","ECONNABORTED","EPIPE"],fm=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],hm=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Sa(t,e){if(t instanceof AggregateError)return ym(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    mm.includes(n)?{kind:"refused",message:r}:hm.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function ym(t,e){let n=t.map(s=>s.message).
-    join("; "),r=t.filter(({code:s=""})=>!fm.includes(s));return r.length>0&&r.every(({code:s})=>s==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var Yt={replyBytes:67108864,lineBytes:65536,depth:16},X=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},va=32,gm=64*1024,Sm={"+":t=>t,"-":t=>({
-    error:t}),":":bm,"(":t=>t,",":Am,"#":t=>t==="t"?1:0,_:()=>null},vm=["$","!","="],wm={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},wa=13,ba=10,Vn=class{constructor(e,n=Yt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    `}function Pa(...t){return(0,Ma.createHash)("sha1").update(t.join("/")).digest("hex")}function Bn(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    for(let s of(t??"").split(`
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Aa(a[0]):(i==="config-epoch"||i==="leader-epo\
+    ch")&&a[0]===e&&(r[i]=Aa(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Aa(t){return t!==
+    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var Ja=require("node:crypto"),Bs=require("node:path");var xa=require("node:net"),Ta=require("node:tls");function Ia({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function _a(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(t)}var lf=1e4;function Na({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:lf};return n?(0,Ta.connect)({...r,...n}):
+    (0,xa.connect)(r)}var pf=["ECONNRESET","ECONNABORTED","EPIPE"],uf=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],ff=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function ka(t,e){if(t instanceof AggregateError)return mf(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    pf.includes(n)?{kind:"refused",message:r}:ff.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function mf(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!uf.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}var Wt={replyBytes:67108864,lineBytes:65536,depth:16},X=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},La=32,hf=64*1024,yf={"+":t=>t,"-":t=>({
+    error:t}),":":vf,"(":t=>t,",":wf,"#":t=>t==="t"?1:0,_:()=>null},gf=["$","!","="],Sf={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Ca=13,Da=10,Wn=class{constructor(e,n=Wt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    ba,n),o=r<0?e.length:r+1;if(this.held+o-n>this.limits.lineBytes)throw new X(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(o-n),(r<0||this.held>
-    0)&&this.hold(e,n,o),r<0)return o;let[s,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,o];if(a-i<3||s[a-2]!==wa)throw new X("a line does not end in CR LF");let d=String.
-    fromCharCode(s[i]),c=s.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),o}takeBulk(e,n,{type:r,length:o}){let s=Math.min(e.length,n+o+2-this.held),
-    i=this.held===0&&s-n===o+2;if(i||this.hold(e,n,s),!i&&this.held<o+2)return s;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+o]!==wa||a[d+o+1]!==ba)throw new X("a bulk \
-    string is longer than its declared length");let c=a.toString(this.encoding,d,d+o);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),s}parseLine(e,n){let r=Sm[e]?.(n),o=wm[e];if(r!==void 0)this.add(r);else if(vm.includes(e))this.startBulk(e,Aa(n));else if(o)this.startList(o.kind,o.per*Aa(
+    Da,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new X(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Ca)throw new X("a line does not end in CR LF");let d=String.
+    fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
+    i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Ca||a[d+s+1]!==Da)throw new X("a bulk \
+    string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
+    4):c),o}parseLine(e,n){let r=yf[e]?.(n),s=Sf[e];if(r!==void 0)this.add(r);else if(gf.includes(e))this.startBulk(e,ja(n));else if(s)this.startList(s.kind,s.per*ja(
     n));else throw new X(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new X(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new X(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new X("a push message inside a reply");n<0?this.add(null):(this.count(va),this.open.push({kind:e,items:[],left:n}),
-    this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(va),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+     deep`);if(e==="push"&&this.open.length>0)throw new X("a push message inside a reply");n<0?this.add(null):(this.count(La),this.open.push({kind:e,items:[],left:n}),
+    this.closeLists())}add(e){let n=this.open.at(-1);n?(this.count(La),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new X(`a reply \
-    of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let o=this.held+r-n;if(o>this.buffer.length){let s=Buffer.allocUnsafe(Math.max(o,2*this.buffer.length));this.
-    buffer.copy(s,0,0,this.held),this.buffer=s}e.copy(this.buffer,this.held,n,r),this.held=o}release(){this.held=0,this.buffer.length>gm&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function bm(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new X(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Am(t){
-    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Aa(t){if(!/^(-1|\d{1,15})$/.test(t))throw new X(
-    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Wt=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
+    buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>hf&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function vf(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new X(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function wf(t){
+    return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function ja(t){if(!/^(-1|\d{1,15})$/.test(t))throw new X(
+    `'${t.slice(0,40)}' is not a length`);return Number(t)}var Gt=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};var Ma=["subscribe","psubscribe","ssubscribe"],Mm=["message","pmessage","smessage"],Em=["CLIENT","REPLY","SKIP"],Rm=1e3,Om=1e4,qt=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Vn((r,o)=>this.receive(
-    r,o),n.limits??Yt),this.socket=ga(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(Sa(r,this.waitedMs()))),this.socket.on("close",()=>this.
+    timeout=setTimeout(n,Math.min(e,this.ms))}};var Fa=["subscribe","psubscribe","ssubscribe"],bf=["message","pmessage","smessage"],Ef=["CLIENT","REPLY","SKIP"],Rf=1e3,Af=1e4,Yt=class t{constructor(e,n){this.
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Wn((r,s)=>this.receive(
+    r,s),n.limits??Wt),this.socket=Na(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(ka(r,this.waitedMs()))),this.socket.on("close",()=>this.
     end({kind:"refused",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.resolve(this.ended);
-    let[o]=this.pending;if(o&&this.pending.length>=(this.options.maxPending??Om)){let s=performance.now()-o.sentAt;return Promise.resolve({kind:"silent",afterMs:s,message:`${this.
-    pending.length} commands without a reply`})}return r&&(this.outbox+=Ho(Em)+Ho(r)),new Promise(s=>this.enqueue(e,s,n))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=Rm}=this.endpoint,r=ha(this.endpoint);this.connectTimer=new Wt(n,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,o=>{if(this.ended)return;let s=o.kind==="error"&&ya(o.message);o.kind==="reply"||s?
-    this.becomeReady(o):this.end(o)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let o of this.
-    options.setup??[])this.enqueue(o)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let o=performance.now(),s=Ma.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:o,confirmations:s};if(r!==void 0){let a=()=>Bo(i,{kind:"silent",
-    afterMs:performance.now()-o});i.timer=new Wt(r,a)}this.pending.push(i),this.outbox+=Ho(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Af)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
+    pending.length} commands without a reply`})}return r&&(this.outbox+=$s(Ef)+$s(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=Rf}=this.endpoint,r=Ia(this.endpoint);this.connectTimer=new Gt(n,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&_a(s.message);s.kind==="reply"||o?
+    this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
+    options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
+    let s=performance.now(),o=Fa.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Fs(i,{kind:"silent",
+    afterMs:performance.now()-s});i.timer=new Gt(r,a)}this.pending.push(i),this.outbox+=$s(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
-    e)}catch(n){if(!(n instanceof X))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=B(e)?e[0]:void 0,[o]=this.pending;
-    if(o&&o.confirmations>0&&Ma.includes(String(r))){if(this.subscribed=!0,o.confirmations--,o.confirmations>0)return}else if(B(e)&&(n||this.subscribed&&Mm.includes(
-    String(r)))){this.options.onPush?.(e);return}let s=Pm(e),i=this.pending.shift();i?Bo(i,s):s.kind!=="reply"?this.end(s):this.end({kind:"refused",message:"malform\
+    e)}catch(n){if(!(n instanceof X))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=Y(e)?e[0]:void 0,[s]=this.pending;
+    if(s&&s.confirmations>0&&Fa.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(Y(e)&&(n||this.subscribed&&bf.includes(
+    String(r)))){this.options.onPush?.(e);return}let o=Mf(e),i=this.pending.shift();i?Fs(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(
-    0))Bo(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ge(t,e,n=1e3,r){let o=Math.min(t.connectTimeoutMs??n,n),s=qt.open({...t,connectTimeoutMs:o},
-    {limits:r}),i=await s.send(e,n);return s.close(),i}function Bo(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Pm(t){return typeof t!=
-    "object"||t===null||B(t)?{kind:"reply",reply:t}:{kind:mi(t.error),message:t.error}}function Ho(t){return`*${t.length}\r
+    0))Fs(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Yt.open({...t,connectTimeoutMs:s},
+    {limits:r}),i=await o.send(e,n);return o.close(),i}function Fs(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Mf(t){return typeof t!=
+    "object"||t===null||Y(t)?{kind:"reply",reply:t}:{kind:mi(t.error),message:t.error}}function $s(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var Im=1e3,ce={...Yt,replyBytes:6*1024*1024},Se=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
-    readyAt}ask(e,n,r,o){let s=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:o,timeoutMs:r},n,s)}abort(){let{session:e}=this;e&&(e.isAborted=
-    !0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{session:o}=this,{args:s,timeoutMs:i,noReplyCommand:a}=e;o.connection.send(s,i,a).
-    then(d=>{if(d.kind==="denied"&&o.readyAt===void 0&&r>1){(this.session===void 0||this.session===o)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(o),
-    this.send(e,n,r-1);return}n(o.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:o,setup:s,onPush:i}=this.props,a=this.usesSecondPassword&&
-    r.accepted!==void 0?r.accepted:r.used,d=qt.open({...o?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:Im},{setup:typeof s=="function"?s():s,limits:ce,
-    onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=
-    this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var _a=require("node:fs/promises"),ka=require("node:path");var Kt="redis-sentinel:agent:mark",Ea="agent:confirm",Xt="agent:lease";var ut={epoch:0,offset:0,bytes:1},je={epoch:0,offset:0,bytes:0};function Ra(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Qt({epoch:t,
-    offset:e,bytes:n}){return`${t}/${e}/${n}`}function q({data:t}){return t.there&&t.fault===void 0}function Jt({offset:t}){return t>1}function Bn(t){let{data:e,plan:n}=t;
-    return q(t)?e.outdated&&n.whenAbandoned==="promote-if-certain"?ut:e.position:je}var Oa=Buffer.from(`*3\r
+    `).join("")}`}var Of=1e3,de={...Wt,replyBytes:6*1024*1024},ne=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}abort(){let{session:e}=this;e&&(e.isAborted=
+    !0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).
+    then(d=>{if(d.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),
+    this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&
+    r.accepted!==void 0?r.accepted:r.used,d=Yt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:Of},{setup:typeof o=="function"?o():o,limits:de,
+    onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(p=>{d.state==="ready"&&(c.readyAt=
+    this.props.now(),(p.kind==="reply"||p.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var qt="redis-sentinel:agent:mark",$a="agent:confirm",Kt="agent:lease";var Ua=1e3,Ha=1e3;function Va(t,e){if(e<Ua)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<Ua&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ba(t,e){
+    return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
+    e.rewriting&&(t.role==="master"||Ht(t)&&Ht(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Ha==s.lagMs<=Ha;return n.
+    address===s.address&&n.online===s.online&&o})}function Wa(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
+    t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ga=require("node:fs"),ut=require("node:fs/promises"),ft=require("node:path");async function Us(t,e){let n=e.find(o=>o.endsWith(".manifest")&&!o.startsWith("\
+    temp-"));if(n===void 0)return;let r,s=[];for(let o of(await(0,ut.readFile)((0,ft.join)(t,n),"utf8")).split(`
+    `)){let i=/^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(o);if(!i)continue;let a=(0,ft.basename)(i[1]);i[2]==="b"?r=a:i[2]==="i"&&s.push(a)}return r===void 0&&s.
+    length===0?void 0:{manifest:n,base:r,increments:s}}var Qe="appendonlydir";async function Ya(t){let e=(0,ft.join)(t,"redis",Qe),n=await(0,ut.readdir)(e).catch(()=>[]);
+    return(await Us(e,n).catch(()=>{}))?.base??""}async function Gn(t,e,n){let r=await(0,ut.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
+    0,n,e);return s.subarray(0,o)}finally{await r.close()}}function qa(t){try{return(0,Ga.readdirSync)((0,ft.join)(t,"redis",Qe)).some(e=>/^temp-.*\.incr$/.test(e))}catch{
+    return!0}}var Pf={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Ka(t,e,n){
+    let r=Ue(t),s=o=>{let i=Number(r.get(Pf[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
+    mory-clients"),"client-output-buffer-limit":s("client-output-buffer-limit"),maxclients:s("maxclients")}}var mt=class{link;constructor(e,n){this.link=new ne({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=p=>{d?r(xf(p,l=>e.take(l,n,o))):p.kind==="reply"&&o.push(
+    p.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function xf(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
+    efused":"closed";default:return t.kind}}var Tf=100,Yn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new mt(
+    Ae(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuery(){return{commands:()=>[["INFO","stats"]],
+    take:e=>(this.disconnected=Ka(String(e),this.context.clock.now(),this.disconnected),"same")}}};function Ae({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
+    ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=at(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Xa(t,{
+    canonical:e},n){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(r,s)=>{let o=typeof r=="string"?ot(r):void 0;if(!o)return!1;let i=o.replicas.
+    map(c=>({...c,address:e(c.address)})),a={...o,master:e(o.master),replicas:i,...n&&If(String(r),n)},d=Ba(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function If(t,{
+    persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
+    aof_enabled:0`),o=t.includes(`
+    aof_rewrite_scheduled:1`)||t.includes(`
+    aof_rewrite_in_progress:1`)&&qa(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Qa({minReplicas:t},e){return{noReplyCommand:["PUBLISH",$a,"?"],commands:()=>[
+    ["WAIT",String(t),String(Tf)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function qn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var Vs="agent:local",_f="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",Za="local-password",Nf=3e3,za=["CLIENT","KILL","TYPE","normal","S\
+    KIPME","yes"];function ed(t){let e=(0,Ja.randomBytes)(24).toString("hex");return U((0,Bs.join)(t,Za),e),`user ${Vs} on #${ve(e)} ${_f}`}function Hs(t){return`re\
+    plica:epoch-${t}`}var Kn=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new ne({...Ae(e,r,"role"),keys:{user:Vs,
+    get used(){return N((0,Bs.join)(s,Za))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
+    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[za]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Hs(this.lastTerm())];this.send(e.staysMaster?
+    [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),za]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
+    "ONE"]]:c],s)}else{let c=F(i,"replication",a.used).password??"none",p=o.strict?[["CONFIG","SET","masteruser",Hs(e.epoch),"masterauth",c]]:[];this.send([...p,["R\
+    EPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=F(r,"replication",s.used),
+    a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPLICAOF",this.context.
+    plan.me,String(js)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,ie(i,"replication")]),o=s.length>0?s.map(
+    i=>`#${ve(i)}`):["nopass"];return["ACL","SETUSER",Hs(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Vs,
+    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(qn(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},Nf)}};var Xn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
+    setAside:e}){let n=this.redis.waitingRun;if(!n)return;let{settings:r,plan:s,passwords:o,accounts:i,tlsStore:a,log:d}=this.context;e&&d(y("data-moved-aside",{files:await this.
+    volume.setAside(),reason:"unreadable"}));let c=await(0,Ws.readFile)((0,ze.join)(r.configDir,"redis.conf"),"utf8"),p=Pn(r.runDir);B(p);let l=Ra({common:ki(c,r.engine,
+    Ni(n.version)??""),busyReplyMs:sa(s),bind:ba(r),port:r.redisPort,dir:(0,ze.join)(r.dataDir,"redis"),pidFile:p,me:r.tls?Bt(r):s.me,authLines:[...i.lines("server",
+    o,Ea(r)),ed(r.runDir)],login:F(r,"replication",o.used),tls:a?.config});U((0,ze.join)(r.runDir,"redis.conf"),l),this.serverStarted({token:n.token,aside:e===!0}),
+    this.redis.order("start",n.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;
+    e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
+    accounts:d,tlsStore:c}=this.context,p=(0,ze.join)(s.dataDir,"sentinel"),l=Oa({common:await(0,Ws.readFile)((0,ze.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fn(
+    s),port:s.sentinelPort,redisPort:s.redisPort,dir:p,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
+    authLines:d.lines("sentinel",a),serverLogin:F(s,"sentinel",i.used),sentinelLogin:F(s,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
+    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Ve((0,ze.join)(p,"sentinel.conf"),l),Ve(On(s.dataDir),kf(o.servers))]),xi(s.runDir),this.sentinel.order(
+    "start",r.token)}};function kf(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var wd=require("node:fs/promises"),ht=require("node:path");var td=require("node:http");var Lf=1e3;function nd(t){let e=AbortSignal.timeout(Lf);return new Promise(n=>{(0,td.request)({...t,path:aa,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    error",()=>{}).once("close",n).end()})}var cd=require("node:fs/promises"),ld=require("node:path");var Xt={epoch:0,offset:0,bytes:1},Je={epoch:0,offset:0,bytes:0};function Qt({data:t}){return t.there&&t.fault===void 0}function zt(t){let{position:e,outdated:n=!1}=t.
+    data;if(Qt(t))return{file:e.epoch>0?e:void 0,isOutdated:n,isSynced:t.plan.syncsWrites}}function rd({offset:t}){return t>1}function Qn(t){let e=b(t);return e?.role===
+    "replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var sd=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${Kt.length}\r
-    ${Kt}\r
-    `),Tm=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,xm=Buffer.from(`*2\r
+    $${qt.length}\r
+    ${qt}\r
+    `),Cf=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Df=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),[Pa,Ia,_m,km,Nm]=[42,36,35,13,48],Go=2**20,Ta=256;function Na({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
-    Kt,r],["DEL",Kt],["EXEC"]]}async function Ca(t,e,n){let r=new Yo(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,ka.join)(t,i))}catch{return ut}let{
-    mark:o,bytes:s}=r;return o?{epoch:o.epoch,offset:o.offset,bytes:s}:ut}var Yo=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
-    let n=await(0,_a.open)(e,"r");try{let{size:r}=await n.stat(),o=Buffer.alloc(Go);this.argumentsLeft=0;for(let s=0;s<r;){let{bytesRead:i}=await n.read(o,0,Go,s);if(i===
-    0)return;s+=this.scanChunk(o.subarray(0,i),s,r)}}finally{await n.close()}}scanChunk(e,n,r){let o=e.length<Go?e.length:e.length-Ta,s=0;for(;s<o;){let i=e[s];if(this.
-    argumentsLeft===0)this.startCommand(e,s,n);else if(i!==Ia)throw new Error("an argument has no length");let a=0;for(s++;s<e.length&&e[s]!==km;s++)a=10*a+e[s]-Nm;
-    if(s+=2,i===Pa&&(this.argumentsLeft=a),i===Ia){if(!(a>=0))throw new Error("an argument has an invalid length");s+=a+2,--this.argumentsLeft===0&&n+s<=r&&this.endCommand(
-    n+s)}}return s}startCommand(e,n,r){if(e[n]!==Pa&&e[n]!==_m)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!xa(e,n,xm),this.foundMark=
-    void 0,!xa(e,n,Oa))return;let o=Tm.exec(e.toString("latin1",n+Oa.length,n+Ta));o&&o[3]===this.id&&(this.foundMark={epoch:Number(o[1]),offset:Number(o[2])})}endCommand(e){
-    this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function xa(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
-    r]!==n[r])return!1;return!0}function b(t){return Math.floor(t/2)+1}function A(t,e,n){let r=0,o=-1,s=!1,i=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:R(u,e);p&&(r++,s||=p.failoverInProgress,
-    p.epoch>o&&(o=p.epoch,i=!1),p.epoch===o&&(i||=!p.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let p=l===n?void 0:R(u,e);p?.epoch!==o||i&&p.failoverInProgress||
-    (a??=p.master,d||=p.master!==a)}if(d)return{answered:r,epoch:o,votes:0,failoverInProgress:s};let c=0;for(let[l,u]of t.sentinels){let p=l===n?void 0:R(u,e);p?.epoch===
-    o&&p.master===a&&c++}return{answered:r,epoch:o,votes:c,failoverInProgress:s,master:a}}function R(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}var Cm=250;function pt({
-    pingPendingMs:t=0},e=Cm){return t>e}function zt(t,e){for(let n of t.sentinels.values())if(R(n,e)?.elected)return!0;return!1}function w(t,e){return t?.info&&t.infoAt>=
-    e&&t.contact!=="refused"?t.info:void 0}var Lm=2e3;function Xe(t){return t.linkUp&&t.heardMs<Lm}function G(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=
-    n?!0:t.contact==="silent":!1}function Z(t){return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function P(t){return t.servers.get(t.plan.
-    me)}function mt({role:t,master:e},n){return t==="replica"&&e===n}function oe(t){return P(t)?.infoAt??Number.NEGATIVE_INFINITY}function M(t){return t.server.state===
-    "running"?w(P(t),t.server.since):void 0}function Hn(t){return P(t)?.contact==="refused"}function I(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var La=1e3,Da=1e3;function ja(t,e){if(e<La)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<La&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Fa(t,e){
-    return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Xe(t)&&Xe(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let o=e.replicas[r],s=n.lagMs<=Da==o.lagMs<=Da;return n.
-    address===o.address&&n.online===o.online&&s})}function $a(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
-    t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&pt(t)===pt(e)&&t.downAfter===e.downAfter&&
-    t.hasLinkedReplica===e.hasLinkedReplica}var Dm={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Ua(t,e,n){
-    let r=He(t),o=s=>{let i=Number(r.get(Dm[s])??0),a=n?.[s],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":o("maxme\
-    mory-clients"),"client-output-buffer-limit":o("client-output-buffer-limit"),maxclients:o("maxclients")}}var ft=class{link;constructor(e,n){this.link=new Se({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let o=e.commands(),s=[];for(let[i,a]of o.entries()){let d=i===o.length-1,c=l=>{d?r(jm(l,u=>e.take(u,n,s))):l.kind==="reply"&&s.push(
-    l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function jm(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
-    "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var Wo="cluster-announce-hostname",Fm=100,Gn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:o}=this.context,
-    s=n==="peer"?e:o.local,i=new ft(Qe(this.context,s,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuery(){return{
-    commands:()=>[["INFO","stats"]],take:e=>(this.disconnected=Ua(String(e),this.context.clock.now(),this.disconnected),"same")}}};function Qe({settings:t,passwords:e,
-    endpointOf:n,clock:r},o,s){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${s}`]],a=at(t,e);return{host:o,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.
-    now(),setup:i}}function Va(t,{canonical:e}){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(n,r)=>{let o=typeof n=="string"?ot(n):void 0;
-    if(!o)return!1;let s=o.replicas.map(d=>({...d,address:e(d.address)})),i={...o,master:e(o.master),replicas:s},a=Fa(i,t.info);return t.info=i,t.infoAt=r,a?"same":
-    !0}},position:{commands:()=>[["CONFIG","GET",Wo]],take:(n,r)=>B(n)?(t.position=aa(String(n[1]??"")),t.positionAt=r,!0):!1}}}function Ba({minReplicas:t},e){return{
-    noReplyCommand:["PUBLISH",Ea,"?"],commands:()=>[["WAIT",String(t),String(Fm)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function Ha(t){return t.split(`
-    `).flatMap(e=>{let n=e.split(" "),r=i=>n.find(a=>a.startsWith(`${i}=`))?.slice(i.length+1)??"",o=r("name");return o.startsWith("sentinel-")&&o.endsWith("-cmd")&&
-    r("flags").includes("b")?r("id"):[]})}var qa=999,Ga=2500,Yn=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let o=this.term,
-    s=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(o?.link),e,r),i&&o&&this.revoke(o,s),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
+    `),[od,id,jf,Ff,$f]=[42,36,35,13,48],Gs=2**20,ad=256;function pd({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
+    qt,r],["DEL",qt],["EXEC"]]}async function ud(t,e,n){let r=new Ys(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,ld.join)(t,i))}catch{return Xt}let{
+    mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:Xt}var Ys=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
+    let n=await(0,cd.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(Gs);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,Gs,o);if(i===
+    0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<Gs?e.length:e.length-ad,o=0;for(;o<s;){let i=e[o];if(this.
+    argumentsLeft===0)this.startCommand(e,o,n);else if(i!==id)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Ff;o++)a=10*a+e[o]-$f;
+    if(o+=2,i===od&&(this.argumentsLeft=a),i===id){if(!(a>=0))throw new Error("an argument has an invalid length");o+=a+2,--this.argumentsLeft===0&&n+o<=r&&this.endCommand(
+    n+o)}}return o}startCommand(e,n,r){if(e[n]!==od&&e[n]!==jf)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!dd(e,n,Df),this.foundMark=
+    void 0,!dd(e,n,sd))return;let s=Cf.exec(e.toString("latin1",n+sd.length,n+ad));s&&s[3]===this.id&&(this.foundMark={epoch:Number(s[1]),offset:Number(s[2])})}endCommand(e){
+    this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function dd(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
+    r]!==n[r])return!1;return!0}function fd(t){return t.split(`
+    `).flatMap(e=>{let n=e.split(" "),r=i=>n.find(a=>a.startsWith(`${i}=`))?.slice(i.length+1)??"",s=r("name");return s.startsWith("sentinel-")&&s.endsWith("-cmd")&&
+    r("flags").includes("b")?r("id"):[]})}var gd=999,md=2500,zn=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
-    n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let o={link:e,endsBy:1/0,isRevoked:!1},s=()=>{o.endsBy=this.now+n};return this.allowWrites(
-    e,s,["PUBLISH",Xt,this.context.plan.me]),Ya(e,n),Wa(e,qa,()=>{o.isRevoked||this.results.set(r,"done")}),o}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
+    e,o,["PUBLISH",Kt,this.context.plan.me]),hd(e,n),yd(e,gd,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
     r.connectedSince===void 0?r.abort():this.allowWrites(r,()=>this.term?this.spare.push(r):r.abort())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.connectedSince!==
-    void 0&&n.at>=r+e)return;let o=this.openReplacement(n?.link,()=>this.end(!1));Ya(o,e+Ga),this.allowWrites(o),this.release={link:o,at:r+e+Ga}}takeSpare(){for(let e=this.
+    void 0&&n.at>=r+e)return;let s=this.openReplacement(n?.link,()=>this.end(!1));hd(s,e+md),this.allowWrites(s),this.release={link:s,at:r+e+md}}takeSpare(){for(let e=this.
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
-    let r=this.open();return r.ask(["PING"],({kind:o})=>{e?.abort(),o!=="reply"&&o!=="silent"&&n?.()}),r}open(){return new Se(Qe(this.context,this.context.settings.
-    local,"lease"))}allowWrites(e,n,r){Wa(e,this.context.plan.minReplicas,n,r)}};function Ya(t,e){t.ask(["WAIT",String(qa),String(e)],()=>{})}function Wa(t,e,n,r){let o=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(o,({kind:s})=>s==="reply"&&n?.(),void 0,r)}var Ka=require("node:net"),$m=1e3,Um=["ECONNREFUSED","ECONNRESET"];function Xa(t,e,n){let r=(0,Ka.connect)({host:t,port:e});r.setTimeout($m,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:o})=>n(Um.includes(o)?"done":"refused"))}function Wn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var qn=1e3,Kn=class{constructor(e,n,r,o,s,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=o;this.facts=s;this.results=i;this.expire=a;this.lease=
-    new Yn(e,i),this.markLink=new Se(Qe(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;markLink;lease;writeQueue=Promise.resolve();unwritten=new Set;execute(e){
-    this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(e.do,()=>this.engines.startSentinel(
-    e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),"set-fact":({fact:e,holds:n})=>this.
-    enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>H((0,ht.join)(this.context.settings.runDir,"promote"))),"release-h\
-    ook":e=>this.attempt(e.do,()=>ne((0,ht.join)(this.context.settings.runDir,"hand-over.done"),"")),"set-priority":({value:e})=>this.sendToLocal(["CONFIG","SET","r\
-    eplica-priority",String(e)]),follow:({server:e,master:n,number:r})=>this.follow(e,n,r),"follow-feeder":({host:e,port:n,number:r})=>this.sendToLocal(["REPLICAOF",
-    e,String(n)],r),"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-clients":()=>this.sendToLocal(["CLIENT","KILL","TYP\
-    E","normal","SKIPME","yes"]),pause:({ms:e,number:n})=>this.pause(e,n),"hold-lease":e=>this.lease.hold(e),"end-lease":({mayWrite:e})=>this.lease.end(e),probe:({machine:e,
-    number:n})=>this.probe(e,n),"free-sentinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.sendToLocal(["CLIENT","UNPAUSE"],e),mark:e=>this.mark(e),
-    "show-position":({position:e})=>this.sendToLocal(["CONFIG","SET",Wo,e?$o(e):""]),"ask-votes":({old:e,epoch:n,number:r})=>this.sentinels.requestVotes(e,n,r),"ask\
-    -given-votes":({old:e,number:n})=>this.sentinels.readVotes(e,n),announce:({master:e,epoch:n,number:r})=>this.sentinels.announce(e,n,r),"flush-sentinels":({number:e})=>this.
-    sentinels.flush(e),"ask-failover":()=>this.sentinels.requestFailover(),"set-down-after":({ms:e,of:n,number:r})=>this.sentinels.setDownAfter(e,n,r),"reconnect-se\
-    ntinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so t\
-    he server was not started`);await this.engines.startServer(e)}async setFact(e,n){e!=="had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.
-    delete(e)}async keepDump(e,n){let r=(0,ht.join)(this.context.settings.dataDir,"redis");try{await(0,Qa.link)((0,ht.join)(r,"dump.rdb"),(0,ht.join)(r,e)),await Bt(
-    r),this.results.set(n,"done")}catch(o){throw this.results.set(n,"failed"),o}}sendToLocal(e,n){this.send(this.context.plan.me,e,n)}pause(e,n){let{local:r,gatewayPort:o}=this.
-    context.settings,s=()=>this.sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],n);o===void 0||n===void 0?s():pa({host:r,port:o}).then(s)}follow(e,n,r){let o=n===e?
-    Fn:this.context.settings.redisPort,s=n===void 0?["NO","ONE"]:[n,String(o)];this.send(e,["REPLICAOF",...s],r)}send(e,n,r){let o=this.servers.link(e);if(!o){this.
-    results.set(r,"refused");return}o.ask(n,s=>{this.expire(e),this.results.set(r,Wn(s)),this.context.changed()},qn)}probe(e,n){let{endpointOf:r,settings:o}=this.context,
-    {host:s}=r?.(e,o.sentinelPort)??{host:e};Xa(s,o.sentinelPort,i=>this.results.set(n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.
-    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of Ha(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},qn)},qn)}mark(e,n=!0){for(let r of Na(
-    e))this.markLink.ask(r,({kind:o})=>{o==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},qn)}enqueueWrite(e,n){this.writeQueue=this.writeQueue.then(n).catch(r=>this.
-    failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(h("error",{},`volume: ${e}: ${n.message}`))}};var Ja=150,Za=1e3,za=5,Vm=1e3,Bm=200,Hm=1e3,Zt=200,Gm=2;function se(t,e,n=0){let{now:r,realNow:o}=t;return{phase:"views",old:e,epoch:Math.max(Gm,n+1),attempt:1,
-    since:r,number:0,stalledMs:o-r}}function yt({now:t,realNow:e,plan:n},{stalledMs:r}){return e-t-r>Math.min(Hm,n.downAfter/2)}function ve(t,e,n){return e.phase===
-    "views"?Ym(t,e,n):Wm(t,e)}function ed(t,e,n){return t??e?.view?.master??n}function Ym(t,e,n){let{plan:r,now:o}=t;if(o<e.since)return{outcome:"pending",election:e,
-    orders:[],needs:{},why:"another agent may have been elected"};let s=b(r.sentinels.length),i=A(t,e.since),a=o-e.since,d=r.sentinels.every(u=>{let p=t.sentinels.get(
-    u);return R(p,e.since)||G(p,o,Ja)?!0:p!==void 0&&p.askedAt>=e.since&&(p.contact==="refused"||Z(p))});if(i.answered<s||!d&&a<Ja)return a>=Za?{outcome:"lost",why:`\
-    only ${i.answered} Sentinels reply`}:{outcome:"pending",election:e,orders:[],needs:{sentinels:0},why:"querying the Sentinels for the master"};if(i.master!==e.old&&
-    !e.isRepair)return{outcome:"lost",why:`the Sentinels report ${i.master??"two masters"}`};if(zt(t,e.since))return{outcome:"lost",why:"a Sentinel was elected for \
-    a failover",again:Zt};let c=Math.max(e.epoch,i.epoch+1),l=n();return{outcome:"pending",election:{...e,phase:"votes",epoch:c,since:o,number:l},orders:[{do:"ask-v\
-    otes",old:e.isRepair?void 0:e.old,epoch:c,number:l}],needs:td,why:`requesting votes in epoch ${c}`}}var td={sentinels:0};function Wm(t,e){let{plan:n,now:r}=t;if(zt(
-    t,e.since))return{outcome:"lost",why:"a Sentinel was already elected",again:Zt};let{votes:o,answered:s,awaited:i,newest:a,isRivalAgent:d,isComplete:c}=qm(t,e),l=b(
-    n.sentinels.length),u=Xm(t,e),p=u===void 0?void 0:R(t.sentinels.get(u),e.since);if(p?.failoverInProgress)return{outcome:"lost",why:`a majority voted for ${u}`,again:Zt};
-    let m=u!==void 0&&!p&&Qm(t,u),f=yt(t,e);if(o>=l&&!f)return{outcome:"elected",epoch:e.epoch};if(!(s===n.sentinels.length||s>=l&&o+i<l&&!m||r-e.since>=Za||t.results.
-    has(e.number)&&c)&&!f)return{outcome:"pending",election:e,orders:[],needs:td,why:`${o} votes in epoch ${e.epoch}`};if(s<l)return{outcome:"lost",why:`${s} of ${n.
-    sentinels.length} Sentinels voted`};if(e.attempt>=za)return{outcome:"lost",why:`outvoted ${za} times`};let S=d?Vm+n.ordinal*Bm:0,v={...e,...se(t,e.old),epoch:a+
-    1,attempt:e.attempt+1,since:r+S},E=f?"this agent was stalled":`outvoted in epoch ${e.epoch}`;return{outcome:"pending",election:v,orders:[],needs:d?{}:{sentinels:0},
-    why:E}}function qm(t,e){let{plan:n,now:r}=t,o={votes:0,answered:0,awaited:0,newest:e.epoch,isRivalAgent:!1,isComplete:!0};for(let s of t.sentinels.values()){let{
-    vote:i}=s;if(i?.order!==e.number){G(s,r)||o.awaited++;continue}if(!R(s,e.since)&&!Z(s)){o.isComplete=!1,o.awaited++;continue}o.answered++,i.leader===n.electorId&&
-    i.epoch===e.epoch?o.votes++:i.epoch>=e.epoch&&(o.newest=Math.max(o.newest,i.epoch),o.isRivalAgent||=Km(t,i.leader))}return o}function Km({plan:t},e){return e!==
-    "*"&&e!==t.electorId&&!t.sentinelIds.includes(e)}function Xm({plan:t,sentinels:e},n){return t.sentinels.find((r,o)=>{let s=0;for(let{vote:i}of e.values())i?.order===
-    n.number&&i.epoch>=n.epoch&&i.leader===t.sentinelIds[o]&&s++;return s>=b(t.sentinels.length)})}function Qm({sentinels:t,now:e},n){let r=t.get(n);return!G(r,e)&&
-    r?.contact!=="refused"}var en=1e3,nd=2e3,Jm=0,zm="none",Xn=class{constructor(e,n,r,o){this.context=e;this.sentinels=n;this.seen=r;this.results=o}context;sentinels;seen;results;requestVotes(e,n,r){
-    this.askForLeader(e,n,this.context.plan.electorId,r)}readVotes(e,n){this.askForLeader(e,Jm,zm,n)}announce(e,n,r){let{plan:o}=this.context,s=o.sentinels.indexOf(
-    o.nearest),i=this.all(r);for(let[a,d]of o.sentinels.entries()){let c=a===s?(s+1)%o.sentinels.length:s,l=this.hello(d,c,e,n);this.send(d,["PUBLISH","__sentinel__\
-    :hello",l],i,nd)}}flush(e){this.sendToAll(["SENTINEL","FLUSHCONFIG"],e,nd)}setDownAfter(e,n,r){let{settings:o,plan:s}=this.context,i=["SENTINEL","SET",o.masterName,
-    "down-after-milliseconds",String(e)];n==="all"?this.sendToAll(i,r,en):this.send(s.nearest,i,()=>{},en)}requestFailover(){let{settings:e,plan:n}=this.context;this.
-    send(n.nearest,["SENTINEL","FAILOVER",e.masterName],()=>{},en)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:o}=this.context,s=d=>L(e,"sentine\
-    l",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",s(o.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",s(r.used)];for(let d of[i,a])this.send(n.
-    nearest,d,()=>{},en)}askForLeader(e,n,r,o){let{settings:s,plan:i,changed:a}=this.context,d=this.all(o);for(let c of i.sentinels){let l=ed(e,this.seen.get(c),i.me),
-    u=e===void 0&&this.sentinels.reportedBy(c).port||s.redisPort,p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",l,String(u),String(n),r],m=f=>{let[,y,S]=f.kind==="reply"&&B(
-    f.reply)?f.reply:[],v=this.seen.get(c);v&&typeof y=="string"&&(v.vote={order:o,leader:y,epoch:Number(S)}),a(),d(f)};this.send(c,p,m,en)}}sendToAll(e,n,r){let o=this.
-    all(n);for(let s of this.context.plan.sentinels)this.send(s,e,o,r)}send(e,n,r,o){this.sentinels.link(e)?.ask(n,r,o)}all(e){let n=this.results.collector(e,this.context.
-    plan.sentinels.length);return r=>n(Wn(r))}hello(e,n,r,o){let{settings:s,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,{masterName:c,redisPort:l,
-    sentinelPort:u}=s;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],o],c,a.like(d,r),l,o].join(",")}};var er=require("node:fs"),tr=require("node:fs/promises"),zn=require("node:path");var Zm={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
-    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled"},tn="down-after-milliseconds";
-    function rd(t,{detectNodeLoss:e}){let n=new Map(Object.entries(Zm));for(let[,r="",o=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,o.toLowerCase());
-    return e&&n.delete("min-replicas-to-write"),n}function od(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (down-after-milliseconds|failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,o="",s=""]of t.matchAll(r))n.set(o,s);return n}function Qn(t,e){return[...t].flatMap(([n,r])=>{let o=e.get(n)??r;return o===r?[]:[{setting:n,found:o,expected:r}]})}
-    function sd(t,e){return!(t.get("flags")==="master"&&t.get("runid")!=="")||t.get(tn)===String(Ce(e))}var id=5e3,ef=2e3,tf=9e5,nf="keep-settings",Zn=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:o,settings:s}=e,i=a=>(0,er.readFileSync)(
-    (0,zn.join)(s.configDir,a),"utf8");o.hasServer&&(this.expectedServer=rd(i("redis.conf"),o)),o.hasSentinel&&(this.expectedSentinel=od(i("sentinel.conf"),s.quorum))}context;transport;host;checks=new j(
-    id);changes=new Map;expectedServer;expectedSentinel;hadForeignDownAfter=!1;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].
-    flatMap(({seenAt:n,...r})=>{let o=r.isRestored?tf:2*id;return e-n<o?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).
-    catch(n=>this.host.log(h("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.
-    me);if(!this.expectedServer||e?.connectedSince===void 0)return;let n=await Jn(e,["CONFIG","GET",...this.expectedServer.keys()]);n.kind==="reply"&&await this.restore(
-    e,["CONFIG","SET"],Qn(this.expectedServer,ke(n.reply)))}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.link(e.nearest);if(!this.
-    expectedSentinel||r?.connectedSince===void 0)return;let[o,s]=await Promise.all([Jn(r,["SENTINEL","MASTER",n.masterName]),Jn(r,["SENTINEL","DEBUG"])]);if(s.kind===
-    "reply"){let d=Qn(ke(n.sentinelDebug),ke(s.reply));await this.restore(r,["SENTINEL","DEBUG"],d)}if(o.kind==="reply"){let d=this.withoutAgentsChanges(this.expectedSentinel,
-    ke(o.reply));await this.restore(r,["SENTINEL","SET",n.masterName],d)}let i=o.kind==="error"&&o.message.includes("No such master"),a=i&&this.wasRemoved;this.wasRemoved=
-    i,a&&await this.handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}withoutAgentsChanges(e,n){let r=n.get(tn)!==e.get(tn)&&!sd(
-    n,this.context.plan),o=r&&this.hadForeignDownAfter;return this.hadForeignDownAfter=r,Qn(e,n).filter(({setting:s})=>s!==tn||o)}async monitorAgain(){let{dataDir:e,
-    masterName:n,redisPort:r,quorum:o}=this.context.settings,s=(0,zn.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=$n(await(0,tr.readFile)(
-    s,"utf8"),n),d=[`sentinel monitor ${n} ${i.master} ${r} ${o}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,tr.appendFile)(
-    s,`
+    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new ne(Ae(this.context,this.context.settings.
+    local,"lease"))}allowWrites(e,n,r){yd(e,this.context.plan.minReplicas,n,r)}};function hd(t,e){t.ask(["WAIT",String(gd),String(e)],()=>{})}function yd(t,e,n,r){let s=[
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var Sd=require("node:net"),Uf=1e3,Hf=["ECONNREFUSED","ECONNRESET"];function vd(t,e,n){let r=(0,Sd.connect)({host:t,port:e});r.setTimeout(Uf,()=>r.destroy()),r.once(
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Hf.includes(s)?"done":"refused"))}var Jt=1e3,Jn=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
+    d;this.expire=c;this.lease=new zn(e,i),this.markLink=new ne(Ae(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;markLink;lease;writeQueue=Promise.
+    resolve();unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(
+    e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),
+    "set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>B((0,ht.join)(this.context.settings.
+    runDir,"promote"))),"release-hook":e=>this.attempt(e.do,()=>ee((0,ht.join)(this.context.settings.runDir,"hand-over.done"),"")),"set-priority":({value:e})=>this.
+    sendToLocal(["CONFIG","SET","replica-priority",String(e)]),"set-role":e=>this.roles.setRole(e,n=>this.finish(e.number,n)),"set-feeder":e=>this.roles.setFeeder(e,
+    n=>this.finish(e.number,n)),"read-position":({number:e})=>{this.writeQueue.then(this.readData).then(()=>this.results.set(e,"done"),()=>this.results.set(e,"faile\
+    d"))},"keep-dump":({file:e,number:n})=>this.enqueueWrite("keep-dump",()=>this.keepDump(e,n)),"drop-clients":()=>this.sendToLocal(["CLIENT","KILL","TYPE","normal",
+    "SKIPME","yes"]),pause:e=>this.pause(e),"hold-lease":e=>this.lease.hold(e),"end-lease":({mayWrite:e})=>this.lease.end(e),probe:({machine:e,number:n})=>this.probe(
+    e,n),"free-sentinels":()=>this.closeBlockedSentinels(),unpause:({number:e})=>this.sendToLocal(["CLIENT","UNPAUSE"],e),mark:e=>this.mark(e),"ask-votes":({epoch:e,
+    number:n})=>this.sentinels.requestVotes(e,n),"ask-given-votes":({number:e})=>this.sentinels.readVotes(e),announce:({master:e,epoch:n})=>this.sentinels.announce(
+    e,n),"set-down-after":({ms:e})=>this.sentinels.setDownAfter(e),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.unwritten.size>
+    0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async setFact(e,n){e!==
+    "had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){let r=(0,ht.join)(this.context.settings.dataDir,"redi\
+    s");try{await(0,wd.link)((0,ht.join)(r,"dump.rdb"),(0,ht.join)(r,e)),await Be(r),this.results.set(n,"done")}catch(s){throw this.results.set(n,"failed"),s}}sendToLocal(e,n){
+    this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,qn(r)),Jt)}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.
+    sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():nd({host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(
+    e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r?.(e,s.sentinelPort)??{host:e};vd(o,s.sentinelPort,i=>this.results.set(
+    n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of fd(String(
+    n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},Jt)},Jt)}mark(e){this.markLink.ask(["PING"],()=>{for(let n of pd(e))this.markLink.ask(n,()=>{},Jt)},Jt)}enqueueWrite(e,n){
+    this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(y("error",{},`vo\
+    lume: ${e}: ${n.message}`))}};var Ed=require("node:crypto"),yt=require("node:fs"),Rd=require("node:fs/promises"),er=require("node:path"),tr=require("node:zlib");var Zn=512,Zt=8,gt=class{path;file;constructor(e){this.path=(0,er.join)(e,"epoch")}read(){try{let e=(0,yt.readFileSync)(this.path),n=e.subarray(Zt,Zn);return bd(
+    n).equals(e.subarray(0,Zt))?JSON.parse((0,tr.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,tr.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
+    r=Buffer.alloc(Zn);if(n.copy(r,Zt)<n.length)throw new Error("the record exceeds one sector");bd(r.subarray(Zt)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
+    file.write(r,0,Zn,0);if(s<Zn)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,Rd.open)(this.path,yt.constants.O_WRONLY|
+    yt.constants.O_CREAT|yt.constants.O_DSYNC,432);try{return await Be((0,er.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function bd(t){return(0,Ed.createHash)(
+    "sha256").update(t).digest().subarray(0,Zt)}var Ad=1e3,Md=2e3,Vf=0,Bf="none",nr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(Vf,Bf,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},Md)}}setDownAfter(e){let{
+    settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},Ad)}reconnect(){let{settings:e,
+    plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>F(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","\
+    SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},Ad)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
+    sentinels){let d=this.seen.get(a)?.view?.master??o.me,c=this.sentinels.reportedBy(a).port||s.redisPort,p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",d,String(c),String(
+    e),n],l=u=>{let[,f,h]=u.kind==="reply"&&Y(u.reply)?u.reply:[],g=this.seen.get(a);g&&typeof f=="string"&&(g.vote={order:r,leader:f,epoch:Number(h)}),i()};this.send(
+    a,p,l,Md)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,
+    {masterName:c,redisPort:p,sentinelPort:l}=o;return[...[a.like(d,i.sentinels[n]),l,i.sentinelIds[n],s],c,a.like(d,r),p,s].join(",")}};var ir=require("node:fs"),ar=require("node:fs/promises"),sr=require("node:path");var Wf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Od="\
+    down-after-milliseconds";function Pd(t,e){let n=new Map(Object.entries(Wf));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
+    return st(e)&&n.delete("min-replicas-to-write"),n}function xd(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function en(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Td=5e3,Gf=2e3,Yf=9e5,qf="keep-settings",or=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,ir.readFileSync)(
+    (0,sr.join)(o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Pd(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=xd(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new V(
+    Td);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
+    ...r})=>{let s=r.isRestored?Yf:2*Td;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    n=>this.host.log(y("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
+    if(!this.expectedServer||e?.connectedSince===void 0)return;let n=await rr(e,["CONFIG","GET",...this.expectedServer.keys()]);n.kind==="reply"&&await this.restore(
+    e,["CONFIG","SET"],en(this.expectedServer,Ie(n.reply)))}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.link(e.nearest);if(!this.
+    expectedSentinel||r?.connectedSince===void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([rr(r,["SENTINEL","MASTER",n.masterName]),rr(r,["SENTINE\
+    L","DEBUG"])]);if(i.kind==="reply"){let c=en(Ie(n.sentinelDebug),Ie(i.reply));await this.restore(r,["SENTINEL","DEBUG"],c)}if(o.kind==="reply"){let c=Ie(o.reply),
+    p=s!==void 0&&s===this.host.downAfter();for(let l of p?en(new Map([[Od,String(s)]]),c):[])await this.handle(l,async()=>(this.host.restoreDownAfter(),!0));await this.
+    restore(r,["SENTINEL","SET",n.masterName],en(this.expectedSentinel,c))}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=
+    a,d&&await this.handle({setting:"monitor",found:"none",expected:n.masterName},()=>this.monitorAgain())}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,
+    quorum:s}=this.context.settings,o=(0,sr.join)(e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=Bn(await(0,ar.readFile)(o,"utf8"),n),
+    d=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,`sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,ar.appendFile)(o,`
     ${d.join(`
     `)}
-    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let o of r){let s=async()=>(await Jn(e,[...n,o.setting,o.expected])).kind==="reply";await this.handle(
-    o,s)}}async handle(e,n){let{settings:r,clock:o}=this.context,s=!(0,er.existsSync)((0,zn.join)(r.runDir,nf))&&await n();this.changes.set(e.setting,{...e,isRestored:s,
-    seenAt:o.now()}),this.host.log(h(s?"setting-restored":"setting-not-restored",e))}};function Jn(t,e){return new Promise(n=>t.ask(e,n,ef))}var ad=1e4,rf=3e4,of=3e4,sf=6e4;function dd(t,e){let{now:n,ordinal:r,seesMasterUp:o,others:s}=t,{killedAt:i}=e,a=(l,u)=>({memory:{since:u,killedAt:i},orders:[],
-    why:l});if(i!==void 0&&n-i<sf)return a("the local Sentinel is restarting");if(!o)return a("the local Sentinel does not reply, considers the master down, or is i\
-    n a failover");if(!s.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!s.every(l=>l.every(u=>u==="sentinel"||u===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<rf+r*of?a("the local Sentinel has a stale master_down vote, and\
-     restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[h("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
-    starting"}}var nr=class{constructor(e,n=dd){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new j(ad);tick(e){return this.schedule.startIfDue(
-    e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(o=>{let s={now:e.now(),ordinal:n.indexOf(
-    r),...o},{memory:i,orders:a,log:d=[],why:c}=this.decide(s,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
-    killSentinel()})}};var cd=1e3,rr=class{constructor(e,n,r,o){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=o}context;sentinels;isSentinelRunning;killSentinel;driver=new nr(
+    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await rr(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
+    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,ir.existsSync)((0,sr.join)(r.runDir,qf))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
+    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function rr(t,e){return new Promise(n=>t.ask(e,n,Gf))}var Id=1e4,Kf=3e4,Xf=3e4,Qf=6e4;function _d(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(p,l)=>({memory:{since:l,killedAt:i},orders:[],
+    why:p});if(i!==void 0&&n-i<Qf)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
+    n a failover");if(!o.some(p=>p.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(p=>p.every(l=>l==="sentinel"||l===
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Kf+r*Xf?a("the local Sentinel has a stale master_down vote, and\
+     restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[y("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
+    starting"}}var dr=class{constructor(e,n=_d){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new V(Id);tick(e){return this.schedule.startIfDue(
+    e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
+    r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let p of d)e.log(p);for(let p of a)p.do==="end-sentinel"&&e.
+    killSentinel()})}};var Nd=1e3,cr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new dr(
     this);get why(){return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}now(){
-    return this.context.clock.now()}log(e){this.context.log(e)}askVotes(e){let{plan:n,settings:r}=this.context,o=this.sentinels.link(n.nearest),s=!1;o?.ask(["SENTIN\
-    EL","MASTER",r.masterName],i=>{s=i.kind==="reply"&&fe(i.reply).master.flags.join(",")==="master"},cd),o?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
-    "reply"?bn(i.reply):[];e({seesMasterUp:s,others:a.map(({flags:d})=>d)})},cd)}};var ir=require("node:fs/promises"),ud=require("node:path");var gt=require("node:fs/promises"),nn=require("node:path");async function qo(t,e){let n=e.find(s=>s.endsWith(".manifest")&&!s.startsWith("temp-"));if(n===void 0)
-    return;let r,o=[];for(let s of(await(0,gt.readFile)((0,nn.join)(t,n),"utf8")).split(`
-    `)){let i=/^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(s);if(!i)continue;let a=(0,nn.basename)(i[1]);i[2]==="b"?r=a:i[2]==="i"&&o.push(a)}return r===void 0&&o.
-    length===0?void 0:{manifest:n,base:r,increments:o}}var St="appendonlydir";async function ld(t){let e=(0,nn.join)(t,"redis",St),n=await(0,gt.readdir)(e).catch(()=>[]);
-    return(await qo(e,n).catch(()=>{}))?.base??""}async function or(t,e,n){let r=await(0,gt.open)(t,"r");try{let{buffer:o,bytesRead:s}=await r.read(Buffer.alloc(n),
-    0,n,e);return o.subarray(0,s)}finally{await r.close()}}var sr=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=n&&e==="outdated";if(this.cached.get(e)===n&&!r)return;let o=ye(this.dataDir,
-    e);r?await Ye(o,await ld(this.dataDir)):(n?await(await(0,ir.open)(o,"a",384)).close():await(0,ir.rm)(o,{force:!0}),await Bt((0,ud.dirname)(o))),this.cached.set(
-    e,n)}};var md=require("node:fs"),fd=require("node:http");var pd=1e3,af=1e3,df="/-/reload";function hd({exporter:t},e){t&&!(0,md.existsSync)(t.passwordsFile)&&yd(t.passwordsFile,"{}",e)}var ar=class{constructor(e,n,r,o){
-    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=o}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
-    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),o=r!==this.written;return(o||this.needsReload)&&e-this.triedAt>=pd&&(this.triedAt=e,o&&yd(
-    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),o||this.needsReload?this.triedAt+pd:1/0}fileContent(){let{
-    local:e,redisPort:n,sentinelPort:r}=this.settings,o=Pe(this.settings)?"rediss":"redis",s={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
-    s).flatMap(([a,d])=>{let{user:c,password:l}=L(this.settings,"exporter",d);return l===void 0?[]:[[`${o}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(
-    Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=s=>{this.isReloading=!1,s&&n===this.written&&(this.needsReload=
-    !1)},o=(0,fd.get)({host:this.settings.local,port:e,path:df,timeout:af,agent:!1});o.once("timeout",()=>o.destroy(new Error("no reply"))),o.once("error",()=>r(!1)),
-    o.once("response",s=>{s.resume(),r(s.statusCode===200)})}};function yd(t,e,n){try{return $(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written, \
-    so the exporter keeps using the previous passwords`)),!1}}var Sd=1e4,cf=1e3,lf=2,uf=10,pf=5,mf=5e3;function Xo(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function vd(t,e,n){let{secret:r,
-    used:o,accepted:s}=t;if(r.value===void 0)return ff(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==o&&
-    r.value!==s?bd(i,o,r.value,"a new password"):r.value===s?hf(t,i,s,n):yf(t,i,n)}function ff(t,e){if(t.ignored===e)return Ad(t,"the Secret cannot be used");let n=[
-    h("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function hf(t,e,n,r){
-    let{orders:o,log:s,memory:i}=wd(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&o.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:o,log:s,why:"both passwords are accepted; checking that all members accept the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
-    return gd(t,u,n,s,"the master accepts only the new password");let p=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,m={...u,unansweredSince:p};if(a.rejectedBy.
-    length>0)return{memory:{...m,turn:0},orders:o,log:s,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(p!==void 0&&d-p<l+Sd)return{memory:m,
-    orders:o,log:s,why:`no reply from ${a.unanswered.join(" ")}`};let f=m.turn+1;return f<=lf*c?{memory:{...m,turn:f},orders:o,log:s,why:"waiting for this pod's tur\
-    n"}:gd(t,m,n,s,"all members accept the new password")}function yf(t,e,n){let r=e.step==="accept",s=t.accepted===void 0||r?{orders:[],log:[],memory:e}:wd(t,e,"us\
-    e");return s.memory.settled||!t.parts.includes("sentinel")?r?Ad(s.memory,"the Secret was changed back"):{...s,...Ko(t)}:gf(t,s,n)}function gf(t,e,n){let r=[...e.
-    orders],o=[...e.log??[]],{survey:s,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%uf===
-    pf)&&r.push({do:"survey",password:i})),s?.password!==i||s.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:o,...Ko(t)};let{rejectedBy:c,unanswered:l}=s,u=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),p=c.length===0&&l.length===0,m=p&&s.seesDown?d.seesDownSince??s.askedAt:void 0,f=m!==void 0&&s.askedAt-m>=mf;(u||
-    f)&&(r.push({do:"reconnect-sentinel"}),o.push(h("sentinel-reconnects",{reason:"new-password-accepted"})));let y=p&&!u&&!s.seesDown&&d.polls*cf>a+Sd,S=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:Ko(t);return{memory:{...d,settled:y,rejectedBy:c,seesDownSince:f?void 0:m,surveyedAt:s.askedAt},orders:r,log:o,...S}}
-    function Ko({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function wd(t,e,n){
-    let r=[],o=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let s=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
-    s.isLogged)return{orders:r,log:o,memory:s};let i=t.parts.join(",");return o.push(n==="accept"?h("password-changed",{acceptedBy:i}):h("password-used",{by:i})),{orders:r,
-    log:o,memory:{...s,isLogged:!0}}}function gd(t,e,n,r,o){return{...bd(e,n,t.used,o),log:r}}function bd({surveyedAt:t},e,n,r){return{memory:{...Xo(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Ad(t,e){return{memory:t,orders:[],why:e}}var Sf=1e3,vf=4,dr=class{constructor(e,n=vd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Xo();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new j(
-    Sf);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:o}=this,{plan:s,parts:i,secret:a}=n,
-    {ordinal:d,downAfter:c}=s,l=e;for(let u=0;u<vf;u++){let{used:p,accepted:m}=n.active,f={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:p,accepted:m,appliedSteps:r,
-    survey:o},{memory:y,orders:S,log:v=[],why:E,isStable:N}=this.decide(f,this.memory,l),U=this.memory;this.memory=y,this.status={state:N?"stable":"rotating",text:E};
-    for(let V of v)n.log(V);let F=S.find(V=>V.do==="activate");if(!F){for(let V of S)this.execute(V);return}if(!n.activate(F.used,F.accepted)){this.memory=U;return}
-    this.generation++,r.clear(),l=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
-    vey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.add(e);let{generation:r}=this;this.host.apply(e,n,o=>{this.applying.delete(
-    e),!(!o||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,o=n.
-    now();n.askAll(e,s=>{let i=(...c)=>s.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent",
-    "refused","untrusted");this.survey={password:e,askedAt:o,rejectedBy:i("denied"),unanswered:l,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
-    {masterAcceptsOnlyNew:!1,seesDown:c})):s.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
-    seesDown:!1})})}};var cr=require("node:fs"),Ed=require("node:path");function ee(t){let e;try{e=(0,cr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    return this.context.clock.now()}log(e){this.context.log(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTIN\
+    EL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&pe(i.reply).master.flags.join(",")==="master"},Nd),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
+    "reply"?vn(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},Nd)}};var pr=require("node:fs/promises"),kd=require("node:path");var lr=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=n&&e==="outdated";if(this.cached.get(e)===n&&!r)return;let s=we(this.dataDir,
+    e);r?await Ve(s,await Ya(this.dataDir)):(n?await(await(0,pr.open)(s,"a",384)).close():await(0,pr.rm)(s,{force:!0}),await Be((0,kd.dirname)(s))),this.cached.set(
+    e,n)}};var Cd=require("node:fs"),Dd=require("node:http");var Ld=1e3,zf=1e3,Jf="/-/reload";function jd({exporter:t},e){t&&!(0,Cd.existsSync)(t.passwordsFile)&&Fd(t.passwordsFile,"{}",e)}var ur=class{constructor(e,n,r,s){
+    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
+    let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Ld&&(this.triedAt=e,s&&Fd(
+    n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Ld:1/0}fileContent(){let{
+    local:e,redisPort:n,sentinelPort:r}=this.settings,s=Re(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
+    o).flatMap(([a,d])=>{let{user:c,password:p}=F(this.settings,"exporter",d);return p===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,p]]});return JSON.stringify(
+    Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
+    !1)},s=(0,Dd.get)({host:this.settings.local,port:e,path:Jf,timeout:zf,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
+    s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Fd(t,e,n){try{return U(t,e),!0}catch{return n(y("error",{},`volume: ${t} cannot be written, \
+    so the exporter keeps using the previous passwords`)),!1}}var Ud=1e4,Zf=1e3,em=2,tm=10,nm=5,rm=5e3;function Ks(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Hd(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return sm(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?Bd(i,s,r.value,"a new password"):r.value===o?om(t,i,o,n):im(t,i,n)}function sm(t,e){if(t.ignored===e)return Wd(t,"the Secret cannot be used");let n=[
+    y("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function om(t,e,n,r){
+    let{orders:s,log:o,memory:i}=Vd(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:p}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let l={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
+    return $d(t,l,n,o,"the master accepts only the new password");let u=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...l,unansweredSince:u};if(a.rejectedBy.
+    length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(u!==void 0&&d-u<p+Ud)return{memory:f,
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=em*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:$d(t,f,n,o,"all members accept the new password")}function im(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Vd(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Wd(o.memory,"the Secret was changed back"):{...o,...qs(t)}:am(t,o,n)}function am(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%tm===
+    nm)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...qs(t)};let{rejectedBy:c,unanswered:p}=o,l=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),u=c.length===0&&p.length===0,f=u&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=rm;(l||
+    h)&&(r.push({do:"reconnect-sentinel"}),s.push(y("sentinel-reconnects",{reason:"new-password-accepted"})));let g=u&&!l&&!o.seesDown&&d.polls*Zf>a+Ud,v=c.length>0?
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:qs(t);return{memory:{...d,settled:g,rejectedBy:c,seesDownSince:h?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
+    function qs({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Vd(t,e,n){
+    let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
+    o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?y("password-changed",{acceptedBy:i}):y("password-used",{by:i})),{orders:r,
+    log:s,memory:{...o,isLogged:!0}}}function $d(t,e,n,r,s){return{...Bd(e,n,t.used,s),log:r}}function Bd({surveyedAt:t},e,n,r){return{memory:{...Ks(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Wd(t,e){return{memory:t,orders:[],why:e}}var dm=1e3,cm=4,fr=class{constructor(e,n=Hd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Ks();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new V(
+    dm);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
+    {ordinal:d,downAfter:c}=o,p=e;for(let l=0;l<cm;l++){let{used:u,accepted:f}=n.active,h={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:u,accepted:f,appliedSteps:r,
+    survey:s},{memory:g,orders:v,log:S=[],why:E,isStable:w}=this.decide(h,this.memory,p),I=this.memory;this.memory=g,this.status={state:w?"stable":"rotating",text:E};
+    for(let x of S)n.log(x);let C=v.find(x=>x.do==="activate");if(!C){for(let x of v)this.execute(x);return}if(!n.activate(C.used,C.accepted)){this.memory=I;return}
+    this.generation++,r.clear(),p=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
+    vey"&&this.startSurvey(e.password)}apply(e,n){if(this.applying.has(e))return;this.applying.add(e);let{generation:r}=this;this.host.apply(e,n,s=>{this.applying.delete(
+    e),!(!s||r!==this.generation)&&(this.applied.set(e,n),this.run(!1))})}startSurvey(e){if(this.surveying)return;this.surveying=!0;let{host:n,generation:r}=this,s=n.
+    now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:p})=>c.includes(p)).map(({who:p})=>p),a=c=>{if(this.surveying=!1,r!==this.generation)return;let p=i("silent",
+    "refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:p,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
+    {masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:p})=>c&&p==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
+    seesDown:!1})})}};var mr=require("node:fs"),Yd=require("node:path");function Z(t){let e;try{e=(0,mr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
-    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Rd="the Secret's password is missing. \
+    {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var qd="the Secret's password is missing. \
     Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",Q=class t{constructor(e,n){this.
-    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let o=(0,Ed.join)(e,r),s=x(o);if(s)return new t(o,Md(s));
-    if(n.value===void 0)return;let i=`${o}.${process.pid}`;ne(i,Qo([n.value]));try{(0,cr.linkSync)(i,o)}catch(a){if(a.code!=="EEXIST")throw a}finally{H(i)}return new t(
-    o,Md(x(o)??Qo([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){$(this.path,Qo([e,n])),this.current=[e,n]}redacted(e){
-    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Qo([t,e=""]){return`${t}
+    path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Yd.join)(e,r),o=N(s);if(o)return new t(s,Gd(o));
+    if(n.value===void 0)return;let i=`${s}.${process.pid}`;ee(i,Xs([n.value]));try{(0,mr.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{B(i)}return new t(
+    s,Gd(N(s)??Xs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){U(this.path,Xs([e,n])),this.current=[e,n]}redacted(e){
+    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Xs([t,e=""]){return`${t}
     ${e}
-    `}function Md(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}var Jo=1e3;function Od({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:o}=t,s=o==="same",i=[];return r!==void 0&&i.push({of:s?
-    "all":"servers",file:r,active:e}),typeof o=="object"&&i.push({of:"sentinels",file:o.file,active:n}),i}var lr=class{constructor(e,n,r,o,s){this.context=e;this.rotated=
-    n;this.transport=r;this.seen=o;this.sentinelOrders=s}context;rotated;transport;seen;sentinelOrders;driver=new dr(this);get of(){return{all:"the topology",servers:"\
+    `}function Gd(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}var Qs=1e3;function Kd({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var hr=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
+    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new fr(this);get of(){return{all:"the topology",servers:"\
     the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
-    plan}get secret(){return ee(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){let{hasServer:e,
-    hasSentinel:n}=this.plan;return[...e&&this.rotated.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}log(e){this.context.
-    log(e)}activate(e,n){try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,o=`volume: the passwords in ${r} cannot be \
-    written, so the previous password stays in use`;return this.log(h("error",{},o)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let o=this.
-    linkOf(e),s=this.commands(e,n);if(!o||s.length===0){r(o!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===s.length&&r(i.every(c=>c==="reply"))};for(let d of s)
-    o.ask(d,a,Jo)}commands(e,n){let{settings:r,accounts:o}=this.context,{of:s}=this.rotated,{used:i,accepted:a}=this.active,d=m=>L(r,m,i).password??"",c=[`>${i}`,...a===
-    void 0?[]:[`>${a}`]],l=e==="server"||s!=="servers",u=r.users?o.internalUserCommands(e):[["ACL","SETUSER","default",...c]],p=l?u:[];return n==="use"&&e==="server"&&
-    p.push(["CONFIG","SET","masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(s!=="servers"&&p.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),
-    s!=="sentinels"&&p.push(["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),p}linkOf(e){let{plan:n}=this.context;return e==="server"?this.transport.servers.
-    link(n.me):this.transport.sentinels.link(n.nearest)}askAll(e,n){let{plan:r,settings:o}=this.context,{of:s}=this.rotated,i=this.seen.get(r.nearest)?.view?.master,
-    a=s==="sentinels"?[]:r.servers,d=s==="servers"?[]:r.sentinels,c=async(u,p,m)=>({who:`${u}:${p}`,kind:await this.ping(u,p,e),isMaster:m}),l=[...a.map(u=>c(u,o.redisPort,
-    u===i)),...d.map(u=>c(u,o.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:o}=this.context,s=this.seen.get(r.nearest)?.view?.master;
-    s===void 0?n("silent"):this.ping(s,o.redisPort,e).then(n)}async ping(e,n,r){let{settings:o,endpointOf:s}=this.context,i={...s?.(e,n)??{host:e,port:n},...L(o,"ag\
-    ent",r)};return(await ge(i,["PING"],Jo,ce)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.
-    context.settings,o=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),Jo)}),s=[o("MASTER",i=>[fe(i).
-    master]),o("REPLICAS",st),o("SENTINELS",bn)];Promise.all(s).then(i=>e(i.flat().includes("s_down")))}};var wf=1e3,bf=1e3,ur=class{constructor(e,n,r,o){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=o;this.poll()}context;userPasswords;accounts;transport;schedule=new j(
-    wf);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
+    plan}get secret(){return Z(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){let{hasServer:e,hasSentinel:n}=this.
+    plan;return[...e&&this.rotated.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){
+    try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previ\
+    ous password stays in use`;return this.log(y("error",{},s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=this.linkOf(e),o=this.commands(
+    e,n);if(!s||o.length===0){r(s!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===o.length&&r(i.every(c=>c==="reply"))};for(let d of o)s.ask(d,a,Qs)}commands(e,n){
+    let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>F(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],p=e===
+    "server"||o!=="servers",l=r.users?s.internalUserCommands(e):[["ACL","SETUSER","default",...c]],u=p?l:[];return n==="use"&&e==="server"&&u.push(["CONFIG","SET","\
+    masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(o!=="servers"&&u.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),o!=="sentinels"&&u.push(
+    ["SENTINEL","SET",r.masterName,"auth-pass",d("sentinel")])),u}linkOf(e){let{plan:n}=this.context;return e==="server"?this.transport.servers.link(n.me):this.transport.
+    sentinels.link(n.nearest)}askAll(e,n){let{plan:r,settings:s}=this.context,{of:o}=this.rotated,i=this.seen.get(r.nearest)?.view?.master,a=o==="sentinels"?[]:r.servers,
+    d=o==="servers"?[]:r.sentinels,c=async(l,u,f)=>({who:`${l}:${u}`,kind:await this.ping(l,u,e),isMaster:f}),p=[...a.map(l=>c(l,s.redisPort,l===i)),...d.map(l=>c(l,
+    s.sentinelPort,!1))];Promise.all(p).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.context,o=this.seen.get(r.nearest)?.view?.master;o===void 0?n("silent"):this.
+    ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...F(s,"agent",r)};return(await ye(i,[
+    "PING"],Qs,de)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.settings,s=(i,a)=>new Promise(
+    d=>{let c=["SENTINEL",i,r];n.ask(c,p=>d(p.kind==="reply"?a(p.reply).flatMap(l=>l.flags):[]),Qs)}),o=[s("MASTER",i=>[pe(i).master]),s("REPLICAS",it),s("SENTINELS",
+    vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var lm=1e3,pm=1e3,yr=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new V(
+    lm);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
     if(this.schedule.startIfDue(e)){this.poll();for(let n of this.parts())this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;
-    return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(o=>this.pending[o].has(e))?
-    "two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:o,fault:s}of this.userPasswords.refresh())
-    if(this.logProblem(r,s),!!o){for(let i of this.parts())this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(h("user-password-changed",{user:r,accepted:"\
-    both"}))}}catch{e(h("error",{},`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.
+    return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.pending[s].has(e))?
+    "two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())
+    if(this.logProblem(r,o),!!s){for(let i of this.parts())this.pending[i].add(r);this.userPasswords.hashesOf(r).length>1&&e(y("user-password-changed",{user:r,accepted:"\
+    both"}))}}catch{e(y("error",{},`volume: the passwords in ${n.passwordsDir} cannot be written, so the previous passwords stay in use`))}}logProblem(e,n){if(this.
     faults.get(e)===n||(this.faults.set(e,n),n===void 0))return;let r=this.userPasswords.hashesOf(e).length===0?"the user cannot log in":"the previous password stay\
-    s in use";this.context.log(h("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:
-    [],...n?["sentinel"]:[]]}apply(e){let{plan:n}=this.context,r=e==="server"?this.transport.servers.link(n.me):this.transport.sentinels.link(n.nearest);for(let o of this.
-    pending[e]){let s=this.accounts.userPasswordCommand(o);r?.ask(s,({kind:i})=>{i==="reply"&&s.join()===this.accounts.userPasswordCommand(o).join()&&this.pending[e].
-    delete(o)},bf)}}};var Af=5e3;function Pd(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let o=Math.max(t.now-Af,n??t.server.since),
-    s=oe(t)>=o?M(t)?.role:void 0;if(s!=="master")return s==="replica";let{master:i,votes:a}=A(t,o);return i===t.plan.me&&a>=b(t.plan.sentinels.length)}var Id=400,Mf=2e3;function vt(t,{among:e,since:n,linked:r,slow:o,downAfterMs:s=0}){let i=new Set(o),a=Math.max(n,t.now-Mf),d,c;for(let l of e){let u=t.servers.get(
-    l),p=w(u,a);if(!p){if(t.now-n>=Id&&G(u,t.now,Id)&&i.add(l),Ef(t,l,a,t.now-n>=s))continue;d??=`no reply from ${l} yet`;continue}if(p.role!=="replica"||p.priority===
-    0)continue;if(!r&&p.linkUp){d??=`${l} still replicates from the old master`;continue}let m=!c||p.offset>c.offset,f=c&&p.offset===c.offset&&i.has(c.address)&&!i.
-    has(l);(m||f)&&(c={address:l,offset:p.offset})}return d!==void 0?{kind:"wait",why:d,slow:[...i]}:c?{kind:"found",...c}:{kind:"none"}}function Ef(t,e,n,r){let o=t.
-    servers.get(e);if(o?.contact==="refused"&&o.askedAt>=n)return!0;let s=t.sentinels.get(t.plan.nearest);return r&&s!==void 0&&s.replicasAt>=n&&(s.replicas?.get(e)??
-    "").includes("down")}var Rf=2e3,Td=1e3,xd=5e3,Of=500,Pf=1e4;function ze(t,e,n,r,{followers:o=[],after:s}={}){let i=se(t,e,s);return{phase:"elect",chosen:n,offset:r,election:i,number:0,
-    since:t.now,followers:o,detachOrders:[]}}function pr(t,e,n){if(e.phase==="elect"){let r=ve(t,e.election,n);if(r.outcome==="lost")return r;if(r.outcome==="pendin\
-    g"){let s=e.followers.length>0?{servers:100,...r.needs}:r.needs;return{...r,needs:s,failover:{...e,election:r.election}}}let o={...e.election,epoch:r.epoch};return If(
-    t,{...e,election:o},n)}if(yt(t,e.election)){let{old:r,epoch:o}=e.election,s={...e,phase:"elect",election:se(t,r,o)};return Je(s,"this agent was stalled",{sentinels:0})}
-    return e.phase==="leave"?Tf(t,e):e.phase==="choose"?xf(t,e,n):_f(t,e,n)}function Je(t,e,n={},r=[]){return{outcome:"pending",failover:t,orders:r,needs:n,why:e}}function If(t,e,n){
-    let{followers:r}=e;if(r.length===0)return zo(t,e,n);let o=r.find(a=>w(t.servers.get(a),e.since)?.role==="master");if(o!==void 0)return zo(t,{...e,chosen:o},n);let s=r.
-    map(a=>({do:"follow",server:a,master:a,number:n()})),i=s.map(({number:a})=>a);return Je({...e,phase:"leave",since:t.now,detachOrders:i},"detaching the replicas \
-    from the old master",{},s)}function Tf(t,e){let{now:n,results:r}=t,o=e.detachOrders.map(s=>r.get(s));return o.includes("failed")||n-e.since>=Td?{outcome:"lost",
-    why:"a replica did not confirm detaching from the old master"}:o.includes(void 0)?Je(e,"detaching the replicas from the old master"):Je({...e,phase:"choose",since:n},
-    "comparing replication offsets",_d)}var _d={own:0,servers:0,sentinels:0};function xf(t,e,n){let{since:r,followers:o}=e;if(o.some(c=>w(t.servers.get(c),r)?.role===
-    "master")||zt(t,r))return{outcome:"lost",why:"a Sentinel was elected in the meantime",again:Zt};let i=vt(t,{among:o,since:r,linked:!0,slow:[]}),a=A(t,r).answered>=
-    b(t.plan.sentinels.length);if(i.kind==="found"&&a)return zo(t,{...e,chosen:i.address,offset:i.offset},n);if(i.kind==="none")return{outcome:"lost",why:"no replic\
-    a is eligible for promotion"};let d=i.kind==="wait"?i.why:"querying the Sentinels again";return t.now-r>=Td?{outcome:"lost",why:d}:Je(e,d,_d)}function zo(t,e,n){
-    let{chosen:r}=e,o=n(),s={...e,phase:"promote",number:o,since:t.now};return Je(s,`promoting ${r}`,{},[{do:"follow",server:r,number:o}])}function _f(t,e,n){let r=t.
-    results.get(e.number),o=w(t.servers.get(e.chosen),e.since);if(r==="done"||o?.role==="master"){let{epoch:i}=e.election;return{outcome:"promoted",epoch:i,orders:wt(
-    t,e.chosen,i,n())}}if(r==="refused")return{outcome:"lost",why:`${e.chosen} rejected the promotion`};if(t.now-e.since>=Rf)return{outcome:"lost",why:`${e.chosen} \
-    does not reply`};let s=e.chosen===t.plan.me?{own:100}:{servers:100};return Je(e,`promoting ${e.chosen}`,s)}function wt({plan:t},e,n,r){let o=t.servers.filter(s=>s!==
-    e);return[{do:"announce",master:e,epoch:n,number:r},...o.map(s=>({do:"follow",server:s,master:e}))]}function we(t,e,n){return{chosen:e,epoch:n,since:t.now,announcedAt:t.
-    now}}function be(t,e,n){let{now:r,plan:o}=t,{chosen:s,epoch:i,since:a,announcedAt:d}=e,c=A(t,a);return c.epoch>=i&&c.votes>=b(o.sentinels.length)||r-a>=Pf?{orders:[]}:
-    r-d<Of?{promoted:e,orders:[]}:{promoted:{...e,announcedAt:r},orders:[{do:"announce",master:s,epoch:i,number:n()}]}}var kd=15e3,kf=2e3,Nf=150;function es(t,e,n){let{now:r,plan:o}=t,{chosen:s,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),c=t.isProxied?r+Nf:void 0,l=wt(t,s,i,
-    n()),u=c===void 0?Lf(l,o.me):l.filter(p=>!Zo(p,o.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,demoteAt:c,promoted:we(t,s,i)},orders:[...u,{do:"\
-    drop-clients"}],needs:{sentinels:0,servers:0},why:"announcing the new master",again:20}}function Nd(t,e,n){let{since:r,demoteAt:o,chosen:s}=e;if(o!==void 0){let a="\
-    waiting for the proxies to detect the new master";if(t.now<o)return{memory:e,orders:[],needs:{},why:a,again:o-t.now};let d={do:"follow",server:t.plan.me,master:s};
-    return{memory:{...e,demoteAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"replicating from the new master",again:20}}let i=Ld(t,r);
-    if(i)return te(e,"switchover complete",[h("switchover-completed",{to:i,epoch:e.epoch,writesPausedMs:e.lastMs})]);if(t.now-r<kd){let a=e.promoted&&be(t,e.promoted,
-    n);return{memory:{...e,promoted:a?.promoted},orders:a?.orders??[],needs:{sentinels:50,servers:50},why:"waiting for the Sentinels to report the new master",again:20}}
-    return te(e,"the Sentinels do not agree",[h("switchover-unconfirmed",{reason:`sentinels-do-not-report-${e.chosen}`},", although it is the new master. Writes to \
-    this server stay paused")])}function mr(t,e,n,r){return{memory:{...e,phase:"by-sentinel",chosen:n,since:t.now},orders:[],needs:{sentinels:0,servers:0},why:"quer\
-    ying the Sentinels for the master",log:[h("sentinel-failover-requested",{reason:r})],again:20}}function Cd(t,e,n){let{now:r,plan:o}=t,{since:s}=e,i=Ld(t,s);if(i){
-    let u=Math.round(t.realNow-e.pausedAt),p=te({lastMs:u},"switchover complete",[h("switchover-completed",{to:i,by:"sentinel",writesPausedMs:u})]);return{...p,orders:[
-    {do:"follow",server:o.me,master:i},{do:"drop-clients"},...p.orders]}}if(r-s>=kd)return te(e,"the Sentinels did not agree",[h("switchover-failed",{reason:"sentin\
-    els-disagree"},"; writes stay paused, and the shutdown waits for the replicas")]);let a=A(t,s);if(Cf(t,e,a))return es(t,e,n);let{askedFailoverAt:d}=e,l=(d===void 0||
-    r-d>=kf)&&a.master===o.me;return{memory:l?{...e,askedFailoverAt:r}:e,orders:l?[{do:"ask-failover"}]:[],needs:{sentinels:100,servers:100},why:"waiting for a Sent\
-    inel to complete the failover",again:100}}function Cf(t,e,n){let{chosen:r,epoch:o,since:s,pausedUntil:i}=e,{plan:a}=t;if(o===void 0||t.realNow>=i||n.answered<b(
-    a.sentinels.length)||n.epoch>=o||n.failoverInProgress)return!1;let d=c=>w(t.servers.get(c),s)?.role;return d(r)==="master"&&I(t).every(c=>c===r||d(c)!=="master")}
-    function Ld(t,e){let n=A(t,e);if(!(n.votes<b(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return w(t.servers.get(n.master),e)?.role==="master"?n.master:
-    void 0}function te({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,log:n}}function Zo(t,e){return t.do==="f\
-    ollow"&&t.server===e}function Lf(t,e){let[n,...r]=t.filter(s=>!Zo(s,e)),o=t.filter(s=>Zo(s,e));return[...n?[n]:[],...o,...r]}var Dd=5e3,Df=150,jd=500,ts=2e3,Fd=1e4,jf=3e3;function fr(t,e,n){if(t.stopRequestedAt===void 0){let{phase:r,lastMs:o}=e;return{memory:r===void 0?e:{lastMs:o},orders:[],
-    needs:{},why:"no switchover was requested"}}return ns(t,e,n)}function ns(t,e,n){let{now:r}=t;if(e.phase==="over")return{memory:e,orders:[],needs:{},why:"the pod\
-     may stop"};let o=e.phase===void 0?{phase:"begin",since:r,lastMs:e.lastMs}:e;if(!rs(o)&&o.phase!=="by-sentinel"&&Hn(t))return te(o,"the server has exited",o.phase===
-    "begin"?[]:[h("switchover-interrupted",{reason:"server-exited"})]);switch(o.phase){case"begin":return Ff(t,o);case"elect":return Uf(t,o,n);case"pause":return Vf(
-    t,o);case"catch-up":return Bf(t,o,n);case"promote":return Hf(t,o,n);case"agree":return Nd(t,o,n);case"by-sentinel":return Cd(t,o,n)}}function Ae({phase:t}){return t!==
-    void 0&&t!=="begin"}function rs({phase:t}){return t==="promote"||t==="agree"}function Ff(t,e){let{now:n,plan:r}=t,{since:o}=e,s=w(P(t),o),i={own:20,servers:20,sentinels:0};
-    if(!s)return n-o<ts?{memory:e,orders:[],needs:i,why:"querying the local server",again:50}:te(e,"the server does not reply",[h("switchover-skipped",{reason:"serv\
-    er-unresponsive"},"; stopping without a switchover")]);if(s.role!=="master")return te(e,"not master");let a=[];for(let d of I(t)){let c=t.servers.get(d),l=w(c,o);
-    if(l)$d(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!$f(c,n,o)&&n-o<ts)return{memory:e,orders:[],needs:i,why:`querying ${d}`,again:50}}return a.length===0?
-    te(e,"no replica to promote",[h("no-eligible-replica",{},": no replica is connected and eligible for promotion; stopping without a switchover")]):os(t,e,a)}function os(t,{
-    lastMs:e},n){let{now:r,plan:o}=t;return{memory:{lastMs:e,phase:"elect",since:r,candidates:n,election:se(t,o.me)},orders:[],needs:{sentinels:0},why:"electing",log:[
-    h("switchover-started",{from:o.me,to:n.join(",")})],again:20}}function $d(t,e){return t.role==="replica"&&t.priority>0&&t.master===e}function $f(t,e,n){return e-
-    n>=jd&&G(t,e,jd)?!0:t!==void 0&&t.askedAt>=n&&(Z(t)||t.contact==="refused")}function Uf(t,e,n){let r=ve(t,e.election,n);if(r.outcome==="pending")return{memory:{
-    ...e,election:r.election},orders:r.orders,needs:r.needs,why:r.why,again:20};let o=n(),s=r.outcome==="elected"?r.epoch:void 0,i=Math.max(Fd,t.plan.grace-Fd);return{
-    memory:{...e,phase:"pause",epoch:s,number:o,since:t.now,pausedAt:t.realNow,pausedUntil:t.realNow+i},orders:[{do:"pause",ms:i,number:o}],needs:{},why:"pausing wr\
-    ites",...r.outcome==="lost"&&{log:[h("switchover-not-elected",{reason:r.why.replaceAll(" ","-")})]},again:20}}function Vf(t,e){let n=t.results.get(e.number);return n===
-    "done"?{memory:{...e,phase:"catch-up",since:t.now},orders:[],needs:{own:0,servers:0},why:"writes are paused",again:5}:n===void 0&&t.now-e.since<ts?{memory:e,orders:[],
-    needs:{},why:"pausing writes",again:20}:te(e,"writes cannot be paused",[h("switchover-skipped",{reason:n==="refused"?"pause-refused":"pause-unconfirmed"},"; sto\
-    pping without a switchover")])}function Bf(t,e,n){let{now:r}=t,{since:o,candidates:s,epoch:i}=e,a=w(P(t),o),d=r-o,c={memory:e,orders:[],needs:{own:0,servers:0},
-    why:"waiting for a replica to catch up",again:10};if(!a)return d<Dd?c:te(e,"the server does not reply",[h("switchover-failed",{reason:"server-unresponsive"})]);
-    let l=s.filter(m=>{let f=w(t.servers.get(m),o);return f!==void 0&&$d(f,t.plan.me)&&f.offset>=a.offset}),u=l.includes(s[0])||d>=Df?l[0]:void 0;if(!u){if(d<Dd)return c;
-    let m=[h("switchover-failed",{reason:"no-replica-caught-up"},"; writes stay paused, and the shutdown waits for the replicas")];return te(e,"no replica caught up",
-    m)}if(t.realNow>=e.pausedUntil-jf)return te(e,"the write pause is about to expire",[h("switchover-failed",{reason:"pause-expiring"})]);if(i===void 0||yt(t,e.election))
-    return mr(t,e,u,"not-elected");let p=n();return{memory:{...e,phase:"promote",chosen:u,epoch:i,number:p,since:r},orders:[{do:"follow",server:u,number:p}],needs:{},
-    why:`promoting ${u}`,again:20}}function Hf(t,e,n){let{now:r,results:o}=t,{chosen:s,since:i}=e,a=o.get(e.number),d=w(t.servers.get(s),i)?.role==="master";return yt(
-    t,e.election)?mr(t,e,s,"agent-stalled"):a==="done"||d?es(t,e,n):r-i<2e3&&a!=="refused"?{memory:e,orders:[],needs:{servers:50},why:`promoting ${s}`,again:20}:mr(
-    t,e,s,"replica-not-promoted")}var Gf=500,Yf=3e3;function Ud(t,e,n,r,o){let{plan:s,now:i}=t;if(M(t)?.role!=="master"||r)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};if(e.
-    since===void 0){if(n===void 0)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};let f=o();return{memory:{since:i,old:n,number:f},orders:[{do:"\
-    ask-given-votes",old:n,number:f}],needs:{allReplicas:0},why:"promoted; querying the Sentinels' votes",again:50}}let{since:a,old:d,number:c}=e;if(i-a>Yf)return{memory:{},
-    orders:[],needs:{},why:"too late to announce the promotion; the Sentinels will detect it on their own"};let l=new Map;for(let{vote:f}of t.sentinels.values()){if(f?.
-    order!==c||f.epoch<=0||f.leader==="*")continue;let y=`${f.leader} ${f.epoch}`,S=l.get(y)??{votes:0,leader:f.leader,epoch:f.epoch};S.votes++,l.set(y,S)}let u=[...l.
-    values()].find(({votes:f})=>f>=b(s.sentinels.length));if(!u)return{memory:e,orders:[],needs:{},why:"no majority has voted yet",again:100};let p=s.sentinelIds.indexOf(
-    u.leader),m=p<0?void 0:t.sentinels.get(s.sentinels[p]??"");return m?m.replicasAt<a?{memory:e,orders:[],needs:{allReplicas:0},why:"querying the elected Sentinel",
-    again:50}:(m.replicas?.get(s.me)??"").includes("promoted")?{memory:{},orders:wt(t,s.me,u.epoch,o()),needs:{sentinels:100},why:"announced the promotion",log:[h("\
-    promotion-announced",{epoch:u.epoch,elected:`${p}`,oldMaster:d})]}:{memory:e,orders:[],needs:{allReplicas:100},why:"the elected Sentinel is promoting another re\
-    plica",again:100}:Wf(t,e,u.epoch,o)}function Wf(t,e,n,r){let{plan:o,now:s}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=m=>({memory:e,orders:[],needs:d,why:m,
-    again:100}),l=A(t,i);if(l.epoch>=n)return{memory:{},orders:[],needs:{},why:"the promotion has already been announced"};if(s-i<Gf||l.answered<b(o.sentinels.length))
-    return c("promoted by an agent");let u=t.servers.get(a);if(w(u,i)?.role==="master")return c("the old master is still up");let p=G(u,s)||u?.contact==="refused"&&
-    u.askedAt>=i;return!w(u,i)&&!p?c(`querying ${a}`):{memory:{},orders:wt(t,o.me,n,r()),needs:{sentinels:100},why:"another agent promoted this server without annou\
-    ncing it; announced the promotion to the Sentinels",log:[h("promotion-announced",{epoch:n,elected:"agent",oldMaster:a})]}}var Vd=500;function Bd(t,e,{phase:n},r){let{now:o}=t,{state:s,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||s!==
-    "running"||P(t)?.info?.role!=="master")return{memory:e.closedAt===void 0&&e.stopping===a?e:{stopping:a},orders:[],needs:{},why:"writes are not paused"};let c=e.
-    closedAt??o,l=c+Vd-o;return l>0?{memory:{closedAt:c,stopping:a},orders:[],needs:{},why:"writes are paused",again:l}:{memory:{closedAt:o,stopping:a},orders:[{do:"\
-    free-sentinels"}],needs:{},why:"writes are paused",again:Vd}}function rn(t={}){return{durable:{seenAsMaster:!1,linked:!1,fenced:!1,patient:!1,...t},numbers:0,start:{},maintenance:{},cutOff:{},fence:{},lease:{},nodeLoss:{},
-    clientRedirect:{},staleRole:{},hang:{},busy:{},demotion:{},crash:{slow:[]},announcement:{},disagreement:{},foreignMaster:{},takeover:{},stuck:{raised:"unknown"},
-    candidacy:{},switchoverPhase:{},switchover:{},resume:{},held:{},sentinel:{hadDataRecorded:!1},busyLoop:{everyMs:1e3,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},
-    chain:{},feederOrder:{},promotion:{}}}var qf=8e3,ss=25;function Gd(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
-    why:"no Sentinel is running"};if(!n||n.at<=e.seenAt)return{memory:e,orders:[],needs:r,why:"no new CPU sample"};if(n.percent<ss)return{memory:{everyMs:1e3,seenAt:n.
-    at},orders:[],needs:{cpu:1e3},why:"CPU usage is normal"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"CPU usage is high; the S\
-    entinel may be in a busy loop"};let o=Math.min(qf,e.everyMs*2);return{memory:{everyMs:o,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:o},
-    why:"the Sentinel is in a busy loop",log:[h("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}function g(t,e,n=Kf){return{memory:t,orders:[],needs:n,why:e}}var Kf={};function le({orders:t,needs:e,why:n,log:r,again:o},s){return{memory:s,orders:t,needs:e,why:n,
-    log:r,again:o}}function Ze(t,e){let n,r,o=[],s=[],i=[];for(let a of I(t)){let d=t.servers.get(a),c=w(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&G(d,t.now)?
-    s.push(a):!d||d.askedAt<e?i.push(a):Z(d)?o.push(a):d.contact!=="refused"&&i.push(a)}return{master:n,promotable:r,opaque:o,silent:s,unknown:i}}var is=1e3,Yd=1e3,Qf=1e3,Jf=3e3;function Wd(t,e,n,r){let{now:o,plan:s}=t;if(e.failover)return sn(t,e,e.failover,"master-down",r);let i=M(t);if(e.promoted&&i)return as(
-    t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:on,orders:[],needs:{},why:"not a replica that is eligible for promotion"};if(Xe(i)&&!n)return{
-    memory:on,orders:[],needs:{},why:"the master is reachable"};let a={sentinels:200,own:500},d=mt(i,s.me)?A(t,o-is).master:i.master;if(d===void 0)return{memory:on,
-    orders:[],needs:a,why:"the Sentinels report no master",again:100};let c=[...t.sentinels.values()].map(u=>R(u,o-is));if(c.some(u=>u?.elected))return{memory:on,orders:[],
-    needs:a,why:"a Sentinel was elected for a failover",again:200};let l=c.filter(u=>u?.master===d&&(u.subjectivelyDown||u.objectivelyDown)).length;return l<b(s.sentinels.
-    length)?{memory:on,orders:[],needs:a,why:`${l} Sentinels consider the master down`,again:100}:zf(t,e,d,a,r)}function zf(t,e,n,r,o){let{now:s,plan:i}=t,a=e.downSince??
-    s,d={...e,downSince:a};if(e.notBefore!==void 0&&s<e.notBefore)return{memory:d,orders:[],needs:r,why:"the last election failed",again:100};let c=i.servers.filter(
-    v=>v!==n),l={...r,servers:50,own:50,replicas:300},u=Math.max(a,s-is);if(c.some(v=>w(t.servers.get(v),u)?.role==="master"))return{memory:d,orders:[],needs:{...r,
-    servers:200},why:"another server is already master",again:200};let p=vt(t,{among:c,since:a,linked:!0,slow:[],downAfterMs:Jf});if(p.kind==="wait")return{memory:d,
-    orders:[],needs:l,why:p.why,again:50};if(p.kind==="none")return{memory:d,orders:[],needs:l,why:"no replica is eligible for promotion",again:200};if(p.address!==
-    i.me){let v=e.deferredSince??s,E=`${p.address} is more up to date`;if(s-v<Qf)return{memory:{...d,deferredSince:v},orders:[],needs:l,why:E,again:200}}let m=c.filter(
-    v=>w(t.servers.get(v),u)),f=w(t.servers.get(n),u)?.role==="master",y=m.filter(v=>t.servers.get(v)?.info?.priority!==0);if(i.strict&&f&&y.length<b(i.servers.length))
-    return{memory:d,orders:[],needs:{...r,servers:200},why:"no failover: the master still replies, and too few promotable replicas are reachable",again:200};let S=ze(
-    t,n,p.address,p.offset,{followers:m});return sn(t,d,S,"master-down",o)}var on={};function as(t,e,n,r){let{promoted:o,orders:s}=be(t,n,r),i=o?{sentinels:200}:{};
-    return{memory:{...e,promoted:o},orders:s,needs:i,why:`promoted ${n.chosen}`,again:200}}function sn(t,e,n,r,o){let{now:s}=t,i=pr(t,n,o);if(i.outcome==="pending")
-    return{memory:{...e,failover:i.failover},orders:i.orders,needs:{own:100,...i.needs},why:i.why,again:50};let a={...e,failover:void 0,notBefore:s+Yd};if(i.outcome===
-    "lost"){let c=s+(i.again??Yd),l=i.why.replaceAll(" ","-");return{memory:{...a,notBefore:c,lost:i.why},orders:[],needs:{sentinels:200},why:i.why,log:e.lost===i.why?
-    []:[h("failover-failed",{to:n.chosen,reason:l})],again:200}}let d=n.election.old;return{memory:{...a,promoted:we(t,n.chosen,i.epoch),lost:void 0},orders:i.orders,
-    needs:{own:0,sentinels:100},why:`promoted ${n.chosen}`,log:[h("failover-completed",{to:n.chosen,epoch:i.epoch,offset:n.offset,reason:r,oldMaster:d})]}}var Zf=1e4,an=2500;function Xd(t,e,n){let{candidacy:r,durable:o}=e;if(r.failover){let i=sn(t,r,r.failover,"most-up-to-date",n);return le(i,{candidacy:i.memory,durable:o})}
-    let s=M(t);if(r.promoted&&s){let i=as(t,r,r.promoted,n);return le(i,{candidacy:i.memory,durable:o})}return s?.role!=="replica"||s.linkUp?qd(e,"not a candidate"):
-    o.candidate?th(t,e,s,n):o.linked?qd(e,"has been connected to its master before"):eh(t,e,s)}function qd(t,e){return{memory:Object.keys(t.candidacy).length===0?t:
-    {...t,candidacy:{}},orders:[],needs:{},why:e}}function eh(t,e,n){let{plan:r,now:o}=t,s=Ze(t,Math.max(t.server.since,o-an)),i=t.servers.get(n.master),a=w(i,o-an),
-    d=Z(i)||a!==void 0&&a.role==="master",c=s.promotable!==void 0||s.opaque.length>0&&!t.promoteOrdered;if(n.syncing||d||s.master||c)return{memory:{...e,candidacy:{}},
-    orders:[],needs:{servers:500},why:"its master is up"};let l=e.candidacy.waitingSince??o,u={waitingSince:l},p=t.promoteOrdered&&s.unknown.length===0;if(o-l<r.whenAbandonedAfter&&
-    !p){let y=r.whenAbandonedAfter/1e3,S=`the master ${n.master} is down, and this replica has never connected to it. The replica becomes a candidate for promotion \
-    after ${y} s`;return{memory:{...e,candidacy:u},orders:[],needs:{servers:500},why:S,again:500}}let m=Bn(t),f=p?{reason:"manual-promotion"}:{reason:"never-connect\
-    ed-to-master",afterMs:r.whenAbandonedAfter};return{memory:{candidacy:{},durable:{...e.durable,candidate:{position:m}}},orders:[{do:"show-position",position:m}],
-    needs:{},why:"becoming a candidate for promotion",log:[h("candidate",{master:n.master,position:Qt(m),...f})]}}function th(t,e,n,r){let{plan:o,now:s}=t,{candidacy:i,
-    durable:a}=e,d=i.candidateSince??s,c=A(t,s-an),l=nh(i,c.master,s),u={...i,waitingSince:void 0,candidateSince:d,reported:l},p=v=>({memory:{candidacy:u,durable:a},
-    orders:[],needs:{positions:1e3,sentinels:1e3,servers:500},why:v,again:500});if(i.notBefore!==void 0&&s<i.notBefore)return p("the last election failed");if(n.loading)
-    return p("loading data from disk");let m=Ze(t,Math.max(t.server.since,s-an));if(m.master)return p(`${m.master} is master`);if(l&&l.master!==o.me&&!rh(t.servers.
-    get(l.master),l.since))return p(`querying ${l.master}, which the Sentinels report as master`);if(m.unknown.length>0)return p(`querying ${m.unknown.join(" ")}`);
-    if(t.promoteOrdered)return Kd(t,e,u,l?.master??n.master,n,r,"manual-promotion");let f=oh(t),y=b(o.servers.length);if(f.count<y)return p(`only ${f.count} of ${o.
-    servers.length} servers are up and eligible for promotion, and ${y} are required`);if(c.answered<b(o.sentinels.length))return p(`only ${c.answered} Sentinels re\
-    ply`);let S=f.exact<y||(f.position?.epoch??0)<c.epoch;return o.whenAbandoned==="promote-if-certain"&&S?p(`it is unknown which server has every confirmed write (${f.
-    exact} of ${o.servers.length} servers have an exact position, and ${y} are required; the newest is from epoch ${f.position?.epoch??0}, and the Sentinels are in \
-    epoch ${c.epoch}). Bring the last master back, or accept data loss and run promote (see the runbook)`):s-d<Zf?p("waiting for more candidates to start"):f.best!==
-    o.me?p(`${f.best} is the most up-to-date candidate`):Kd(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Kd(t,e,n,r,o,s,i){let a=ze(t,r,t.plan.me,o.offset),
-    d=sn(t,n,a,i,s),c=e.durable.candidate?.position,l=h("candidate-chosen",{reason:i,position:c&&Qt(c),loss:"writes-only-on-unavailable-servers"});return{...d,memory:{
-    candidacy:d.memory,durable:e.durable},log:[l,...d.log??[]]}}function nh({reported:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function rh(t,e){
-    return t!==void 0&&(t.contact==="answered"?t.infoAt:t.askedAt)>=e}function oh(t){let e=0,n=0,r,o;for(let s of t.plan.servers){let i=t.servers.get(s);if(!i?.position||
-    i.positionAt<t.now-an||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!o||Ra(a,o)>0)&&(r=s,o=a)}return{count:e,exact:n,best:r,position:o}}var sh=1e3,Qd=1e4,ih=2e3,ah=6e5,Jd=500;function zd(t,e){let{now:n,plan:r}=t,o=M(t);if(o?.role!=="master"||r.minReplicas===0)return g(dh,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let s=r.downAfter+sh;if(o.replicas.filter(({online:f,lagMs:y})=>f&&y<s).length>=r.minReplicas)return g(ds(e,!0),"enough repli\
-    cas are connected");if(!e.hadReplicas)return g(e,"no replica has connected yet");let a={own:1e3,sentinels:Jd};if(r.sentinels.filter(f=>!G(t.sentinels.get(f),n)).
-    length>=b(r.sentinels.length))return g(ds(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-
-    c>=ah;if(!u&&n-c>=Qd)return g(ds(e),"isolated: clients were redirected to the other side of the partition",a);let p=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],m=n-
-    l>=ih;return m&&p.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:u?n:c,droppedAt:m?n:l,isSentinelStopped:!0},orders:p,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:u?[h("clients-redirected",{seconds:Qd/1e3,reason:"master-isolated"})]:void 0,again:Jd}}var dh={};function ds(t,e=t.
-    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}var ch=500,lh=1e3;function Zd(t,e,n,r){let{now:o,plan:s}=t;if(!Hn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
-    ver is running"};let i=e.goneAt??o,a=e.goneAt===void 0?{...e,goneAt:i}:e;if(r)return{memory:a,orders:[],needs:{},why:"a switchover is in progress"};if(a.failover)
-    return cs(t,a,n);if(a.promoted){let{promoted:v,orders:E}=be(t,a.promoted,n),N=v?{sentinels:200}:{};return{memory:{...a,promoted:v},orders:E,needs:N,why:`${a.promoted.
-    chosen} was promoted`,again:200}}let d=R(t.sentinels.get(s.nearest),Math.max(i,o-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"querying the\
-     nearest Sentinel",again:100};if(d.master!==s.me)return{memory:{slow:[],goneAt:i,lastMs:e.lastMs},orders:[],needs:{},why:`the nearest Sentinel reports ${d.master}\
-     as master`};if(o-i>s.downAfter+2e3)return{memory:a,orders:[],needs:{},why:"leaving the failover to the Sentinels and the other agents"};if(a.notBefore!==void 0&&
-    o<a.notBefore)return{memory:a,orders:[],needs:c,why:"the last election failed",again:100};let l=I(t),u=Math.max(i,o-lh),p=v=>w(t.servers.get(v),u),m=l.find(v=>p(
-    v)?.role==="master"),{ordered:f}=a;if(m!==void 0&&m===f?.chosen){let v=ze(t,s.me,m,p(m)?.offset??0,{after:f.epoch});return cs(t,{...a,failover:v},n)}if(m!==void 0)
-    return{memory:a,orders:[],needs:{...c,servers:200},why:`${m} is already master`,again:200};let y=vt(t,{among:l,since:i,linked:!1,slow:a.slow});if(y.kind==="wait")
-    return{memory:{...a,slow:y.slow},orders:[],needs:{...c,servers:20,replicas:500},why:y.why,again:20};if(y.kind==="none")return{memory:a,orders:[],needs:{...c,servers:200},
-    why:"no replica is eligible for promotion",again:200};let S=ze(t,s.me,y.address,y.offset,{after:f?.epoch});return cs(t,{...a,failover:S},n)}function cs(t,e,n){let{
-    now:r}=t,o=e.failover,s=pr(t,o,n);if(s.outcome==="pending")return{memory:{...e,failover:s.failover},orders:s.orders,needs:{own:100,...s.needs},why:s.why,again:50};
-    let i={...e,failover:void 0};if(s.outcome==="lost"){let{phase:d,chosen:c,election:l}=o,u=d==="promote"?{chosen:c,epoch:l.epoch}:e.ordered;return{memory:{...i,notBefore:r+
-    ch,lost:s.why,ordered:u},orders:[],needs:{nearest:100},why:s.why,log:e.lost===s.why?[]:[h("failover-failed",{to:o.chosen,reason:s.why.replaceAll(" ","-")})],again:100}}
-    let a=Math.round(r-(e.goneAt??r));return{memory:{...i,promoted:we(t,o.chosen,s.epoch),lastMs:a},orders:s.orders,needs:{sentinels:200},why:`${o.chosen} was promo\
-    ted`,log:[h("failover-completed",{to:o.chosen,epoch:s.epoch,offset:o.offset,reason:"server-exited",afterMs:a})]}}var uh=200,ec=1500,ph=5e3,mh=3e3,fh=1e3;function tc(t,e,n,r){let s=r!==void 0&&M(t)?.role==="master"?hh(t,r):e.lastPromotion,i=yh(t,e,n,s,r);return s===void 0?i:
-    le(i,{...i.memory,lastPromotion:s})}function hh(t,e){return{from:e,epoch:A(t,t.now-ph).epoch,at:t.now}}function yh(t,e,n,r,o){let{plan:s,now:i}=t,a=M(t);if(!a)return{
-    memory:{},orders:[],needs:{},why:"no server"};if(!n)return{memory:{},orders:[],needs:{},why:"a switchover is in progress"};let d=a.role==="master",c=f=>f===void 0||
-    f===s.me||f===a.master;if(!d&&c(R(t.sentinels.get(s.nearest),i-ec)?.master))return{memory:{},orders:[],needs:{},why:"the nearest Sentinel reports no other maste\
-    r"};let l=A(t,i-ec);if(!(l.votes>=b(s.sentinels.length))||c(l.master))return{memory:{},orders:[],needs:d?{}:{sentinels:200},why:"no majority of the Sentinels re\
-    ports another master"};let p=l.master;return!s.servers.includes(p)&&(d||p!==o)?{memory:{},orders:[],needs:{},why:`the Sentinels report ${p} as master, but it is\
-     not a member of this topology`}:d&&r?.from===p&&l.epoch<=r.epoch&&i-r.at<s.failoverTimeout?{memory:{},orders:[],needs:{sentinels:500},why:"the Sentinels do not\
-     report this server as master yet"}:gh(t,e,{info:a,master:p,epoch:l.epoch,followed:o})}function gh(t,e,n){let{plan:r,now:o}=t,{info:s,master:i,epoch:a,followed:d}=n,
-    c=s.role==="master",l=e.master===i&&e.since!==void 0?e.since:o,{orderedAt:u}=e,p={since:l,master:i,orderedAt:u};if(u!==void 0&&o-u<fh)return{memory:p,orders:[],
-    needs:{own:100},why:`sent REPLICAOF ${i}`,again:100};let m={own:100,sentinels:100,servers:100},f=mt(s,r.me)&&i===(d??i);if(f&&o-l<xd)return{memory:p,orders:[],needs:m,
-    why:`this replica detached from ${i} for an election; waiting for the result`,again:100};let y=A(t,l+uh),S=y.votes>=b(r.sentinels.length)&&y.master===i,v=w(t.servers.
-    get(i),l)?.role==="master",E=w(P(t),l)===s,N=r.strict&&c&&o-l>=mh;return!S||!E||!(v||N||f)?{memory:p,orders:[],needs:m,why:`the Sentinels report ${i} as master;\
-     checking again`,again:50}:{memory:{orderedAt:o},orders:[{do:"follow",server:r.me,master:i},...c?[{do:"drop-clients"}]:[]],needs:{own:0},why:c?`replaced by ${i}`:
-    `replicating from ${i}`,log:[h(c?"demote":"follow",{newMaster:i,epoch:a})]}}var ls=5e3,us=1e3,Sh=ls+1e3,vh=1e4;function rc(t,e,n,r){let{now:o,plan:s}=t,i=(S,v={})=>({memory:nc,orders:[],needs:v,why:S});if(M(t)?.role!=="master")return i(
-    "not master");if(!n)return i("a failover or switchover is in progress");if(e.announced){let{promoted:S,orders:v}=be(t,e.announced,r);return{memory:S?{announced:S}:
-    nc,orders:v,needs:{sentinels:S?200:ls},why:"re-elected",again:200}}let a=wh(t),d=[...a.keys()].filter(S=>S!==s.me),c=a.get(s.me)??0;if(c===0||d.length===0)return i(
-    "the Sentinels agree",{sentinels:ls});let l=e.since??o,u={...e,since:l},p=`the Sentinels report different masters in the same epoch: ${d.join(" and ")} and ${s.
-    me}`,m=(S,v=u)=>({memory:v,orders:[],needs:{sentinels:us,servers:us},why:S});if(e.election===void 0){if(o-l<vh)return m(p);let S=bh(t,c>=b(s.sentinels.length)?[]:
-    d);if(S!==void 0){let v=`${s.me},${d.join(",")}`,E=`${v} ${S}`;return{...m(`${S} may also be master`,{...u,logged:E}),log:e.logged===E?[]:[h("sentinels-disagree",
-    {reported:v,reason:`${S}-may-be-master`})]}}}let f=ve(t,e.election??{...se(t,s.me),isRepair:!0},r);if(f.outcome==="pending"){let{election:S,orders:v,needs:E,why:N}=f;
-    return{memory:{...u,election:S},orders:v,needs:E,why:N,again:50}}if(f.outcome==="lost")return m(f.why,{...u,election:void 0,since:o});let{epoch:y}=f;return{memory:{
-    announced:we(t,s.me,y)},orders:[{do:"announce",master:s.me,epoch:y,number:r()}],needs:{sentinels:100},why:"re-elected",log:[h("disagreement-resolved",{epoch:y,reported:`${s.
-    me},${d.join(",")}`})]}}var nc={};function wh(t){let e=-1,n=new Map;for(let r of t.sentinels.values()){let o=R(r,t.now-Sh);if(o){if(o.failoverInProgress)return new Map;
-    o.epoch<e||(o.epoch>e&&n.clear(),e=o.epoch,n.set(o.master,(n.get(o.master)??0)+1))}}return n}function bh(t,e){let{plan:n,now:r,servers:o}=t,s=i=>w(o.get(i),r-2*
-    us);return I(t).find(i=>s(i)?.role==="master")??e.find(i=>s(i)?.master!==n.me)}var Ie=250,ps=250,ms=1500,Ah=500,oc=6e3,Mh=1e3,fs=1e3,Eh=700,sc=5e3;function ic(t,e,n){let{plan:r,now:o}=t,{fence:s,durable:i}=e;if(!i.fenced&&(!(r.strict||r.detectNodeLoss)||
-    r.minReplicas===0))return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=M(t);if(!a)return{memory:hr(e),orders:[],needs:{},why:"no ser\
-    ver"};if(a.role!=="master")return i.fenced?cc(e,"no longer master"):{memory:hr(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?lc(e):hr(e),
-    orders:[],needs:{},why:"a switchover is in progress"};if(i.fenced)return Ph(t,e,a);let d=Oh(t,a);if(d.replicas>=r.minReplicas)return Rh(t,e);let{sentinelsRepliedAt:c}=s,
-    l=yr,u="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&o-c<Ie)return{memory:e,orders:[],needs:l,why:u,again:Ie-(o-c)};
-    let p=s.unconfirmedSince??o,m=xh(t,p);return m>=b(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:o},durable:i},orders:[],needs:l,why:u,again:Ie}:o-p<ps||
-    d.askedAt<p?{memory:{fence:{unconfirmedSince:p},durable:i},orders:[],needs:{confirmed:0,sentinels:o-p,own:Ie},why:"too few replicas confirm writes; querying the\
-     Sentinels",again:50}:ac(t,e,m,"replicas-and-sentinel-majority-unreachable")}function Rh(t,e){let{plan:n,now:r,sentinels:o,server:s}=t,i={memory:hr(e),orders:[],
-    needs:yr,why:"enough replicas confirm writes"};if(!n.strict||r-s.since<sc)return i;let a=R(o.get(n.nearest),r-ms);if(a?.master!==n.me||!(gr(a)||pt(a)))return i;
-    let{pingOverdueSince:d=r}=e.fence,c=u=>{let p=R(u,r-ms);return p?.master!==n.me?!1:gr(p)&&u.viewAt>=r-ps?!0:u.viewAt<d+ps?!1:pt(p,Math.max(p.downAfter??0,n.downAfter)-
-    n.downAfter/2)};if([...o.values()].filter(c).length>=n.sentinels.length)return ac(t,e,n.sentinels.length,"no-sentinel-reaches-master");let l=r-d>n.downAfter?Ie:
-    50;return{memory:{fence:{pingOverdueSince:d},durable:e.durable},orders:[],needs:{...yr,sentinels:l},why:"the nearest Sentinel gets no reply from the master; que\
-    rying the other Sentinels",again:l}}function ac({plan:t,now:e},{durable:n},r,o){return{memory:{fence:{fencedAt:e,pausedAt:e},durable:{...n,fenced:!0}},orders:[{
-    do:"pause",ms:t.downAfter+oc}],needs:dc,why:"isolated: writes are paused",log:[h("fenced",{replying:r,sentinels:t.sentinels.length,reason:o})],again:200}}function Oh(t,e){
-    let{confirmed:n,now:r,confirmPendingSince:o=r}=t;if(r-o>=Ah)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<ms)return n;let s=e.replicas.filter(({online:i,lagMs:a})=>i&&
-    a<=fs).length;return{askedAt:P(t)?.infoAt??-1/0,replicas:s}}var yr={confirmed:Ie,own:1e3},dc={own:200,sentinels:200};function Ph(t,e,n){let{plan:r,now:o}=t,{fencedAt:s=o,
-    pausedAt:i}=e.fence,a=P(t)?.infoAt??s,d=n.replicas.filter(({online:v,lagMs:E})=>v&&a-E-fs>=s).length,c=Math.max(s+1,o-fs),l=A(t,c),u=l.answered===0||l.master===
-    r.me&&!l.failoverInProgress,p=u&&d>=r.minReplicas?e.fence.replicasConnectedSince??o:void 0,m=Ih(t,c)>=b(r.sentinels.length),f=p!==void 0&&o-p>=sc&&!Th(t,c);if(e.
-    durable.switchoverEpoch===void 0&&(u&&m||f))return cc(e,"no longer isolated");let S=i===void 0||o-i>=Mh;return{memory:{fence:{fencedAt:s,pausedAt:S?o:i,replicasConnectedSince:p},
-    durable:e.durable},orders:S?[{do:"pause",ms:r.downAfter+oc}]:[],needs:dc,why:"isolated: writes are paused",again:200}}function cc(t,e){return{memory:lc(t),orders:[
-    {do:"unpause"}],needs:yr,why:e,log:[h("fence-lifted")]}}function Ih(t,e){let n=Math.max(Eh,t.plan.downAfter/2),r=0;for(let o of t.sentinels.values()){let s=R(o,
-    e);(s!==void 0&&!gr(s)&&s.heardMs<=n||!s&&Z(o)&&o.askedAt>=e)&&r++}return r}function Th(t,e){return[...t.sentinels.values()].some(n=>{let r=R(n,e);return r!==void 0&&
-    gr(r)})}function gr({subjectivelyDown:t,objectivelyDown:e}){return t||e}function xh(t,e){let n=0;for(let{contact:r,askedAt:o}of t.sentinels.values())o>=e&&r!=="\
-    refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function hr(t){return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function lc({durable:t}){return{fence:{},
-    durable:{...t,fenced:!1}}}var uc=2500,_h=1e3,kh=32,hs={sentinels:200,servers:200};function pc(t,e,n,r){let{now:o,plan:s}=t,i=M(t);if(i?.role!=="master")return g(Nh,"not master");let a=Ch(
-    t,e,i),{master:d,votes:c}=A(t,o-uc),{newReplicas:l}=a;if(d===void 0||s.servers.includes(d)||l?.includes(d)||!n){let p=a.wasReported||d===s.me&&c>=b(s.sentinels.
-    length);return g({wasReported:p,newReplicas:l},"no repair is needed")}if(!a.wasReported)return g(a,`${d} is not a known member, but may be a new server that was\
-     promoted before this agent started`);if(a.since===void 0){let p=[h("foreign-master",{master:d})];return{...g({...a,since:o},`${d} is not a member`,{servers:0}),
-    log:p,again:50}}let u=a.election?void 0:Lh(t,a.since,a.notBefore);return u!==void 0?{...g(a,u,hs),again:200}:Dh(t,a,d,r)}var Nh={};function Ch({plan:t},e,n){let{
-    newReplicas:r}=e;for(let{address:o}of n.replicas)t.servers.includes(o)||r?.includes(o)||(r=[...r??[],o].slice(-kh));return r===e.newReplicas?e:{...e,newReplicas:r}}
-    function Lh(t,e,n=e){let{now:r,plan:o}=t;if(r<n)return"waiting for the result of the last election";let s=Math.max(e,r-uc);if(Ze(t,s).unknown.length>0)return"as\
-    king the other servers for their master";let i=I(t).flatMap(d=>w(t.servers.get(d),s)??[]);return i.some(({master:d})=>d!==o.me)?"at least one other server is no\
-    t a replica of this server":i.filter(({linkUp:d})=>d).length+1<b(o.servers.length)?"this server and its connected replicas are not a majority of the servers":void 0}
-    function Dh(t,e,n,r){let{now:o,plan:s}=t,i=ve(t,e.election??{...se(t,s.me),isRepair:!0},r);if(i.outcome==="pending"){let{election:d,orders:c,needs:l,why:u}=i;return{
-    memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,notBefore:o+_h};return i.outcome==="lost"?g(a,i.why,hs):{memory:a,orders:[
-    {do:"announce",master:s.me,epoch:i.epoch,number:r()}],needs:hs,why:`replaced ${n} in the Sentinels`,log:[h("foreign-master-replaced",{master:n,epoch:i.epoch})]}}var Sr=6e4,jh=500,Fh=5e3,ys=50,$h=20;function vr(t,e,n){let{plan:r,now:o}=t,s=P(t);if(t.server.state!=="running"||!s||s.contact==="refused")return{memory:e,orders:[],
-    needs:{},why:"the server is not listening"};let{confirmPendingSince:i}=t,{answeredAt:a=Number.NEGATIVE_INFINITY}=s,c=i!==void 0&&i>a?o-i:0;if(s.pendingSince===void 0)
-    return{memory:e,orders:[],needs:c>=150?{own:100}:{},why:"the server replies"};let l=o-s.pendingSince,u=l>=jh?Math.max(l,c):l,p=r.strict&&n?r.maxLag:Sr,m={orders:[],
-    needs:{},why:"waiting for the server's reply",again:ys};if(u<p-2*ys)return{...m,memory:e};let f=Uh(t,e),y={...e,runs:f};return u<p||o-f.since<ys?{...m,memory:y}:
-    e.killedAt!==void 0&&o-e.killedAt<Fh?{memory:y,orders:[],needs:{},why:"the server was killed",again:200}:{memory:{killedAt:o},orders:[{do:"end-server"}],needs:{},
-    why:"the server hangs",log:[h("server-killed",{silentMs:Math.round(u),limitMs:p,reason:"unresponsive"})]}}function Uh({now:t,realNow:e},{runs:n}){let r=e-t;return n!==
-    void 0&&r-n.stalledMs<$h?n:{since:t,stalledMs:r}}var bt="/incarnation",mc="x-signature";var wr=["new","receiving","promoting","active"];var K={agents:2e3};function ie(t){return t.servers[0]}function J(t){return t.hasServer&&t.ordinal===0}function Fe({servers:t,sentinels:e,me:n}){return[...new Set(
-    [...t,...e])].filter(r=>r!==n)}function Me({phase:t}){return t==="promoting"||t==="active"}function dn(t,e=Number.NEGATIVE_INFINITY){return Fe(t.plan).filter(n=>{
-    let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||Me(r.record)})}function Mt(t){let e=t.flatMap(n=>n?.site??[]);return e.find(({version:n})=>e.every(r=>r.
-    version<=n))}function fc(t){let{record:e,isSaving:n}=t.incarnation;return n?g(void 0,"writing the topology's phase to the volume",K):e?.phase==="receiving"?Hh(t,e):Vh(t)?_({
-    phase:"active"},"volume-in-use"):e?Bh(t,e):!t.plan.hasServer||t.server.state==="waiting"?_({phase:"new"},"empty-volume"):g(void 0,"inspecting the volume",K)}function Ss({
-    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Me(n))}function Vh({data:t,server:e,
-    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function Bh(t,e){let{plan:n,incarnation:r}=t,o=[...r.peers.values()].map(u=>u.
-    record),s=o.find(Me);if(s)return _({...s,phase:"active",hasReceived:void 0},"peer-is-active");if(!Ss(t))return g(void 0,"no data is expected",K);let i=dn(t);if(i.
-    length>0)return gs(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!J(n))return hc(t,e)??gs(
-    "waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return _({phase:"new",id:r.unusedId},"proposed");let a=Fe(n).filter(
-    u=>r.peers.get(u)?.record.id!==e.id);if(a.length>0)return gs(`the agents at ${a.join(" ")} have not accepted the ID of the new data set`);let d=o.map(({load:u})=>u),
-    c=d.find(u=>u?.state==="complete")??d.find(u=>u!==void 0),l=Mt(o);return _({phase:"receiving",id:e.id,load:c,hasReceived:!0,site:l},"all-members-agree")}function Hh(t,e){
-    let{plan:n,incarnation:r}=t,o=[...r.peers.values()].map(d=>d.record).filter(Me),s=o.length===Fe(n).length,i=o.find(({id:d})=>d===e.id||s);if(i){let{load:d=e.load,
-    promotedOffset:c,site:l}=i,u=J(n)?"promoting":"active";return _({...e,phase:u,load:d,promotedOffset:c,site:l},"peer-is-active")}let a=r.peers.get(ie(n))?.record;
-    return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{..._({...e,load:a.load},"copying the load record"),log:[]}:hc(t,e)??
-    g(void 0,"receiving",K)}function hc(t,e){let n=t.incarnation.peers.get(ie(t.plan))?.record;if(n?.id===void 0||n.id===e.id||dn(t).length>0)return;let[r,o]=[n.load??
-    e.load,Mt([n,e])];return _({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:o},"joining-server-0")}function gs(t){return g(void 0,t,K)}function _(t,e){return{
-    memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:K,why:e,log:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var Gh=5e3,Yh=6e4;function yc(t,e){let{incarnation:n,now:r}=t,o=M(t),s=n?.record;if(!n||s?.phase!=="active"||!o)return g(Et,"no active server");if(n.isSaving)return g(
-    e,"writing the ID of the data set to the volume");let i=c=>n.peers.get(c)?.record.id;if(o.role==="master"){if(s.id!==void 0)return g(Et,"the master has an ID fo\
-    r its data set");let c=e.askingSince??r,l=I(t).map(i).find(Boolean),u=I(t).every(p=>n.peers.has(p));return!l&&!u&&r-c<Gh?g({askingSince:c},"asking",K):{..._({...s,
-    id:l??n.unusedId},l?"id-from-peer":"first-id"),memory:Et}}if(!o.linkUp)return g(Et,"no link to a master");let{checked:a}=e;if(a?.master===o.master&&r-a.at<Yh)return g(
-    e,"the ID of the data set is current");let d=i(o.master);return d===void 0?g(Et,"querying the master",K):d!==s.id?{..._({...s,id:d,migration:void 0},"id-from-ma\
-    ster"),memory:Et}:g({checked:{master:o.master,at:r}},"the ID of the data set is current")}var Et={};var br=100,Rt=1e3,gc=200,Wh=50,qh=1e4,Kh=2,Xh=.7,vs=2500;function Ar(t,e,n){let r=M(t);return r?r.role==="master"?Qh(t,e,r,n):zh(t,e,r):{memory:{maintenance:e.maintenance.
-    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:gc},why:"no server is running"}}function Qh(t,{maintenance:e,
-    durable:n},r,o){let s=[],i=[],a=Sc(t.plan,e,r,!0,!1);s.push(...a.orders),e.role!=="master"&&(s.push({do:"set-fact",fact:"first-start",holds:!1}),n.candidate&&s.
-    push({do:"show-position"}),r.priority!==0&&(s.push({do:"set-priority",value:0}),i.push(h("priority",{value:0,reason:"master"})))),t.promoteOrdered&&s.push({do:"\
-    forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&o&&!r.loading){let m=A(t,t.now-vs),f=m.master===t.plan.me&&m.votes>=b(t.plan.sentinels.length),y=Math.
-    max(1,m.epoch),S=d&&oe(t)-d.at>=Rt*Xh,v=r.replicas.filter(({online:F})=>F).map(({address:F})=>F),E=d?.replicas.length!==v.length||v.some(F=>!d?.replicas.includes(
-    F)),N=d&&t.now-d.at>=qh,U=!d||d.epoch!==y||S&&(r.changes!==d.changes||E)||N;f&&U&&(s.push({do:"mark",epoch:y,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:y,
-    changes:r.changes+Kh,replicas:v,at:t.now},c="master, position mark written")}let l=n.seenAsMaster&&!n.candidate&&!n.linked,u={maintenance:{role:"master",followed:e.
-    followed,file:a.holds,mark:d},durable:l?n:{...n,seenAsMaster:!0,candidate:void 0,linked:!1}},p=Jh(t)?Wh:Rt;return{memory:u,orders:s,needs:{own:Rt,sentinels:p},why:c,
-    log:i}}function Jh({now:t,plan:e,sentinels:n}){let r=R(n.get(e.nearest),t-vs);return r?.master!==e.me?!1:[...n.values()].some(o=>{let s=R(o,t-vs);return s!==void 0&&
-    s.epoch<r.epoch})}function zh(t,{maintenance:e,durable:n},r){let o=[],s=[],i=r.linkUp&&!r.syncing&&!r.loading,a=i||n.candidate?Rt:gc,d={own:Zh(t)?0:a,nearest:Rt},
-    {raisedAt:c}=e,l=n.seenAsMaster||!n.linked||e.role==="replica"&&e.file===void 0,u=Sc(t.plan,e,r,i,l);o.push(...u.orders),i&&(n.candidate&&o.push({do:"show-posit\
-    ion"}),t.promoteOrdered&&o.push({do:"forget-promote"}),r.priority===0&&!n.cutOff&&(c===void 0||oe(t)-c>=Rt/2)&&(o.push({do:"set-priority",value:br}),s.push(h("p\
-    riority",{value:br,reason:"in-sync"})),c=t.now));let p=n.seenAsMaster||i&&(!n.linked||n.candidate);return{memory:{maintenance:{role:"replica",followed:mt(r,t.plan.
-    me)?e.followed:r.master,file:u.holds,raisedAt:c},durable:p?{...n,seenAsMaster:!1,linked:n.linked||i,candidate:i?void 0:n.candidate}:n},orders:o,needs:d,why:i?"r\
-    eplica in sync":"replica not in sync",log:s}}function Sc({persistent:t},{file:e},n,r,o){let s=n.loading&&n.syncing,i=e==="copying"||e==="outdated";return t&&(s||
-    r&&n.rewriting&&o&&!i)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:i&&(!r||n.rewriting)?{orders:[],holds:"\
-    outdated"}:r?e==="complete"||n.rewriting?{orders:[],holds:e??"unknown"}:{orders:["incomplete","outdated"].map(d=>({do:"set-fact",fact:d,holds:!1})),holds:"compl\
-    ete"}:{orders:[],holds:void 0}}function Zh(t){let e=t.sentinels.get(t.plan.nearest);return e?.view?.master===t.plan.me&&e.viewAt>=oe(t)}var As=2e3,Te=500,ey=5e3;function vc(t,{cutOff:e,durable:n}){if(t.server.state!=="running"||n.candidate)return g(Mr(n),"no replica is running");let r=M(t);if(!r)
-    return g({cutOff:Er,durable:n},"querying the local server");if(r.role!=="replica")return g(Mr(n),"not a replica");if(Xe(r))return g(Mr(n),"the master is reachab\
-    le");let o={own:Te,servers:Te,sentinels:Te};return{...(n.cutOff?ny:ty)(t,{cutOff:e,durable:n},r),needs:o}}function ty(t,{cutOff:e,durable:n},r){let{now:o,plan:s}=t,
-    i=bs(t,"sentinels")<b(s.sentinels.length)&&bs(t,"servers")<b(s.servers.length),a=s.strict&&!r.linkUp&&(w(t.servers.get(r.master),o-2*Te)?.role==="master"||wc(t,
-    r));if(!(i||a)||r.priority===0)return g({cutOff:Er,durable:n},"the master is unreachable");let d=e.isolatedSince??o;return o-d<As?{...g({cutOff:{isolatedSince:d},
-    durable:n},i?"no other member replies":"the master replies, but the replication link is down"),again:Te}:ws(t,0,Er,{...n,cutOff:!0},"isolated")}function ny(t,{cutOff:e,
-    durable:n},r){let{now:o,plan:s}=t,{orderedAt:i}=e,a=i===void 0||oe(t)-i>=Te,d=(f,y)=>r.priority>0&&a?ws(t,0,{reconnectedSince:y},n,"isolated"):{...g({cutOff:{orderedAt:i,
-    reconnectedSince:y},durable:n},f),again:Te};if(bs(t,"sentinels")<b(s.sentinels.length))return d("isolated");let c=I(t).map(f=>w(t.servers.get(f),o-As));if(c.some(
-    f=>f&&(f.role==="master"||f.offset>r.offset)))return d("this replica was isolated, and another server is more up to date");if(s.strict&&wc(t,r))return d("its ma\
-    ster is running, but a certificate error prevents a connection");let u=e.reconnectedSince??o,p=c.filter(f=>f!==void 0).length+1>=b(s.servers.length);if(!p&&o-u<
-    ey)return d("this replica was isolated, and is waiting for servers that may be more up to date",u);let m=p?"most-up-to-date":"no-better-replica-reachable";return a?
-    r.priority>0?g(Mr(n),m):ws(t,br,{reconnectedSince:u},n,m):{...g({cutOff:{orderedAt:i,reconnectedSince:u},durable:n},m),again:Te}}function ws(t,e,n,r,o){return{memory:{
-    cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},why:o,log:[h("priority",{value:e,reason:o})],again:Te}}function wc({servers:t},{
-    master:e}){return t.get(e)?.contact==="untrusted"}var Er={};function Mr(t){return{cutOff:Er,durable:t.cutOff?{...t,cutOff:void 0}:t}}function bs(t,e){let n=0;for(let r of t[e].
-    values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-As&&n++;return n}var Ms=700,ry=5e3,oy=10;function Rr(t,e,n,r,o){let s=a=>g({lease:e,mustFence:!1},a);if(!t.plan.detectNodeLoss)return s("leases are off in this topology");let i=M(
-    t)?.role==="master";if(sy(t,e)){let a=i&&r,d=a?[h("fenced",{reason:"lease-expired"})]:[];return{...g({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,
-    again:1}}if(!i||!r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?s(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{
-    do:"end-lease",mayWrite:!i}],needs:{},why:a}}return e.refuses?{...g({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:
-    iy(t,e,n,o)}function sy({results:t,realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function iy(t,e,n,r){let{confirmed:o,plan:s,now:i,
-    realNow:a}=t,d={confirmed:Ie},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>oy){let f={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return g(f,"the agen\
-    t has just started or stalled; waiting for the replicas to confirm a new write",{confirmed:0})}let l=o&&o.replicas>=s.minReplicas?o.askedAt:-1/0,u=Math.max(l,n.
-    sentinelsRepliedAt??-1/0),p=Math.floor(Ms-(i-u));if(u<=(e.verifiedAt??-1/0)||p<Ie)return g({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);
-    let m=r();return{memory:{lease:{verifiedAt:u,number:m,stalledMs:c,endsAt:a+p},mustFence:!1},orders:[{do:"hold-lease",ms:p,refuseMs:ry,number:m}],needs:d,why:"th\
-    e lease is renewed"}}var bc=350,ay=Ms+200,dy=3e3,Or=50,cy=10,Ac=200,Mc=400;function Ec(t,e,n){let{plan:r,now:o,lease:s}=t;if(!r.detectNodeLoss)return g(e,"node loss detection is off\
-     in this topology");let i=M(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:o;if(a===void 0||s===void 0||a!==e.master||o-s.renewedAt<
-    bc){let l=[],{restoredAt:u}=e;return(Pr(e)||ly(t,e))&&(l.push({do:"set-down-after",ms:r.downAfter,of:"own"}),u=o),{memory:{master:a,since:d,restoredAt:u},orders:l,
-    needs:py,why:"the master is reachable"}}if(Pr(e))return g(e,"the master's node was reported as lost",Rc);if(e.probeResult)return g(e,e.probeResult);let c=Math.max(
-    s.steadySince,d??o);return s.renewedAt-c<dy?g(e,"the master's lease is too new to be used for node loss detection"):uy(t,e,a,o-s.renewedAt,n)}function ly({sentinels:t,
-    plan:e},{restoredAt:n=-1/0}){return R(t.get(e.nearest),n+Ac)?.downAfter===Mc}function uy(t,e,n,r,o){let{plan:s,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.
-    get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return g({...e,
-    probeResult:y},y)}let l=d.filter(({at:y})=>i-y>=Ac).length;if(r>=ay&&l>=cy)return{memory:{...e,declaredLostAt:i},orders:[{do:"set-down-after",ms:Mc,of:"own"}],needs:Rc,
-    why:"the master's node is lost",log:[h("node-lost",{master:n,silentMs:Math.round(r),attempts:d.length})],again:Or};let u="probing the master's node",p=d.at(-1)?.
-    at??Number.NEGATIVE_INFINITY;if(i-p<Or)return{...g(e,u),again:Or-(i-p)};let m=o(),f=s.sentinels[s.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:m,
-    at:i}]},orders:[{do:"probe",machine:f,number:m}],needs:{},why:u,again:Or}}var py={lease:bc},Rc={sentinels:50,own:50};function Pr({declaredLostAt:t}){return t!==
-    void 0}var Es=1500;function $e({observed:t,reported:e},n,r){let{data:o}=t;return{memory:{...n,startedAt:t.now},orders:[{do:"set-fact",fact:"incomplete",holds:!1},...t.
-    promoteOrdered?[{do:"forget-promote"}]:[],...my(t),{do:"start-server",as:"master",setAside:o.fault!==void 0}],needs:{},why:`starting as master: ${r.reason}`,log:[
-    h("start-master",{epoch:e.epoch,...r,...Ot(o.fault)})]}}function my(t){let{incarnation:e}=t;if(!e||q(t))return[];let{unusedId:n,record:r}=e;return[{do:"save-inc\
-    arnation",record:{phase:"active",id:n,site:r?.site}}]}function Rs({observed:t,reported:e},n,r){let{data:o}=t,s=Bn(t),i=t.plan.servers.includes(n)?n:t.plan.me;return{
-    memory:{startedAt:t.now},orders:[...q(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}],{do:"start-server",as:"candidate",master:i,position:s,setAside:o.fault!==
-    void 0}],needs:{},why:"starting as a candidate",log:[h("start-candidate",{master:n,epoch:e.epoch,position:Qt(s),...r,...Ot(o.fault)})]}}function Ot(t){return t===
-    void 0?{}:{movedAside:`damaged-file (${t})`}}function k(t,e,n=200){return{memory:t,orders:[],needs:{sentinels:n,servers:n,own:Es},why:e,again:100}}var fy=5e3,hy=3e4,yy=200;function Oc(t,e){let{now:n,plan:r,server:o}=t,{orderedAt:s=Number.NEGATIVE_INFINITY}=e,i=M(t),a=t.incarnation.record?.site?.role;if(i?.
-    role==="master"&&(a==="demoted"||a==="fenced"))return gy(t,e,a);if(s>=o.since&&n-s<fy)return g(e,"an order is under way");if(o.state==="waiting")return vy(t);if(!i||
-    i.loading)return g({},"the server is not available");let d=i.role==="master"||i.master!==ie(r)&&!Ee(t,i),c=Ee(t,i)&&!i.linkUp&&!i.syncing&&!t.incarnation.pending;
-    if(!d&&!c)return g({},"the server replicates from server 0, or from the process that imports data");let l=e.faultySince??n;if(d){if(a&&Sy(t,i,l))return g({faultySince:l},
-    "draining",{servers:200});if(dn(t,l).length>0||oe(t)<l)return g({faultySince:l},"asking for a promotion")}else if(n-l<hy)return g({faultySince:l},"waiting for t\
-    he feeder");let u=d?"not-promoted":"feeder-lost";return{memory:{orderedAt:n},orders:[{do:"follow",server:r.me,master:ie(r)}],needs:{},why:u,log:[h("follow",{master:ie(
-    r),reason:u})]}}function gy({now:t,plan:e},n,r){let{stoppedAt:o=Number.NEGATIVE_INFINITY}=n,s={...g(n,"stopping writes",{own:20}),again:20};return t-o<yy?s:{...s,
-    memory:{stoppedAt:t},orders:[{do:"follow",server:e.me,master:e.me},{do:"drop-clients"},{do:"unpause"}],log:[h("demote",{reason:`site-${r}`})]}}function Sy(t,e,n){
-    let{plan:r,servers:o}=t,s=w(o.get(e.master),n);if(e.linkUp&&(!s||s.role==="master"||s.offset>e.offset))return!0;if(J(r)||e.role==="master")return!1;let i=w(o.get(
-    ie(r)),n);return!i||i.role==="master"||i.master!==ie(r)&&r.servers.includes(i.master)}function Ee({plan:t},e){return J(t)&&e?.role==="replica"&&!t.servers.includes(
-    e.master)}function vy(t){let{data:e,plan:n,now:r}=t;if(e.there&&e.foreign)return g({},`${e.fault}`);let o=ie(n),s=q(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];
-    return s.push({do:"start-server",as:"replica",master:o,setAside:e.fault!==void 0}),{memory:{orderedAt:r},orders:s,needs:{},why:"starts as a replica",log:[h("sta\
-    rt-replica",{master:o,reason:"receiving",...Ot(e.fault)})]}}var wy=2e3,by={own:0,servers:0};function Pt({observed:t,nextNumber:e},n){let r=e();return{...Ue({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function It({observed:t,receivedAt:e},n,r){return t.now-e<wy?Ue({},r):C(n,r)}function Ue(t,e){return{memory:t,orders:[],needs:by,why:e,again:20}}function C({
-    order:t},e){let n=[e?h("order-refused",{order:t},e):h("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}function Os(t){return t.order==="site"||t.order==="allow-start"||t.order==="keep-dump"}function Pc(t,e){return t.observed.incarnation.isSite?e.order==="site"?Ay(
-    t,e):e.order==="keep-dump"?Ey(t,e):C(e):C(e,"This pod's topology has no 'standbyOf'.")}function Ay(t,e){let{observed:n,record:r}=t,{site:o}=e;if(JSON.stringify(
-    o)===JSON.stringify(r.site))return C(e);if(o.version!==(r.site?.version??0)+1)return C(e,"The state of the site was changed by another request.");let s=i=>({..._(
-    i,`site-${o.role}`),memory:{}});return r.phase==="active"?o.role==="demoted"||o.role==="fenced"?s(Ps(r,o)):o.role==="active"&&!r.site?s({...r,site:o}):C(e,"An a\
-    ctive site can only be demoted or fenced."):r.phase!=="receiving"||!J(n.plan)?C(e,"Only the agent of server 0 can change the role of a read-only site."):o.role===
-    "active"?My(t,e)??s(Is(r,o)):{...s({...r,site:o}),...o.role===r.site?.role&&{log:[]}}}function My(t,e){let{observed:n,memory:r,receivedAt:o}=t,{me:s}=n.plan,i=w(
-    P(n),r.command?.sentAt??o);if(!(i?.master===s&&!i.loading))return r.command?Ue(r,"detaching from the bridge"):!i||i.loading?It(t,e,"Server 0 is not running, or \
-    is loading its data."):Pt(t,a=>({do:"follow",server:s,master:s,number:a}))}function Ey(t,e){let{observed:n,record:r,memory:o}=t;if(r.phase!=="receiving")return C(
-    e,"The site is not read-only.");if(!o.command)return Pt(t,i=>({do:"keep-dump",file:e.file,number:i}));let s=n.results.get(o.command.number);return s===void 0?Ue(
-    o,"keeping the dump"):C(e,s==="done"?void 0:"The dump could not be saved to disk. See the agent's log.")}function Ps({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,
-    site:e}}function Is(t,e){let n=t.site?.syncedAt!==void 0||t.site?.role==="fenced";return{...t,phase:"promoting",site:e,...n&&{load:{source:"site",state:"complet\
-    e"}}}}var Ry=2,Oy=1e6,Tc=500,Py=1e3,Ic={...K,own:0,sentinels:10,reconnect:10};function xc(t,e,n,r){let{plan:o,now:s}=t,i=e.site?{...Ic,servers:100}:Ic,a=y=>({...g(n,y,
-    i),again:20}),d=(y,S)=>{let{last:v}=n;if(v?.order===y.do&&s-v.at<Py)return a(S);let E=y.do==="end-server"?[h("server-killed",{reason:S})]:[];return{...a(S),memory:{
-    last:{order:y.do,at:s}},orders:[y],log:E}},c=y=>({..._({...e,phase:"active"},y),memory:n});if(t.promoteOrdered)return{...a("promoting"),orders:[{do:"forget-prom\
-    ote"}]};if(t.incarnation.isSaving)return a("writing the topology's phase to the volume");let l=M(t);if(l?.role==="master")return c("promoted");if(!Ts(t))return g(
-    n,"waiting for a majority of the members to record the promotion",K);if(t.server.state!=="running")return c("promoted-without-local-server");let u=s-Tc,p=o.sentinels.
-    flatMap(y=>R(t.sentinels.get(y),u)??[]);if(p.some(y=>y.master!==o.me||y.subjectivelyDown||y.failoverInProgress))return d({do:"end-server"},"failover-during-prom\
-    otion");if(!l||l.loading||oe(t)<u)return a("the server is not available");let m=e.load===void 0||r||Iy(t,l),f=e.site!==void 0&&!Jt(l)&&_c(t,l);return!m||f||Ee(t,
-    l)?d({do:"end-server"},"loaded-data-missing"):p.length<b(o.sentinels.length)?a("a majority of the Sentinels must start"):d({do:"follow",server:o.me},"promoting")}
-    function Iy(t,e){if(t.incarnation.record?.site){if(_c(t,e))return!1;if(Jt(e))return!0}return q(t)&&!t.data.outdated}function _c(t,e){return I(t).flatMap(r=>t.servers.
-    get(r)?.info??[]).some(({priority:r,offset:o})=>r>0&&o>e.offset)}function Ts(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[I(t),Fe(t.plan)].
-    some(n=>n.filter(e).length+1>=b(n.length+1))}function kc(t,e){let{plan:n,incarnation:r,now:o}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return g(void 0,"not\
-     ordered");let s=w(P(t),o-Tc),i={...g(void 0,"promoting",{own:20}),again:20};if(!J(n)||s?.linkUp||s?.syncing){let c=[h("order-refused",{order:"promote"},"Either\
-     this pod is not server 0, or it is still connected to the feeder (the process that imports data).")];return{...i,orders:[{do:"forget-promote"}],log:c}}if(t.server.
-    state==="running"&&(!s||s.loading))return i;if(Ee(t,s))return{...i,orders:[{do:"follow",server:n.me,master:n.me}]};let{site:a}=e;if(!a)return _({...e,phase:"pro\
-    moting"},"manual-promotion");let d={version:a.version+1,role:"active",term:a.term+1,pair:a.pair};return _(Is(e,{...d,isForced:!0}),"manual-promotion")}function Ir(t){
-    let{sentinelState:e,incarnation:n,plan:r}=t;if(!n?.record?.hasReceived)return t;let o=Oy*((n.record.site?.term??1)-1);if(e.configEpoch>o)return t;let s=o+Ry;return{
-    ...t,sentinelState:{...e,master:ie(r),configEpoch:s}}}var ks=5e3,Ty=1e4,xy=500;function Nc(t,e){let{now:n,sentinelState:r}=t,{startedAt:o,adoptingSince:s=n}=e.sentinel;return o!==void 0&&o>=t.sentinel.since&&n-o<ks?
-    {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?Cc(t,e,r.master,r,[h("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    _y(t,Tr(e,{adoptingSince:s,startedAt:void 0}),s)}function _y(t,e,n){let{now:r,plan:o}=t,{heldUntil:s}=e.sentinel,i=s!==void 0&&r<s,a=Math.max(n,r-2e3),d=Ly(t,i?
-    a:s??n);if(d.asking!==void 0)return i?xs(e):_s(e,`querying ${d.asking}`,{sentinels:200});let c=A(t,i?a:s??a,o.nearest),l=c.answered===0?Ny(d):void 0;if(l!==void 0)
-    return _s(e,l,{sentinels:500});let u=ky(e.sentinel.adopted,c),p=e.sentinel.seesDown===!0||d.seesDown,m=p||d.someUnreached;if(m&&i)return xs(Tr(e,{adopted:u,seesDown:p}));
-    if(m&&s===void 0){let f=Math.min(o.failoverTimeout,Ty)+1e3;return{...xs(Tr(e,{adopted:u,seesDown:p,heldUntil:r+f})),log:[h("sentinel-start-delayed",{seconds:f/1e3,
-    reason:"vote-record-may-be-lost"})]}}return Cy(t,Tr(e,Dy),u,c.answered)}function ky(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:
-    t}function Ny({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept each other\
-    's certificates":void 0}function Cy(t,e,n,r){let{sentinelState:o,plan:s}=t,i=n?.epoch??o.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,o.leaderEpoch),currentEpoch:Math.
-    max(i,o.currentEpoch)},d=n?[h("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return Cc(t,e,n?.master??s.servers[0],a,d)}function Tr(t,e){
-    return{...t,sentinel:{...t.sentinel,...e}}}function _s(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function xs(t){return _s(t,"delaying the start,\
-     so that this Sentinel cannot vote twice in one election",{sentinels:xy})}function Ly(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.
-    plan.sentinels){if(r===t.plan.nearest)continue;let o=t.sentinels.get(r),s=R(o,e);if(s)n.seesDown||=s.subjectivelyDown||s.objectivelyDown||s.failoverInProgress;else if(G(
-    o,t.now))n.someUnreached=!0;else if(Z(o)&&(o?.askedAt??-1/0)>=e)n.someUnreached=!0,o?.contact==="untrusted"?n.untrusted++:n.denied++;else if(o?.contact!=="refus\
-    ed"||o.askedAt<e)return{...n,asking:r}}return n}var Dy={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function Cc(t,e,n,r,o){let s=t.sentinelState.
-    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,s),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
-    durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:s,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
-    log:[...o,h("start-sentinel",{master:n,epoch:s})],again:100}}var jy=6e4,Ns=1e4,Fy=2,$y=3e3;function xr(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Nc(t,e):Vy(t,e):{memory:e,orders:[],needs:{},why:"\
-    no Sentinel in this pod"}}function Uy(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<ks?{memory:e,orders:[],needs:{nearest:1e3},why:"the local\
-     Sentinel was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel han\
-    gs",log:[h("sentinel-killed",{limitMs:Sr,reason:"unresponsive"})]}}function Vy(t,e){let{now:n,plan:r,sentinel:o,sentinelState:s}=t,i=t.sentinels.get(r.nearest),
-    a=i?.pendingSince===void 0?0:n-Math.max(i.pendingSince,o.since);if(o.state==="running"&&a>=Sr)return Uy(t,e);let d=R(i,Math.max(o.since,n-2500));if(o.state!=="r\
-    unning"||!d)return{memory:e,orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(s.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.
-    durable.patient?300:1e3}:{nearest:300,replicas:1e3},u={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&
-    d.hasLinkedReplica&&(u.orders.push({do:"set-fact",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataRecorded:!0}),u.durable.patient&&By(t,d,c,u),Gy(t,
-    d,Yy(i),u),{memory:u.sentinel===e.sentinel&&u.durable===e.durable?e:{sentinel:u.sentinel,durable:u.durable},orders:u.orders,needs:l,why:u.why,log:u.log}}function By(t,e,n,r){
-    let{now:o,plan:s}=t,{graceSince:i,masterRepliesSince:a}=r.sentinel,d=!e.met&&Wy(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!d&&a!==
-    void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),i===void 0){r.orders.push({do:"set-down-after",ms:jy,of:"own"}),r.sentinel={...r.sentinel,graceSince:o};
-    return}let c=(n||e.epoch>=Fy)&&o-i>=Ns;if(d||!(e.met||c)){r.needs.servers=1e3,d&&Hy(o,r);return}e.downAfter!==Ce(s)&&r.orders.push({do:"set-down-after",ms:s.downAfter,
-    of:"own"}),r.durable={...r.durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached th\
-    e master":"the local Sentinel did not reach the master within its startup grace period"}function Hy(t,e){let{masterRepliesSince:n,reconnectAfter:r=$y}=e.sentinel;
-    n===void 0?e.sentinel={...e.sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(h("sentinel-reconnects",{reason:"no-link\
-    -to-reachable-master"})),e.sentinel={...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Gy({now:t,plan:e},n,r,o){let{raisedForScriptSince:s}=o.sentinel;
-    o.durable.patient||n.downAfter!==Ce(e)?s!==void 0&&(o.sentinel={...o.sentinel,raisedForScriptSince:void 0}):s===void 0?o.sentinel={...o.sentinel,raisedForScriptSince:t}:
-    r>s&&(o.orders.push({do:"set-down-after",ms:e.downAfter,of:"own"}),o.sentinel={...o.sentinel,raisedForScriptSince:t},o.log.push(h("down-after-restored",{reason:"\
-    master-replied"})))}function Yy(t){return t?.view?t.viewAt-t.view.heardMs:Number.NEGATIVE_INFINITY}function Wy({servers:t,now:e},n){let r=t.get(n);return r?.contact===
-    "answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}function Lc({observed:t,reported:e,memory:n}){let{plan:r,data:o}=t;return r.ordinal!==0?!1:e.epoch===0||e.epoch===1&&(r.persistent&&o.firstStart||n.firstStartProgress!==
-    void 0)}function Dc(t,e){let{observed:n,reported:r,nextNumber:o}=t,{plan:s,now:i,results:a}=n,{firstStartProgress:d}=e,c=b(s.sentinels.length),l=()=>{let p=o(),
-    m=[{do:"announce",master:s.me,epoch:1,number:p}];return r.epoch===0&&m.unshift({do:"set-fact",fact:"first-start",holds:!0}),{...k({...e,firstStartProgress:{phase:"\
-    announce",number:p,since:i}},"registering this server with the Sentinels as the first master"),orders:m}};if(!d)return r.epoch===1&&r.votes>=c?$e(t,e,{reason:"f\
-    irst-start"}):l();let u=i-d.since>3e3;if(d.phase==="announce"&&(u||a.has(d.number))){let p=o();return{...k({...e,firstStartProgress:{phase:"flush",number:p,since:i}},
-    "waiting for the Sentinels to record on disk that the new topology has started"),orders:[{do:"flush-sentinels",number:p}]}}if(d.phase==="flush"&&(u||a.has(d.number)))
-    return k({...e,firstStartProgress:{phase:"check",number:0,since:i}},"checking that the Sentinels have recorded the topology's first start",0);if(d.phase==="chec\
-    k"){let p=A(n,d.since);if(p.epoch===1&&p.master===s.me&&p.votes>=c)return $e(t,e,{reason:"first-start"});if(p.answered>=c&&i-d.since>=300)return l()}return k(e,
-    `${r.votes} Sentinels have recorded the topology's first start, and ${c} are required`,50)}var jc=5e3,qy=2e4,Ky=5e3;function Fc(t,e,n){let r=Xy(t,e.start,n);return le(r,{start:r.memory,durable:Cs(e.durable,r.orders)})}function Cs(t,e){for(let n of e){
-    if(n.do!=="start-server")continue;let{position:r}=n;return{...t,seenAsMaster:!1,linked:!1,fenced:!1,candidate:r&&{position:r}}}return t}function Xy(t,e,n){let{server:r,
-    now:o,plan:s}=t;if(r.state!=="waiting")return{memory:Qy,orders:[],needs:{},why:`server ${r.state}`};let{startedAt:i}=e;if(i!==void 0&&i>=r.since&&o-i<Ky)return{
-    memory:e,orders:[],needs:{},why:"start requested",again:100};let a=Math.max(r.since,o-Es),d=A(t,a),c=b(s.sentinels.length),l={observed:t,memory:e,reported:d,peers:Ze(
-    t,a),since:a,nextNumber:n};if(d.answered<c){let u=s.sentinels.filter(f=>t.sentinels.get(f)?.contact==="denied"),p=s.sentinels.filter(f=>t.sentinels.get(f)?.contact===
-    "untrusted"),m=(u.length>0?`; ${$c} ${u.join(" ")}`:"")+(p.length>0?`; ${Uc} ${p.join(" ")}`:"");return k({...e,abandonedSince:void 0},`${d.answered} of ${s.sentinels.
-    length} Sentinels reply, and ${c} are required${m}`)}return d.master?d.master===s.me?zy(l):eg(l,d.master):k(e,`the Sentinels report two masters in epoch ${d.epoch}`)}
-    var Qy={},$c="a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:",Uc="a certificate error prevents connecti\
-    ons to",Jy={denied:$c,untrusted:Uc,busy:"these servers are up, but too busy to report their role:"};function Vc(t,e){let n=t.servers.get(e[0])?.contact??"busy";
-    return`${Jy[n]} ${e.join(" ")}`}function zy(t){let{observed:e,reported:n,peers:r}=t,{data:o,plan:s,now:i}=e,a=q(e)&&!o.outdated,d=r.silent.length>0?t.memory.silentSince??
-    i:void 0,c=!r.master&&!r.promotable&&!a,{emptySince:l,firstStartProgress:u,startedAt:p}=t.memory,m={silentSince:d,emptySince:c?l:void 0,abandonedSince:void 0,firstStartProgress:u,
-    startedAt:p},f=`(epoch ${n.epoch})`;if(r.master)return k(m,`another server is master: ${r.master}. The Sentinels still report this server ${f}`);if(r.promotable)
-    return k(m,`staying down so that a replica that has the data, such as ${r.promotable}, can be promoted ${f}`);if(r.opaque.length>0)return k(m,Vc(e,r.opaque));if(r.
-    unknown.length>0)return k(m,`querying ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<jc){let S=`delaying this server's start by up to ${jc/1e3} s`;return k(m,`no r\
-    eply from ${r.silent.join(" ")}, which may have the data and could become master; ${S}`)}if(o.there&&o.foreign)return k(m,`${o.fault}`);if(a)return $e(t,m,{reason:"\
-    no-other-server-eligible"});if(!q(e)&&Lc(t))return Dc(t,m);if(e.promoteOrdered)return $e(t,m,{reason:"manual-promotion",loss:"writes-only-on-other-servers"});let y=m.
-    emptySince??i;if(q(e))return Zy(t,{...m,emptySince:y},i-y);if(s.whenEmpty==="start"){let S=s.whenEmptyAfter;return i-y>=S?$e(t,m,{reason:"no-server-has-data",afterMs:S}):
-    k({...m,emptySince:y},`this master has lost its data, and no other server has any. It starts empty after ${S/1e3} s`)}return k({...m,emptySince:y},`this master \
-    has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ${s.whenAbandonedAfter/1e3} s. If all servers hav\
-    e lost their data, run promote (see the runbook)`)}function Zy(t,e,n){let{plan:r}=t.observed,o="this master's data file is older than its last full sync",s=`A m\
-    ajority of the other servers can elect a new master after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned==="promote-if-certain")return k(e,`${o}. ${s}. If no\
-    ne is elected, run promote (see the runbook)`);let i=r.whenAbandonedAfter+qy;return n>=i?$e(t,e,{reason:"no-other-master-elected",afterMs:i,loss:"writes-since-l\
-    ast-full-sync"}):k(e,`${o}. ${s}. If none is elected, this server starts from its file after ${i/1e3} s`)}function eg(t,e){let{observed:n,reported:r,peers:o,since:s}=t,
-    {data:i,plan:a,now:d}=n,{abandonedSince:c,firstStartProgress:l,startedAt:u}=t.memory,p={silentSince:void 0,emptySince:void 0,abandonedSince:c,firstStartProgress:l,
-    startedAt:u};if(i.there&&i.foreign)return k(p,`${i.fault}`);if(w(n.servers.get(e),s)?.role==="master"){let y=[];return q(n)||y.push({do:"set-fact",fact:"incompl\
-    ete",holds:!0}),y.push({do:"set-fact",fact:"first-start",holds:!1}),n.promoteOrdered&&y.push({do:"forget-promote"}),y.push({do:"start-server",as:"replica",master:e,
-    setAside:i.fault!==void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starting as a replica of ${e}`,log:[h("start-replica",{master:e,epoch:r.epoch,...Ot(i.fault)})]}}
-    if(o.master||o.promotable)return k({...p,abandonedSince:void 0},`${e} has not confirmed that it is master: a failover is in progress (epoch ${r.epoch})`);if(o.opaque.
-    length>0&&!n.promoteOrdered)return k({...p,abandonedSince:void 0},Vc(n,o.opaque));if(o.unknown.length>0)return k(p,`querying ${o.unknown.join(" ")}`);let m=p.abandonedSince??
-    d,f=a.whenAbandonedAfter;return n.promoteOrdered?Rs(t,e,{reason:"manual-promotion"}):d-m>=f?Rs(t,e,{reason:"master-unavailable",afterMs:f}):k({...p,abandonedSince:m},
-    `the last master ${e} is not back, and no replica is eligible for promotion. The most up-to-date server can be promoted after ${f/1e3} s`)}var tg=4e3,Gc="Server 0 has no link to the feeder (the process that imports data).";function Ls(t,e,n){let{pending:r,record:o,isSaving:s}=t.incarnation;if(!r||!o)
-    return g({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=tg;if(s)return g(e,"writing to the volume");if(i.order==="promote"&&i.id===o.id&&o.promotedOffset===
-    i.offset)return o.phase==="active"||d?C(i):{...g({},"promoting"),again:100};let c=ng(t,o,r);if(c)return C(i,c);let l=rg({observed:t,record:o,memory:e,receivedAt:a,
-    nextNumber:n},i);return d&&l.orders[0]?.do!=="reply-to-feeder"?C(i,"The order timed out."):l}function ng(t,e,n){let{order:r,hasCurrentNonce:o}=n;if(!(r.order===
-    "migration"&&(e.phase==="active"||e.phase==="receiving"))&&!Os(r)){if(e.phase!=="receiving")return`The topology is ${e.phase}. Data can only be imported while i\
-    ts phase is 'receiving'.`;if(!J(t.plan))return"Only the agent of server 0 accepts this order.";let[i]=[...t.incarnation.peers].find(([,d])=>Me(d.record))??[];if(i)
-    return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(a&&!(r.order==="attach"&&a.role==="standby"&&r.source===
-    a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set."}return r.id!==e.id?"The or\
-    der is for another data set of the topology.":o?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function rg(t,e){if(Os(e))return Pc(
-    t,e);switch(e.order){case"attach":return og(t,e);case"record":return sg(t,e);case"promote":return ig(t,e);case"migration":return JSON.stringify(e.record)===JSON.
-    stringify(t.record.migration)?C(e):{..._({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function og(t,e){let{record:n}=t;if(n.site)return Bc(
-    t,e);let{source:r,discard:o}=e,{load:s}=n;if(s?.state==="complete"&&!o){if(s.source!==r)return C(e,`The topology holds a complete copy of ${s.source}. Another s\
-    ource can only be imported if you explicitly discard that copy.`)}else if(s?.state!=="loading"||s.source!==r)return Yc(n,{source:r,state:"loading"});return Bc(t,
-    e)}function Bc(t,e){let{observed:n,memory:r}=t,{host:o,port:s}=e;if(!r.command){let d=w(P(n),t.receivedAt);return!d||d.loading?It(t,e,"Server 0 is not running, \
-    or is loading its files."):Pt(t,c=>({do:"follow-feeder",host:o,port:s,number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?C(e,"Serve\
-    r 0 did not accept REPLICAOF."):i==="done"&&Ee(n,w(P(n),r.command.sentAt))?C(e):Ue(r,"attaching")}function sg(t,e){let{observed:n,record:r,receivedAt:o}=t;if(JSON.
-    stringify(e.load)===JSON.stringify(r.load))return C(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let s=w(P(n),o);if(!s||!Ds(s))return It(t,e,Gc)}
-    return Yc(r,e.load)}function ig(t,e){let{observed:n,record:r,memory:o,receivedAt:s}=t,{me:i}=n.plan;if(r.load?.state!=="complete")return C(e,"The load is not co\
-    mplete.");if(!o.command){let c=w(P(n),s),l=c&&Ds(c)?Hc(n,c,e.offset,s):Gc;return l?It(t,e,l):Pt(t,u=>({do:"follow",server:i,master:i,number:u}))}let a=w(P(n),o.
-    command.sentAt);if(!a||Ee(n,a))return Ue(o,"detaching from the feeder");let d=Hc(n,a,e.offset,s);return d?C(e,d):{..._({...r,phase:"promoting",promotedOffset:e.
-    offset},"feeder-request"),memory:o}}function Hc(t,e,n,r){let{plan:o}=t;if(e.loading||e.offset<n)return`Server 0 has not reached offset ${n}.`;for(let s of I(t)){
-    let i=w(t.servers.get(s),r);if(!e.replicas.some(d=>d.address===s&&d.online)||!i||!Ds(i)||i.offset<n||i.priority<=0)return`Server ${o.servers.indexOf(s)} is not \
-    in sync at offset ${n}.`}}function Ds({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Yc(t,e){let n=[h("load",{state:e.state,source:e.source},e.problem)];
-    return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",log:n}}var Wc=3e4,ag=1500,dg="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
-    one' if the other site is gone for good";function qc(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,o=g(void 0,"no newer site record",r?K:void 0);if(!e||e.phase===
-    "new"||n)return o;let s=cg(t,e),i=Mt([e,...s]);if(!i||i===e.site)return o;let a=`site-${i.role}`;if(i.role==="active"===Me(e))return{..._({...e,site:i},a),log:[]};
-    if(i.role!=="active")return r?_(Ps(e,i),a):o;let{load:d}=s.find(c=>c.site===i)??{};return _({...e,phase:J(t.plan)?"promoting":"active",load:d,site:i},a)}function cg({
-    incarnation:t},{id:e,site:n}){return[...t.peers.values()].map(({record:o})=>o).filter(o=>o.id===e||n?.pair!==void 0&&o.site?.pair===n.pair)}function Kc(t){let{record:e,
-    peers:n}=t.incarnation,r=Mt([e,...[...n.values()].map(i=>i.record)]);if(!r)return t;let o=i=>r.role==="active"||!Me(i),s=new Map([...n].filter(([,i])=>o(i.record)));
-    return{...t,incarnation:{...t.incarnation,peers:s}}}function Xc(t,e){let{incarnation:n,server:r,now:o}=t;if(!n?.record?.site||n.isFormerSite||r.state!=="waiting")
-    return;if(!n.isSite)return{...g(e,dg),again:1e3};let{startAllowedAt:s=Number.NEGATIVE_INFINITY}=n;if(s>=r.since||o-r.since>=Wc||I(t).some(a=>w(t.servers.get(a),
-    o-ag)))return;let i=`all servers are down; waiting up to ${Wc/1e3} s for the bridge pod to check whether the other site was promoted`;return{...g(e,i,{servers:200}),
-    again:100}}function Qc(t,e,n){if(!t.incarnation)return;let{record:r,pending:o,isSite:s}=t.incarnation,i=r?.phase==="active";if(i&&!s&&!o)return;let a=Kc(t),d=()=>n.hasOrdered(
-    "save-incarnation")?ug(a):a;if((s||r?.site)&&n.add("site",qc(a)),i){n.add("feeder-order",Ls(d(),{},n.nextNumber));return}let c=r?.site&&r.phase==="receiving"&&!e.
-    isReceiving?lg(e):e;r?.phase!=="promoting"&&n.add("phase",fc(d()));let l=n.add("feeder-order",Ls(d(),c.feederOrder,n.nextNumber));if((r===void 0||r.phase==="new")&&
-    !Ss(a))return;if(r?.phase==="receiving")n.add("manual-promotion",kc(d(),r)),c=pg(a,c,n);else if(r?.phase==="promoting"){let m=n.add("promotion",xc(d(),r,c.promotion,
-    c.durable.linked));if(c={...c,promotion:m},Ts(a)){let f={sentinel:c.sentinel,durable:c.durable};c={...c,...n.add("sentinel",xr(Ir(a),f))}}}a.plan.hasServer&&(c=
-    mg(a,c,n));let p=n.logWaiting(a.now,c.waiting,fg(a,n));return n.finish({...c,feederOrder:l,waiting:p,numbers:n.numbers,isReceiving:!0})}function lg({durable:t,maintenance:e,
-    lease:n}){return{...rn({seenAsMaster:t.seenAsMaster,linked:t.linked}),maintenance:e,lease:n}}function ug(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}
-    function pg(t,e,n){if(t.sentinel.state==="running"&&n.add("sentinel",{...g(void 0,"no Sentinel runs while receiving"),orders:[{do:"end-sentinel"}]}),!t.plan.hasServer)
-    return e;let r=Oc(t,e.chain),o=n.add("chain",r),{lease:s}=n.add("lease",Rr(t,e.lease,e.fence,!1,n.nextNumber));return{...e,chain:o,lease:s,durable:Cs(e.durable,
-    r.orders)}}function mg(t,e,n){let r=n.add("maintenance",Ar(t,{maintenance:e.maintenance,durable:e.durable},!1)),o=t.incarnation?.record?.phase==="promoting",s=n.
-    add("hang",vr(t,e.hang,o)),i=n.add("planned-stop",fr(t,e.switchoverPhase,n.nextNumber));return{...e,...r,hang:s,switchoverPhase:i}}function fg({incarnation:{record:t},
-    server:e},n){return t?.phase==="promoting"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var hg=1e3,yg=1e3,Jc=3e4,gg=8,_r=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Sg();names=[];reasons=[];again=hg;nextNumber=()=>(this.numbers++,
-    this.numbers);add(e,n){for(let o of n.orders)this.orders.push(o);if(n.log)for(let o of n.log)this.log.push(o);let{needs:r}=n;for(let o in r){let s=o,i=r[s],a=this.
-    needs[s];i!==void 0&&(a===void 0||i<a)&&(this.needs[s]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
+    s in use";this.context.log(y("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:
+    [],...n?["sentinel"]:[]]}apply(e){let{plan:n}=this.context,r=e==="server"?this.transport.servers.link(n.me):this.transport.sentinels.link(n.nearest);for(let s of this.
+    pending[e]){let o=this.accounts.userPasswordCommand(s);r?.ask(o,({kind:i})=>{i==="reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].
+    delete(s)},pm)}}};var um=50,Xd=500,fm=3e3;function Qd(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
+    !n.isWritable||!M(t))return m(e,"there is no master to announce");let p=e.epoch===d?e:{epoch:d,since:i},{since:l=i,announcedAt:u}=p;if(s&&u===void 0){if((b(t)?.
+    replicas.filter(({online:g})=>g).length??0)<a.minReplicas&&i-l<um)return{...m(p,"waiting for the replicas to connect",{own:0}),again:5}}else{let h=(u??l)+Xd,g=!1;
+    for(let v of t.sentinels.values())g||=(T(v,h)?.epoch??d)<d;if(!g)return m(p,"the Sentinels report the current epoch")}return{...m({...p,announcedAt:i},"announci\
+    ng the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function zd(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===s.ordinal)
+    return zs;if(b(t)?.role!=="master"){for(let g of i.values())if(T(g,o-Xd)?.failoverInProgress)return{...zs,needs:{own:50}};return zs}let{since:a,number:d}=e,c={allReplicas:100};
+    if(a===void 0){let g={since:o,number:r()};return{...m(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===void 0||o-a>fm)
+    return m(e,"left to the Sentinels");let p=[...i.values()].flatMap(({vote:g})=>g?.order===d?[g]:[]),l=p.find(({leader:g,epoch:v})=>p.filter(S=>S.leader===g&&S.epoch===
+    v).length>=P(s.sentinels.length)),u=s.sentinelIds.indexOf(l?.leader??""),f=i.get(s.sentinels[u]??"");if(!l||!f||f.replicasAt<a||!f.replicas?.get(s.me)?.includes(
+    "promoted"))return m(e,"no elected Sentinel lists this server as promoted",c);let{epoch:h}=l;return{...m({since:a},"announced the promotion",{sentinels:0}),orders:[
+    {do:"announce",master:s.me,epoch:h}],log:[y("promotion-announced",{epoch:h,elected:`${u}`,oldMaster:D(t,n.master)})]}}var zs=m({},"no promotion by a Sentinel");var gr=1e3;function Js(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ae,role:{}},failover:{},switchover:{},
+    announcement:{},sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{
+    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:gr,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var mm=8e3,Zs=25;function Jd(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
+    why:"no Sentinel is running"};if(!n||n.at<=e.seenAt)return{memory:e,orders:[],needs:r,why:"no new CPU sample"};if(n.percent<Zs)return{memory:{everyMs:gr,seenAt:n.
+    at},orders:[],needs:{cpu:gr},why:"CPU usage is normal"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"CPU usage is high; the Se\
+    ntinel may be in a busy loop"};let s=Math.min(mm,e.everyMs*2);return{memory:{everyMs:s,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:s},why:"\
+    the Sentinel is in a busy loop",log:[y("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var hm=1e3,Zd=1e4,ym=2e3,gm=6e5,ec=500;function tc(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return m(Sm,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+hm;if(s.replicas.filter(({online:h,lagMs:g})=>h&&g<o).length>=r.minReplicas)return m(eo(e,!0),"enough repli\
+    cas are connected");if(!e.hadReplicas)return m(e,"no replica has connected yet");let a={own:1e3,sentinels:ec};if(r.sentinels.filter(h=>!J(t.sentinels.get(h),n)).
+    length>=P(r.sentinels.length))return m(eo(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:p=Number.NEGATIVE_INFINITY}=e,l=c===void 0||n-
+    c>=gm;if(!l&&n-c>=Zd)return m(eo(e),"isolated: clients were redirected to the other side of the partition",a);let u=l&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    p>=ym;return f&&u.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:l?n:c,droppedAt:f?n:p,isSentinelStopped:!0},orders:u,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:l?[y("clients-redirected",{seconds:Zd/1e3,reason:"master-isolated"})]:void 0,again:ec}}var Sm={};function eo(t,e=t.
+    hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}function tn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,o=n.isOutdated||!n.isSynced;
+    return t.master===e&&!n.isOutdated?{epoch:t.epoch,maxEpoch:r,wasMaster:!0,file:s,mayHaveLostWrites:o}:{epoch:s?Math.min(s.epoch,r):1,maxEpoch:r,file:s,mayHaveLostWrites:o}}
+    function nn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?
+    t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e?void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&
+    o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?
+    d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:a.position}var vr=1500,vm=5e3,wm=1e3;function nc(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:W(t,n.master,1.2*Ut);if(d!==void 0&&(d.ballot.epoch===n.epoch||
+    d.server==="recovering")&&!d.isLeading&&!d.isPreparing)return m({reason:"server-exited",isOwn:a},"the master's process has exited");if(n.isWritable!==M(t)){let g=n.
+    isWritable&&!(a&&Em(t))?wm:0,v={own:20,servers:20,reconnect:10};return m({reason:"phase-changed",preferred:n.master,isOwn:a,afterMs:g},"the phase has changed",v)}
+    if(a)return n.isWritable?bm(t,n):Sr;if(d&&d.server!=="unresponsive"&&!s)return Sr;if(!n.isWritable)return m({reason:"master-down",afterMs:o.downAfter},"the head\
+     does not reply");let p=b(t),l=p!==void 0&&Ht(p)&&!s;if(!(!l||T(t.sentinels.get(o.nearest),i-vr)?.subjectivelyDown))return Sr;let f={sentinels:100,servers:500};
+    return l&&fe(t.servers.get(D(t,n.master)??""))||!to(t,n.epoch)?m(void 0,`the master, server ${n.master}, does not reply. Waiting for the Sentinels to agree`,f):
+    m({reason:"master-down"},"a majority of the Sentinels considers the master down",f)}var Sr=m(void 0,"the master is up");function to({sentinels:t,plan:e,now:n},r){
+    let s=0;for(let o of t.values()){let i=T(o,n-vr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=P(e.sentinels.length)}function bm(t,e){let{plan:n,now:r}=t;for(let s of t.
+    sentinels.values()){let o=T(s,r-vr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=_n(t,o.master)===void 0?0:vm,a={reason:"sentinels-report-wrong-master",
+    preferred:n.ordinal,isOwn:!0,afterMs:i};return m(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Sr}function Em(t){let e=b(t);return e?.role!==
+    "replica"?!1:he(t).every(n=>{let r=A(t.servers.get(n),t.now-vr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var Rm=2e3,Am=3e3,rc=1500;function ro(t,e){let{plan:n,now:r}=t,{promises:s,own:o,preferred:i,since:a}=e,d=s.filter(({server:R})=>R!=="incompatible").sort((R,G)=>xm(
+    G,R,i)),c=t.promoteOrdered&&d.find(({ordinal:R})=>R===n.ordinal);if(c)return{choice:{...no(c),isForced:!0},isCertain:!1};let p=Math.max(n.servers.length,...Dt([
+    o,...s].map(({membership:R})=>R))),l=[...Array(p).keys()].filter(R=>!s.some(G=>G.ordinal===R)),u=R=>(R===n.ordinal?o:W(t,R))?.server,[f]=[o,...s].map(({term:R})=>R).
+    sort((R,G)=>G.epoch-R.epoch),h=R=>R===f?.master&&R!==n.ordinal&&(t.agents.get(R)?.receivedAt??0)<a,[g]=d,v=g!==void 0&&so(g),S=l.filter(R=>!h(R)&&(u(R)==="runni\
+    ng"||!v&&u(R)==="stopped"));if(!g||S.length>0&&r-a<Rm)return rn(g?S:l);if(f?.epoch===0&&l.includes(0)&&u(0)!==void 0)return rn([0]);let E=f?.master;if(!v&&g.position.
+    epoch>0&&!(n.holdsReplies&&f?.isWritable)&&E!==void 0&&l.includes(E)){let R=`Another server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-a<n.whenAbandonedAfter)
+    return{waitsFor:`the last master, server ${E}, is not back. ${R}`}}let I=d.find(R=>qi(R,s)),C=n.strict&&f?.isWritable&&(n.syncsWrites||l.length>0);if(I&&(C||I===
+    g&&v))return{choice:no(I),isCertain:!0};if(C)return Pm(l);let x=R=>!v&&u(R)==="loading",se=l.filter(R=>x(R)||Mm(t,R,g,E,a));return se.length>0?rn(se):Om(t,e,g,l)??
+    {choice:no(g),isCertain:g===I}}function Mm(t,e,n,r,s){let{now:o}=t,i=t.servers.get(D(t,e)??""),a=A(i,Math.max(s,o-rc)),d=so(n);return a?a.role==="master"||a.priority>
+    0&&(!d||M(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.askedAt>=s&&!J(i,o)?fe(i)&&!d:o-s<Am}function Om(t,{promises:e,since:n},r,s){let{plan:o,
+    now:i}=t,a=be(e.map(({ordinal:d})=>d),o.servers.length);if(!a&&(o.strict||!M(t)))return rn(s);if(M(t)&&!(so(r)||e.every(({position:d})=>d.maxEpoch===0))){if(r.position.
+    epoch>0){if(a&&!r.term.isWritable)return;let d=_(t,i-rc).master===r.address,c=a&&i-n>=o.whenAbandonedAfter;return s.length===0||c||d&&r.position.wasMaster?void 0:
+    rn(s)}if(o.whenEmpty!=="start")return{waitsFor:`no reachable server has data.${s.length>0?` Waiting for ${Ee(s)}.`:""} If all servers have lost their data, run \
+    promote (see the runbook)`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}}
+    function so({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&t.epoch<e.epoch)}function Pm(t){return{waitsFor:`no reachable server provably has ever\
+    y confirmed write. ${t.length>0?`Waiting for ${Ee(t)}`:"Data has been lost on at least one server"}. To accept a possible loss of data, run promote on the most \
+    up-to-date server (see the runbook)`}}function rn(t){return t.length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${Ee(
+    t)}, which may have the newest data`}}function no({ordinal:t,position:e}){return{master:t,position:e}}function xm(t,e,n){let r=s=>Number(s(t)??0)-Number(s(e)??0);
+    return Tm(t.position,e.position)||r(({ordinal:s})=>s===n)||r(({canServe:s})=>s)||r(({position:s})=>s.wasMaster)||r(({position:s})=>!s.mayHaveLostWrites)||e.ordinal-
+    t.ordinal}function Tm(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(
+    t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream)return t.file&&e.file?Tn(t.file,e.file):
+    n;let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Im=2e3,sc=150,oo=10**15-1;function oc(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=P(r.sentinels.length),c=_(t,i),p=w=>({...m(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Nn(t,i))return m({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Im)return m(
+    {...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=oo)return m({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    age can produce");let l=[...t.sentinels.values()];if(a===void 0){let w=l.every(C=>C.askedAt>=i||J(C,s,sc));if(c.answered<d||!(r.strict||w))return p(e);let I={epoch:Math.
+    max(e.epoch,c.epoch+1),since:s,number:n()};return{...p(I),orders:[{do:"ask-votes",epoch:I.epoch,number:I.number}]}}let u=w=>w.vote?.order===a&&(r.strict||T(w,i)),
+    f=l.filter(u).flatMap(({vote:w})=>w??[]),h=f.filter(({leader:w,epoch:I})=>w===o&&I===e.epoch).length;if(h>=d)return m({...e,outcome:"won"},`elected in epoch ${e.
+    epoch}`);let g=l.filter(w=>!u(w)&&w.contact==="answered"&&!J(w,s,sc));if(f.length<d||h+g.length>=d)return p(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
+    filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(I=>I.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return m(
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var _m=300,ic=1500,ac=300,Nm=3e3,dc={servers:200,sentinels:500};function cc(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Ye(s);if(!d)return Cm(t,{
+    ...e,sealedSince:e.sealedSince??t.now},n,r);let p=e.sealedSince!==void 0||e.election!==void 0?r.add("election",Lm(t,e,d)):e,l=nc(t,s,d,o,a),u=r.add("detection",
+    l)??i??km(t,d,o);return u?lc(t,p,n,u,r.nextNumber):m({failover:p.attempt?{...p,attempt:void 0}:p},l.why)}function km(t,e,n){let r=e.master===n.ordinal?n:W(t,e.master),
+    s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{reason:"manual-promotion",isOwn:!0}:void 0}function Lm(t,{election:e,lastCrashMs:n},r){
+    let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return m({lastCrashMs:n},"finished");let{
+    reason:a}=e,d=Math.round(t.now-e.since),[c,p]=[D(t,o),D(t,e.oldMaster)];return{...m({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[y("failover-completed",
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:p,afterMs:d})]}}function Cm(t,e,n,r){let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,p=x=>lc(
+    t,e,n,x,r.nextNumber),l=x=>m({failover:{...e,attempt:void 0}},x);if(r.add("election",{...m(void 0,`epoch ${d.epoch} has no master`,dc),again:100}),d.epoch===0)return s.
+    ordinal===0||t.promoteOrdered?p({reason:"first-start",isOwn:!0}):l("waiting for server 0 to start the new topology");if(d.isWritable!==M(t))return p({reason:"ph\
+    ase-changed",afterMs:ic});let u=c?.master===s.ordinal?a:W(t,c?.master);if(u?.isPreparing)return l(`server ${u.ordinal} has been elected, and is starting`);if(s.
+    strict&&!Ft(i))return l("writing the promise to the volume");let f=[a,...qe(t)],h=e.election?.epoch===d.epoch&&!c?e.election:void 0,g={own:a,preferred:h?.preferred,
+    since:e.sealedSince},v=s.strict||o-(h?.votedAt??o)<Nm;if(h&&d.coordinator===t.agentId&&v){let x=ro(t,{...g,promises:Yi(d,f)});if("choice"in x)return Dm(t,e,h,x)}
+    let S={...d,sizes:pc(t,a)},E=f.flatMap(({position:x,...se})=>x?[{...se,position:x,ballot:S}]:[]),w=ro(t,{...g,promises:E}),I=d.coordinator===""&&i.peers.some(x=>x.
+    ballot.epoch<d.epoch);if("waitsFor"in w&&!c&&!I)return l(w.waitsFor);let C=h!==void 0&&!v||t.promoteOrdered&&!c&&!h;return p({reason:h?.reason??"election-stalle\
+    d",isOwn:C,afterMs:C?0:ic})}function Dm(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:D(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},
+    i=[y("candidate-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...m({failover:{...e,attempt:void 0},choice:r},"a master is chose\
+    n"),log:i}}function lc(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,l=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{
+    reason:a,after:c,since:i},u=(E,w)=>({...m({failover:{...e,attempt:l}},E,w),again:50}),f=$m(t,n,r,s,l.since);if(f)return l={...l,votes:void 0},u(f,dc);if(M(t)&&c>=
+    1&&l.votes?.outcome!=="won"){let E=Fm(t,l,o);if(l=E.memory,l.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:l}}}}let h=l.votes?.epoch??
+    c+1;if(a==="sentinels-report-wrong-master")return jm(t,e,l,h);if(s.isHeld)return u("waiting for a replica to catch up");let g={epoch:h,coordinator:t.agentId,isWritable:M(
+    t),sizes:pc(t,r)},v={epoch:h,reason:a,preferred:d,oldMaster:n.record.term.master,since:l.since,votedAt:l.votedAt},S=[y("election-started",{epoch:h,reason:a})];return{
+    ...m({failover:{...e,attempt:void 0,election:v},ballot:g},"a ballot is open"),log:S}}function jm({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,
+    since:e+ac};return{...m({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[y("election-star\
+    ted",{epoch:o,reason:r})]}}function Fm(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...m(e,`${a}`),again:50};
+    let d=oc(t,i,n),{epoch:c,outcome:p}=d.memory;if(p==="failed"){let f=r+ac*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}
+    let l=p==="outvoted"?{epoch:c,since:r}:d.memory,u=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:l,votedAt:u},why:a??d.why,again:d.again??1}}function $m(t,{
+    record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,p=Ke(t).filter(({server:S})=>S!=="recovering"),l=({ordinal:S})=>S===c&&r!=="\
+    election-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:_m*p.filter(l).length))return"an election is about to start";if(t.promoteOrdered)return;let u=[n,...p].
+    map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!u.includes(S)),h=a.strict||!M(t)||r==="sentinels-report-wrong-master";if(h&&!be(u,a.servers.length))return`\
+    an election needs a majority of the agents. Waiting for ${Ee(f)}`;if(h||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;let v=f.
+    filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||J(E,d))return!1;let w=A(E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the fai\
+    lover to the Sentinels, because ${Ee(v)} has no agent`:void 0}function pc(t,e){let n=[e,...Ke(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),
+    s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var Le=250,Um=250,Hm=1500,Vm=500,ao=1e3,Bm=700,Wm=5e3;function uc(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:br(e),orders:[],needs:{},why:"no serv\
+    er"};if(a.role!=="master")return i.fenced?mc(e,"no longer master"):{memory:br(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?yc(e):br(e),orders:[],
+    needs:{},why:"a switchover is in progress"};if(i.fenced)return qm(t,e,a);let d=Ym(t,a);if(d.replicas>=r.minReplicas)return{memory:br(e),orders:[],needs:co,why:"\
+    enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,p=co,l="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
+    c<Le)return{memory:e,orders:[],needs:p,why:l,again:Le-(s-c)};let u=o.unconfirmedSince??s,f=Qm(t,u);return f>=P(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
+    durable:i},orders:[],needs:p,why:l,again:Le}:s-u<Um||d.askedAt<u?{memory:{fence:{unconfirmedSince:u},durable:i},orders:[],needs:{confirmed:0,sentinels:s-u,own:Le},
+    why:"too few replicas confirm writes; querying the Sentinels",again:50}:Gm(t,e,f,"replicas-and-sentinel-majority-unreachable")}function Gm({plan:t,now:e},{durable:n},r,s){
+    return{memory:{fence:{fencedAt:e},durable:{...n,fenced:!0}},orders:[],needs:fc,why:"isolated: writes are paused",log:[y("fenced",{replying:r,sentinels:t.sentinels.
+    length,reason:s})],again:200}}function Ym(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Vm)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Hm)return n;
+    let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=ao).length;return{askedAt:k(t)?.infoAt??-1/0,replicas:o}}var co={confirmed:Le,own:1e3},fc={own:200,sentinels:200};
+    function qm(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=k(t)?.infoAt??o,a=n.replicas.filter(({online:h,lagMs:g})=>h&&i-g-ao>=o).length,d=Math.max(o+1,s-
+    ao),c=_(t,d),p=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),l=p&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,u=Km(t,d)>=P(r.
+    sentinels.length),f=l!==void 0&&s-l>=Wm&&!Xm(t,d);return p&&u||f?mc(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:l},durable:e.durable},
+    orders:[],needs:fc,why:"isolated: writes are paused",again:200}}function mc(t,e){return{memory:yc(t),orders:[],needs:co,why:e,log:[y("fence-lifted")]}}function Km(t,e){
+    let n=Math.max(Bm,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=T(s,e);(o!==void 0&&!hc(o)&&o.heardMs<=n||!o&&fe(s)&&s.askedAt>=e)&&r++}return r}
+    function Xm(t,e){return[...t.sentinels.values()].some(n=>{let r=T(n,e);return r!==void 0&&hc(r)})}function hc({subjectivelyDown:t,objectivelyDown:e}){return t||
+    e}function Qm(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function br(t){return Object.
+    keys(t.fence).length===0?t:{...t,fence:{}}}function yc({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Er=6e4,zm=500,Jm=5e3,lo=50,Zm=20;function Sc(t,e,n,r=!1){let{plan:s,now:o}=t,i=k(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
+    orders:[],needs:{},why:"the server is not listening"};let a=r?"record-lost":eh(t,n);if(a!==void 0)return gc(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
+    NEGATIVE_INFINITY}=i,l=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:l>=150?{own:100}:{},why:"the server replies"};let u=o-i.
+    pendingSince,f=u>=zm?Math.max(u,l):u,h=s.strict&&!s.holdsReplies&&n?s.maxLag:Er,g={orders:[],needs:{},why:"waiting for the server's reply",again:lo};if(f<h-2*lo)
+    return{...g,memory:e};let v=th(t,e),S={...e,runs:v};return f<h||o-v.since<lo?{...g,memory:S}:gc(t,S,{silentMs:Math.round(f),limitMs:h,reason:"unresponsive"})}function eh(t,e){
+    let{plan:n,now:r,busySince:s}=t;return Qn(t)&&b(t)?.master===n.me?"full-sync-failed":s===void 0||!n.strict||!e?void 0:Ln(t)?Ke(t).length+1<P(n.servers.length)&&
+    !n.holdsReplies&&r-s>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function gc({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<Jm?{...m(e,
+    "the server was killed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[y("server-killed",n)]}}function th({now:t,realNow:e},{
+    runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<Zm?n:{since:t,stalledMs:r}}var vc=["active","standby","demoted","fenced"];function wc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}var nh="redis_sentinel_heartbeat",qR=`#!lua name=${nh}
+    `;var z={agents:2e3};function St({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Me({plan:t},e){return e?.
+    role==="replica"&&!t.servers.includes(e.master)}function Ce({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Oe({phase:t}){
+    return t==="promoting"||t==="active"}function sn(t,e=Number.NEGATIVE_INFINITY){return Ce(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<
+    e||Oe(r.record)})}function De(t){let e=t.flatMap(n=>n?.site??[]);return e.find(n=>e.every(r=>wc(n,r)>=0))}function bc(t){let{record:e,isSaving:n}=t.incarnation;return n?m(void 0,"writing the topology's phase to the volume",z):e?.phase==="receiving"?oh(t,e):rh(t)?j({
+    phase:"active"},"volume-in-use"):e?sh(t,e):!t.plan.hasServer||t.server.state==="waiting"?j({phase:"new"},"empty-volume"):m(void 0,"inspecting the volume",z)}function uo({
+    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Oe(n))}function rh({data:t,server:e,
+    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function sh(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.
+    record),o=s.find(({phase:l})=>l==="active");if(o)return j({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!uo(t))return m(void 0,"no data is expec\
+    ted",z);let i=sn(t);if(i.length>0)return po(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
+    hasServer||n.ordinal!==0)return Ec(t,e)??po("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return j({phase:"new",id:s.
+    find(({id:l})=>l!==void 0)?.id??r.unusedId},"proposed");let a=Ce(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return po(`the agents at ${a.join(
+    " ")} have not accepted the ID of the new data set`);let d=s.map(({load:l})=>l),c=d.find(l=>l?.state==="complete")??d.find(l=>l!==void 0),p=De(s);return j({phase:"\
+    receiving",id:e.id,load:c,hasReceived:!0,site:p},"all-members-agree")}function oh(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
+    Oe),o=s.length===Ce(n).length,i=s.find(({id:d})=>d===e.id||o);if(i){let{load:d=e.load,promotedOffset:c,site:p}=i;return j({...e,phase:"active",load:d,promotedOffset:c,
+    site:p},"peer-is-active")}let a=r.peers.get(n.servers[St(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(
+    e.load)?{...j({...e,load:a.load},"copying the load record"),log:[]}:Ec(t,e)??m(void 0,"receiving",z)}function Ec(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.
+    record;if(n?.id===void 0||n.id===e.id||sn(t).length>0)return;let[r,s]=[n.load??e.load,De([n,e])];return j({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:s},
+    "joining-server-0")}function po(t){return m(void 0,t,z)}function j(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:z,why:e,log:[y("inc\
+    arnation",{phase:t.phase,id:t.id,reason:e})]}}var ih=5e3,ah=6e4;function Rc(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(vt,"no active server");if(n.isSaving)return m(
+    e,"writing the ID of the data set to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return m(vt,"the master has an ID fo\
+    r its data set");let c=e.askingSince??r,p=he(t).map(i).find(Boolean),l=he(t).every(u=>n.peers.has(u));return!p&&!l&&r-c<ih?m({askingSince:c},"asking",z):{...j({
+    ...o,id:p??n.unusedId},p?"id-from-peer":"first-id"),memory:vt}}if(!s.linkUp)return m(vt,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<
+    ah)return m(e,"the ID of the data set is current");let d=i(s.master);return d===void 0?m(vt,"querying the master",z):d!==o.id?{...j({...o,id:d,migration:void 0},
+    "id-from-master"),memory:vt}:m({checked:{master:s.master,at:r}},"the ID of the data set is current")}var vt={};var fo=700,dh=5e3,ch=10;function Ac(t,e,n,r,s){let o=a=>m({lease:e,mustFence:!1},a);if(!st(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    "master";if(lh(t,e)){let a=i&&r,d=a?[y("fenced",{reason:"lease-expired"})]:[];return{...m({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
+    !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
+    needs:{},why:a}}return e.refuses?{...m({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:ph(t,e,n,s)}function lh({results:t,
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function ph(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:Le},
+    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>ch){let h={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return m(h,"the agent has just started or stalled;\
+     waiting for the replicas to confirm a new write",{confirmed:0})}let p=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,l=Math.max(p,n.sentinelsRepliedAt??-1/0),u=Math.
+    floor(fo-(i-l));if(l<=(e.verifiedAt??-1/0)||u<Le)return m({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
+    verifiedAt:l,number:f,stalledMs:c,endsAt:a+u},mustFence:!1},orders:[{do:"hold-lease",ms:u,refuseMs:dh,number:f}],needs:d,why:"the lease is renewed"}}var Mc=100,wt=1e3,Pc=200,uh=50,fh=1e4,mh=2,hh=.7,Oc=2500;function xc(t,e,n){let r=b(t);return r?r.role==="master"?yh(t,e,r,n):Sh(t,e,r):{memory:{maintenance:e.maintenance.
+    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Pc},why:"no server is running"}}function yh(t,{maintenance:e,
+    durable:n},r,s){let o=[],i=[],a=Tc(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(y("priority",
+    {value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&o.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let u=s,f=d&&
+    me(t)-d.at>=wt*hh,h=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),g=d?.replicas.length!==h.length||h.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
+    fh,S=!d||d.epoch!==u||g||f&&r.changes!==d.changes||v,E=d?.epoch!==u||r.offset>d.offset;S&&E&&h.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:u,offset:r.offset,
+    id:t.incarnation?.record?.id}),d={epoch:u,offset:r.offset,changes:r.changes+mh,replicas:h,at:t.now},c="master, position mark written")}let p={maintenance:{role:"\
+    master",file:a.holds,mark:d},durable:n.seenAsMaster?n:{...n,seenAsMaster:!0}},l=gh(t)?uh:wt;return{memory:p,orders:o,needs:{own:wt,sentinels:l},why:c,log:i}}function gh({
+    now:t,plan:e,sentinels:n}){let r=T(n.get(e.nearest),t-Oc);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=T(s,t-Oc);return o!==void 0&&o.epoch<r.epoch})}
+    function Sh(t,{maintenance:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?wt:Pc,nearest:wt},{raisedAt:c}=e,p=Tc(t.plan,e,r,i);return s.
+    push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-promote"}),r.priority===0&&(c===void 0||me(t)-c>=wt/2)&&(s.push({do:"set-priority",value:Mc}),o.push(
+    y("priority",{value:Mc,reason:"in-sync"})),c=t.now)),{memory:{maintenance:{role:"replica",file:p.holds,raisedAt:c},durable:n.seenAsMaster?{...n,seenAsMaster:!1}:
+    n},orders:s,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function Tc({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e===
+    "outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||
+    !n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"\
+    complete"}:{orders:[],holds:void 0}}var vh=2e3,_c=1500;function mo({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Nc(t,e){let{plan:n,now:r,server:s,
+    data:o,promoteOrdered:i}=t,a=S=>({...m(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
+    "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
+    holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),p=Ji(n.
+    ordinal,n.servers.length,c),l=d?0:mo(t),u=n.strict&&n.syncsWrites;if(!u&&M(t)){let S=_(t,r-_c);if(S.answered<P(n.sentinels.length))return a(kn(t,S.answered));c.
+    some(({isLeading:E})=>E)||(l=Math.max(l,S.epoch))}let f=r-s.since<vh&&!c.some(({isLeading:S})=>S);if(p.length>0&&!i&&(u||f))return a(`this volume is new, so the\
+     agent needs a report from every other server. It is waiting for ${Ee(p)}. To continue without that report and risk a loss of data, run promote (see the runbook\
+    )`);let h=Zi(c,l),g=[{do:"save-record",record:h}];i&&g.push({do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:g,
+    log:[y("record-created",{epoch:h.term.epoch,reason:v})]}}function kc(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-_c,d=o.term.master===void 0&&i.
+    epoch===o.term.epoch&&i.epoch>0,c=(C=-1)=>C>i.epoch||d&&C===i.epoch;if(n.strict||!M(t))return Ic;let p=_(t,a),l=_n(t,p.master);if(!c(p.epoch)||p.epoch>=oo||l===
+    void 0)return T(t.sentinels.get(n.nearest),a)?Ic:wh;let u={sentinels:100,servers:100,own:100},f=D(t,l);if(!(p.votes>=P(n.sentinels.length)&&A(t.servers.get(f),a)?.
+    role==="master"))return m(void 0,`the Sentinels report ${f} as master`,u);let{epoch:g}=p,[v,S]=[b(t),s.run];if(s.state==="running"&&!v)return m(void 0,"querying\
+     the local server",u);let E=v?.master===f&&v.linkUp,w=v&&S!==void 0&&!E?{run:S,replicationId:v.replicationId,position:nn(o,n.ordinal,{run:S,info:v})??tn(o,n.ordinal,
+    zt(t))}:void 0,I={epoch:g,master:l,isWritable:!0,startOffset:0,lineage:o.term.lineage};return m({...o,promised:{...ae,epoch:g},term:I,joinedWith:w},`adopting th\
+    e master ${f}`)}var Ic=m(void 0,"the Sentinels report no newer master"),wh=m(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var bh=100,Eh=500,Rh=1e3;function Lc(t,e,n,r,s){let{now:o,plan:i}=t,a=Ah(t,e),d=b(t);if(!d||d.loading)return m(a,"the server is not available",d&&{own:50});if(a.
+    pending!==void 0)return m(a,"changing the server's role");let{since:c=o}=a;if(me(t)<c)return m(a,"querying the server's role",{own:o<c?50:0});let p=a.role!==void 0&&
+    go(t,d,a.role);if(p&&ho(n,a.role))return m(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!p&&Mh(t,d,n)){let f=a.changedAt??o;if(ho(n,a.role)&&o-f<i.
+    failoverTimeout||!Oh(t,n.epoch,f))return m({...a,changedAt:f},"a Sentinel may have changed the server's role",{sentinels:100})}if(n.kind==="sealed"&&n.staysMaster&&
+    r===void 0)return m(a,"pausing writes");let l=n.kind==="follower"?D(t,n.master):void 0;if(n.kind==="follower"&&l===void 0)return m(a,"the master's address is un\
+    known");let u=s();return{...m({...a,role:n,pending:u,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,master:l,wasMaster:d.role==="\
+    master",number:u}]}}function Ah({now:t,realNow:e,plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Eh;if(o.since===void 0||o.run!==r.run)return{
+    run:r.run,stalledMs:i,since:t};if(a&&o.pending===void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d===
+    "done"?{...o,pending:void 0,since:t}:{...o,role:void 0,pending:void 0,since:t+bh}}function Mh(t,e,n){let{strict:r,me:s}=t.plan;return!r&&M(t)&&!Vt(e,s)&&!go(t,e,
+    n)}function Oh(t,e,n){let r=Math.max(n,t.now-Rh),s=_(t,r);return s.answered>=P(t.plan.sentinels.length)&&s.epoch<=e&&!Nn(t,r)}function yo(t,e){return t.pending===
+    void 0&&ho(e,t.role)}function Cc(t,e,n){let r=b(t);if(!(!r||r.loading||!yo(e,n)))return me(t)>=(e.since??1/0)&&go(t,r,n)?r:void 0}function go(t,e,n){return n.kind===
+    "follower"?e.master===D(t,n.master):n.kind==="leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Vt(e,t.plan.me)}function ho(t,e){return t.
+    epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind===
+    "follower"&&t.master===e.master}var Ph=100,xh=150;function Dc(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=qe(t);if(o.length<r.size&&ea(s,[...r.values()].map(({report:l})=>l)))
+    return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:l})=>l.coordinator!==""),d=ks(i,a),c=l=>l.choice&&jt(l.ballot,d),
+    p=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:p,peers:o}}function jc(t,e,n,r,s){if(!n)return Ih(t,e,
+    s);let{ballot:o,choice:i,record:a}=n,d=_h(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",p=c?s.add("demotion",Nh(t,n,e.replaced)):void 0,l=d.kind==="sealed"&&p?.
+    staysMaster?{...d,staysMaster:!0}:d,u=s.add("role",Lc(t,e.role,l,r.pausedAt,s.nextNumber)),f=l.kind==="sealed"?kh(t,n,u,l):void 0,h=f?.stream&&s.add("scan",Lh(t,
+    n,e.scan,u,s));f&&h?.isDone&&(f={...f,file:tn(a,-1,zt(t)).file});let g=s.add("adoption",kc(t,n)),v=t.isSavingRecord?void 0:g??Ch(t,n,l,f);v&&s.add("record",Dh(t,
+    a,v));let S=Fh(t),E=S!=="down"&&S!=="unresponsive",w=l.kind==="leader"&&S!=="down"&&yo(u,l),I=i!==void 0&&Ge(n)&&(!f||xn(f,i.position)),C={ordinal:n.ordinal,size:n.
+    size,address:t.plan.me,server:S,canServe:$h(t,r),ballot:o,position:Ft(n)&&Th(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:I?
+    E:l.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:l.kind==="follower"&&jh(t,a)},{replaced:x}=p??{};return{ballot:o,choice:i,role:u,scan:h,replaced:x,isDeposed:c,report:Fc(
+    C,e.report)}}function Th(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===M(t)&&t.incarnation?.record?.phase!=="promoting"}function Ih(t,e,n){
+    if(t.server.state==="absent")return e;n.add("recovery",Nc(t,n.nextNumber));let r=t.epochRecord?0:mo(t),s=e.report?.ballot===ae&&e.report.term.epoch===r,o={ordinal:t.
+    plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:ae,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Vi,
+    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:ae,role:{},report:Fc(o,e.report)}}function _h(t,e){let n=Gi(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
+    return n;if(!M(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||Vt(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
+    sealed",epoch:n.epoch,staysMaster:!1}}function Nh(t,e,n){let{now:r,plan:s}=t;if(Ge(e)||!M(t))return m({staysMaster:!1},"demoting the server");let o=Ye(e);if(!o||
+    o.master===s.ordinal)return m({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=_(t,i.at),c=a>=o.epoch&&d>=P(s.sentinels.length),
+    p=r-i.at;if(!c&&p<Ph&&!i.hasRedirected)return{...m({staysMaster:!0,replaced:i},"waiting for the announcement",{sentinels:0}),again:10};let l=t.isProxied===!0&&p<
+    xh;return{...m({staysMaster:l,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:l&&!i.hasRedirected?[{do:"drop-clients"}]:[],again:10}}function kh(t,e,n,r){
+    let{record:s,ordinal:o}=e,{state:i,run:a}=t.server,d=tn(s,o,zt(t));if(i==="waiting")return d;let c=Cc(t,n,r);if(!(!c||a===void 0||Qn(t)))return nn(s,o,{run:a,info:c})??
+    d}function Lh(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({
+    position:a})=>a?.file&&!a.wasMaster)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return m(void 0,"not needed");let i=s.nextNumber();return{...m({number:i,sealedAt:r},
+    "reading the AOF"),orders:[{do:"read-position",number:i}]}}function Ch(t,e,n,r){if(n.kind!=="sealed")return zi(e);let{plan:s,server:o}=t,i=b(t),a=Wi(e);if(a||!r||
+    !i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Ki(e,d,s.strict&&s.syncsWrites)??Xi(e,d)}function Dh(t,e,n){let{plan:r,incarnation:s}=t,{
+    epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(
+    y(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(y("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let p of["incomplete","outdate\
+    d"])a.push({do:"set-fact",fact:p,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:p,record:l}=s;
+    a.push({do:"save-incarnation",record:{phase:"active",id:p,site:l?.site}})}}return{...m(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],
+    log:d}}function jh(t,e){let[n,{run:r}]=[b(t),t.server];return!n?.linkUp||r===void 0?!1:nn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function Fh(t){
+    let{server:e,now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":na(t)?me(t)<e.since?"loading":"dow\
+    n":t.busySince!==void 0?Ln(t)?"busy":"unresponsive":J(k(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function $h(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.
+    plan,s=n&&r&&b(t)?.isOnDisk===!1;return!e&&!s}function Fc(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))
+    return t}return e}var Uh=350,Hh=fo+200,Vh=3e3,Rr=50,Bh=10,Wh=200;function $c(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return m(e,"node loss detection is off in thi\
+    s topology");let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?In+100:Uh,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
+    e.master||s-o.renewedAt<d)return m({master:a,since:c},"the master is reachable",{lease:d});if(Ar(e))return m(e,"the master's node was reported as lost",Uc);if(e.
+    probeResult)return m(e,e.probeResult);let p=Math.max(o.steadySince,c??s);return o.renewedAt-p<Vh?m(e,"the master's lease is too new to be used for node loss det\
+    ection"):Gh(t,e,a,s-o.renewedAt,n)}function Gh(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:g})=>a.get(g)).find(g=>g!==void 0);if(c!==
+    void 0){let g=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return m({...e,probeResult:g},g)}let p=d.filter(({
+    at:g})=>i-g>=Wh).length;if(r>=Hh&&p>=Bh)return{memory:{...e,declaredLostAt:i},orders:[],needs:Uc,why:"the master's node is lost",log:[y("node-lost",{master:n,silentMs:Math.
+    round(r),attempts:d.length})],again:Rr};let l="probing the master's node",u=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-u<Rr)return{...m(e,l),again:Rr-(i-u)};let f=s(),
+    h=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:h,number:f}],needs:{},why:l,again:Rr}}var Uc={
+    sentinels:50,own:50};function Ar({declaredLostAt:t}){return t!==void 0}var Yh=6e3,Hc=1e4,qh=500;function Vc(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(Bc,"no server");let a=So(t,e),d=b(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let p=`writes are paused (${n??"resuming"})`,l=s-(a.orderedAt??-1/0)>=qh||!c&&a.pausedAt!==
+    void 0;if(!d||a.pending||!l)return{...m(a,p),again:100};let u=r(),f={mayBePaused:!0,pending:{number:u,pauses:c},orderedAt:s};if(!c)return{...m(f,p),orders:[{do:"\
+    unpause",number:u}]};let g=[{do:"pause",ms:n==="fenced"?o.downAfter+Yh:Math.max(Hc,o.grace-Hc),drains:n==="switchover"&&!a.mayBePaused,number:u}];return a.mayBePaused&&
+    g.push({do:"free-sentinels"}),{...m({...f,pausedAt:a.pausedAt},p),orders:g,again:100}}var Bc={mayBePaused:!1};function So({results:t,now:e},n){let{pending:r}=n,
+    s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Bc}var Kh=2e3,Xh={own:0,servers:0};function bt({observed:t,nextNumber:e},n){let r=e();return{...Pe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Ze({observed:t,receivedAt:e},n,r){return t.now-e<Kh?Pe({},r):$(n,r)}function Pe(t,e){return{memory:t,orders:[],needs:Xh,why:e,again:20}}function $({
+    order:t},e){let n=[e?y("order-refused",{order:t},e):y("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
+    one",log:n}}function vo(t){return t.order==="site"||t.order==="allow-start"||t.order==="keep-dump"}function Wc(t,e){return t.observed.incarnation.isSite?e.order==="site"?Qh(
+    t,e):e.order==="keep-dump"?Jh(t,e):$(e):$(e,"This pod's topology has no 'standbyOf'.")}function Qh(t,e){let{observed:n,record:r}=t,{site:s}=e;if(JSON.stringify(
+    s)===JSON.stringify(r.site))return $(e);if(s.version!==(r.site?.version??0)+1)return $(e,"The state of the site was changed by another request.");let o=i=>({...j(
+    i,`site-${s.role}`),memory:{}});return r.phase==="active"?s.role==="demoted"||s.role==="fenced"?o(wo(r,s)):s.role==="active"&&!r.site?o({...r,site:s}):$(e,"An a\
+    ctive site can only be demoted or fenced."):r.phase!=="receiving"||!n.isHead?$(e,"Only the agent of the head can change the role of a read-only site."):s.role===
+    "active"?zh(t,e)??o(on(n,{...r,site:s})):{...o({...r,site:s}),...s.role===r.site?.role&&{log:[]}}}function zh(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.
+    plan,i=A(k(n),r.command?.sentAt??s);if(!(i?.master===o&&!i.loading))return r.command?Pe(r,"detaching from the bridge"):!i||i.loading?Ze(t,e,"The head is not run\
+    ning, or is loading its data."):bt(t,a=>({do:"set-feeder",number:a}))}function Jh(t,e){let{observed:n,record:r,memory:s}=t;if(r.phase!=="receiving")return $(e,"\
+    The site is not read-only.");if(!s.command)return bt(t,i=>({do:"keep-dump",file:e.file,number:i}));let o=n.results.get(s.command.number);return o===void 0?Pe(s,
+    "keeping the dump"):$(e,o==="done"?void 0:"The dump could not be saved to disk. See the agent's log.")}function wo({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,
+    site:e}}function on({epochRecord:t},e){return{...e,phase:"promoting",promotedIn:t?.term.epoch}}var Zh=500;function Gc(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,o=m(void 0,"waiting for another member to record the promotion",z);if(t.promoteOrdered)return{
+    ...o,orders:[{do:"forget-promote"}],again:20};if(r.isSaving)return o;if([...r.peers.values()].some(u=>u.record.phase==="active")||Ce(n).length===0)return j({...e,
+    phase:"active"},"promoted");let{promotedIn:a=0,promotedOffset:d,...c}=e,p=s?.term.isWritable===!1&&s.term.epoch>a,l=De([...r.peers.values()].map(u=>u.record));return!p||
+    r.peers.size===0?o:j({...c,phase:"receiving",site:l},"promotion-superseded")}function Yc(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)
+    return m(void 0,"not ordered");let s=A(k(t),r-Zh),o={...m(void 0,"promoting",{own:20}),again:20};if(Ke(t).some(({isLeading:d})=>d)||s?.linkUp||s?.syncing)return{
+    ...o,orders:[{do:"forget-promote"}],log:[y("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the proce\
+    ss that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(Me(t,s))return{...o,orders:[{do:"set-feeder"}]};let{site:i}=e,a=i&&{version:i.version+1,role:"\
+    active",term:i.term+1,pair:i.pair,isForced:!0};return j(on(t,{...e,site:a}),"manual-promotion")}function qc(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.
+    state!=="waiting")return t;let s=r?.term??qe(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,
+    sentinelState:{...e,master:o,configEpoch:s.epoch}}}var ey=4e3,Qc="The head has no link to the feeder (the process that imports data).";function zc(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=ey;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    i.offset){let{epochRecord:l,sentinels:u}=t;return l?.term.isWritable&&u.get(t.plan.nearest)?.view?.epoch===l.term.epoch||d?$(i):{...m({},"promoting",{nearest:10}),
+    again:100}}if(!t.isHead&&St(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&i.order!=="migration")return Pe({},"becoming the head");let c=ty(t,s,r);if(c)return $(
+    i,c);let p=ny({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},i);return d&&p.orders[0]?.do!=="reply-to-feeder"?$(i,"The order timed out."):p}function ty(t,e,n){
+    let{order:r,hasCurrentNonce:s}=n;if(!(r.order==="migration"&&(e.phase==="active"||e.phase==="receiving"))&&!vo(r)){if(e.phase!=="receiving")return`The topology \
+    is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head accepts this order.";let[i]=[...t.incarnation.
+    peers].find(([,d])=>Oe(d.record))??[];if(i)return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(!a&&e.load?.
+    state==="complete"&&sn(t).length>1)return"Several members do not reply, so the topology may already have been promoted.";if(a&&!(r.order==="attach"&&a.role==="s\
+    tandby"&&r.source===a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set."}return r.
+    id!==e.id?"The order is for another data set of the topology.":s?void 0:"The nonce is stale: another order was accepted, or the agent has restarted."}function ny(t,e){
+    if(vo(e))return Wc(t,e);switch(e.order){case"attach":return ry(t,e);case"record":return sy(t,e);case"promote":return oy(t,e);case"migration":return JSON.stringify(
+    e.record)===JSON.stringify(t.record.migration)?$(e):{...j({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function ry(t,e){let{record:n}=t;if(n.
+    site)return Kc(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state==="complete"&&!s){if(o.source!==r)return $(e,`The topology holds a complete copy of ${o.source}\
+    . Another source can only be imported if you explicitly discard that copy.`)}else if(o?.state!=="loading"||o.source!==r)return Zc(n,{source:r,state:"loading"});
+    return Jc(t,e)??Kc(t,e)}function Jc(t,e){let{observed:n,record:r,memory:s}=t;if(r.load?.state==="complete"||s.command)return;let o=he(n).find(a=>{let d=n.incarnation.
+    peers.get(a);return!d||d.record.load?.state==="complete"});if(o===void 0)return;let i=n.plan.servers.indexOf(o);return Ze(t,e,`The agent of server ${i} has not \
+    recorded the state of the import.`)}function Kc(t,e){let{observed:n,memory:r}=t,{host:s,port:o}=e;if(!r.command){let d=A(k(n),t.receivedAt);return!d||d.loading?
+    Ze(t,e,"The head is not running, or is loading its files."):bt(t,c=>({do:"set-feeder",feeder:{host:s,port:o},number:c}))}let i=n.results.get(r.command.number);return i!==
+    void 0&&i!=="done"?$(e,"The head did not accept REPLICAOF."):i==="done"&&Me(n,A(k(n),r.command.sentAt))?$(e):Pe(r,"attaching")}function sy(t,e){let{observed:n,record:r,
+    receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))return Jc(t,e)??$(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let o=A(k(n),s);
+    if(!o||!bo(o))return Ze(t,e,Qc)}return Zc(r,e.load)}function oy(t,e){let{observed:n,record:r,memory:s,receivedAt:o}=t;if(r.load?.state!=="complete")return $(e,"\
+    The load is not complete.");if(!s.command){let d=A(k(n),o),c=d&&bo(d)?Xc(n,d,e.offset,o):Qc;return c?Ze(t,e,c):bt(t,p=>({do:"set-feeder",number:p}))}let i=A(k(n),
+    s.command.sentAt);if(!i||Me(n,i))return Pe(s,"detaching from the feeder");let a=Xc(n,i,e.offset,o);return a?$(e,a):{...j(on(n,{...r,promotedOffset:e.offset}),"f\
+    eeder-request"),memory:s}}function Xc(t,e,n,r){let{plan:s}=t;if(e.loading||e.offset<n)return`The head has not reached offset ${n}.`;for(let o of he(t)){let i=A(
+    t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!bo(i)||i.offset<n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync \
+    at offset ${n}.`}}function bo({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Zc(t,e){let n=[y("load",{state:e.state,source:e.source},e.problem)];return{
+    memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",log:n}}var el=3e4,iy=1500,ay="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
+    one' if the other site is gone for good";function tl(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,s=m(void 0,"no newer site record",r?z:void 0);if(!e||e.phase===
+    "new"||n)return s;let o=dy(t,e),i=De([e,...o]);if(!i||i===e.site)return s;let a=`site-${i.role}`;if(i.role==="active"===Oe(e))return{...j({...e,site:i},a),log:[]};
+    if(i.role!=="active")return r?j(wo(e,i),a):s;let{load:d}=o.find(c=>c.site===i)??{};return j({...e,phase:"active",load:d,site:i},a)}function dy({incarnation:t},{
+    id:e,site:n}){return[...t.peers.values()].map(({record:s})=>s).filter(s=>s.id===e||n?.pair!==void 0&&s.site?.pair===n.pair)}function nl(t){let{record:e,peers:n}=t.
+    incarnation,r=[...n].filter(([,a])=>!cy(t,a.record)),s=De([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Oe(a)||s.role==="active"&&(a.site?.term??1)>=s.term,i=new Map(
+    r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function cy({plan:t,epochRecord:e,isSavingRecord:n},r){return r.phase!=="prom\
+    oting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function rl(t,e){let{incarnation:n,server:r,now:s}=t;if(!n?.record?.site||n.isFormerSite||
+    r.state!=="waiting"||!M(t))return;if(!n.isSite)return{...m(e,ay),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;if(o>=r.since||s-r.since>=el||he(t).
+    some(a=>A(t.servers.get(a),s-iy)))return;let i=`all servers are down; waiting up to ${el/1e3} s for the bridge pod to check whether the other site was promoted`;
+    return{...m(e,i,{servers:200}),again:100}}var ly=3e4;function sl(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i,isSite:a}=s;if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c=nl({...t,incarnation:s,isHead:d}),p=()=>r.hasOrdered("save-incarnation")?py(c):c;(a||o?.site)&&r.add("site",tl(c)),o?.phase==="promotin\
+    g"?r.add("promotion",Gc(p(),o)):o?.phase!=="active"&&r.add("phase",bc(p()));let l=r.add("feeder-order",zc(p(),e.feederOrder,r.nextNumber));return o?.phase!=="re\
+    ceiving"?{feederOrder:l}:(r.add("manual-promotion",Yc(p(),o)),{feederOrder:l,feederLostAt:r.add("feeder",uy(c,e.feederLostAt))})}function ol({incarnation:t}){return t!==
+    void 0&&(t.record?.phase??"new")==="new"&&uo({incarnation:t})}function py(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function uy(t,e=t.now){let n=b(
+    t);if(!t.isHead||!Me(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(void 0,"no feeder is lost");if(t.now-e<ly)return m(e,"waiting for the feeder");
+    let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var fy=1e3,my=1e3,il=3e4,hy=8,Mr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=yy();names=[];reasons=[];again=fy;nextNumber=()=>(this.numbers++,
+    this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
+    needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
-    reason===void 0?n:{since:e};let o=n.reason===void 0?e:n.since,s=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-s>=yg&&e-a>=Jc,c=e-(i[0]?.at??o)>=Jc;if(!d&&!c)return{reason:r,since:o,changedAt:s,logged:i};this.log.push(h("waiting",{},r));let l=i.filter(u=>u.reason!==r).
-    slice(0,gg-1);return{reason:r,since:o,changedAt:s,logged:[{reason:r,at:e},...l]}}finish(e){let{orders:n,log:r,needs:o,names:s,reasons:i,again:a}=this,{reason:d,
-    since:c}=e.waiting,l=d===void 0?void 0:{reason:d,since:c};return new js(e,n,o,r,l,a,s,i)}},js=class{constructor(e,n,r,o,s,i,a,d){this.memory=e;this.orders=n;this.
-    needs=r;this.log=o;this.waiting=s;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
-    this.names.map((e,n)=>[e,this.reasons[n]]))}};function Sg(){return{own:void 0,servers:void 0,positions:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var kr="reported_master";var zc=200;function Zc(t,e,n){let{plan:r,now:o,sentinels:s}=t;if(!n||!r.hasSentinel)return g(vg,"not fenced");if(e.hasRestarted)return g(e,"the local Sentinel w\
-    as killed");let{replicas:i=[],replicasAt:a=-1/0}=s.get(r.nearest)??{},[d]=[...i].find(([,c])=>c.includes("s_down")&&c.includes(kr))??[];return d===void 0||o-a>2*
-    zc?g(e,"the local Sentinel has no stale record of another master",{replicas:zc}):{memory:{hasRestarted:!0},orders:[{do:"end-sentinel"}],needs:{},why:`restarting\
-     the local Sentinel, whose stale state would make it demote ${d}`,log:[h("sentinel-killed",{reason:"stale-master-record",server:d})]}}var vg={};function el(t,e,n){let{plan:r,now:o}=t,s=M(t);if(!s)return{memory:e,orders:[],needs:{},why:"no server"};if(s.role==="master"||s.linkUp){let m=e.raised==="unknow\
-    n"&&o-t.server.since<Ns;if(e.raised==="no"||m)return{memory:e,orders:[],needs:{},why:"a master is up"};let{downAfter:f}=R(t.sentinels.get(r.nearest),o-2e3)??{};
-    return e.raised==="unknown"&&(f===r.downAfter||f===Ce(r))?{memory:{raised:"no"},orders:[],needs:{},why:"a master is up"}:{memory:{raised:"no"},orders:[{do:"set-\
-    down-after",ms:r.downAfter,of:"all"}],needs:{},why:"a master is up"}}let a=2*r.failoverTimeout+r.downAfter,d=s.linkDownMs>=a&&s.linkDownMs<Number.POSITIVE_INFINITY;
-    if(n||!d)return{memory:e,orders:[],needs:{},why:"the failover is not overdue"};let c=R(t.sentinels.get(r.nearest),t.now-2e3),l=e.raisedAt!==void 0&&o-e.raisedAt<
-    a;if(!c?.objectivelyDown||l)return{memory:e,orders:[],needs:{nearest:1e3},why:"waiting for the Sentinels"};let u=s.linkDownMs/10+r.downAfter,p=Math.round(u);return{
-    memory:{raised:"yes",raisedAt:o},orders:[{do:"set-down-after",ms:p,of:"all"}],needs:{},why:"down-after is raised",log:[h("failover-overdue",{linkDownMs:s.linkDownMs,
-    downAfterMs:p,limitMs:a,reason:"no-failover"})]}}var wg=500,Fs=50;function tl(t,e,n,r){let{switchoverEpoch:o}=e.durable;if(o===void 0)return g(e,"no switchover has paused writes");let s=M(t)?.role;if(s==="repl\
-    ica")return bg(t,e,r);if(s===void 0||n)return g({...e,resume:{}},"writes stay paused");let i=e.durable.fenced?e:{...e,durable:{...e.durable,fenced:!0}};return Ag(
-    t,i,o,r)}function bg(t,e,n){let{unpause:r}=e.resume,o=r===void 0?void 0:t.results.get(r);if(o==="done")return g(nl(e),"the pause has ended");if(r!==void 0){let i=o===
-    void 0?e:{...e,resume:{}};return{...g(i,"ending the pause"),again:Fs}}let s=n();return{...g({...e,resume:{unpause:s}},"ending the pause"),orders:[{do:"unpause",
-    number:s}]}}function Ag(t,e,n,r){let{now:o,plan:s}=t,{election:i,notBefore:a=o,announced:d}=e.resume,c=(u,p)=>({...g({...e,resume:u},p,{sentinels:Fs}),again:Fs});
-    if(d){let{master:u,epoch:p,votes:m}=A(t,d.since);if(u===s.me&&p>=d.epoch&&m>=b(s.sentinels.length))return{...g(nl(e),"still the master"),log:[h("switchover-roll\
-    ed-back",{epoch:p})]};let{promoted:f,orders:y}=be(t,d,r);return{...c({announced:f},"announcing this server"),orders:y}}if(o<a)return c(e.resume,"waiting for ano\
-    ther election");let l=ve(t,i??se(t,s.me,n),r);return l.outcome==="lost"?c({notBefore:o+wg},l.why):l.outcome==="pending"?{...c({election:l.election},l.why),orders:l.
-    orders,needs:l.needs}:{...c({announced:we(t,s.me,l.epoch)},"announcing this server"),orders:[{do:"announce",master:s.me,epoch:l.epoch,number:r()}]}}function nl({
-    durable:t}){return{resume:{},durable:{...t,switchoverEpoch:void 0}}}var Mg=3e3,rl=100;function ol(t,e,n){let{now:r,plan:o}=t,{since:s}=n,i=(v,E=n)=>r-s<Mg?{outcome:"waiting",preflight:E,reason:v}:Tt(v);if(t.realNow-e.madeAt>5e3)
-    return Tt("the request has expired");let a=e.to===void 0?void 0:o.servers[e.to];if(e.to!==void 0&&a===void 0)return Tt(`there is no server ${e.to}`);if(a===o.me)
-    return Tt(`server ${e.to} cannot switch over to itself`);let d=P(t),c=w(d,s);if(!d||!c)return i("the master does not reply");if(c.role!=="master")return Tt("thi\
-    s server is no longer the master");let l=A(t,s);if(l.answered<b(o.sentinels.length))return i("too few Sentinels reply to form a majority");if(l.master!==o.me||l.
-    epoch!==e.epoch||l.failoverInProgress)return Tt("a failover or another switchover has started since the request was made");let{checkpoint:u}=n,m=u!==void 0&&r-u.
-    at<=rl?u:{offset:c.offset,at:d.infoAt},f=a===void 0?I(t):[a],y=f.map(v=>Eg(t,v,s,m.offset)),S=f.filter((v,E)=>y[E]===void 0);return S.length>0?{outcome:"passed",
-    candidates:S}:i(y.join(", and "),{since:s,checkpoint:m})}function Tt(t){return{outcome:"refused",reason:t}}function Eg({plan:t,servers:e},n,r,o){let s=`server ${t.
-    servers.indexOf(n)}`,i=w(e.get(n),r);return i?i.syncing||i.loading?`${s} is loading data`:i.master!==t.me||!i.linkUp?`${s} is not replicating from the master`:i.
-    priority<=0?`${s} has replica-priority 0`:i.offset<o?`${s} is more than ${rl} ms behind the master`:void 0:`${s} does not reply`}var sl=1e3,Rg=4;function al(t,e,n){let{switchover:r}=e,{request:o,preflight:s,results:i}=r,a=t.switchover;if(a&&a.id!==o?.id&&!i?.some(({id:d})=>d===a.id)){let d=o?
-    "another switchover is in progress":dl(t,e);if(d!==void 0)return cl(e,{id:a.id,outcome:"refused",reason:d});let c={...e,switchover:{results:i,request:a,preflight:{
-    since:t.now}}};return il(t,c,a,c.switchover.preflight)}return o?s?il(t,e,o,s):Og(t,e,o,n):g(e,"no request")}function dl(t,{durable:e}){return t.stopRequestedAt!==
-    void 0?"the pod is stopping, which already triggers a switchover":e.fenced||e.switchoverEpoch!==void 0?"writes are paused on this server":void 0}function il(t,e,n,r){
-    let{id:o}=n,s=dl(t,e);if(s!==void 0)return Nr(e,{id:o,outcome:"refused",reason:s});let i=ol(t,n,r);if(i.outcome==="refused")return Nr(e,{id:o,outcome:"refused",
-    reason:i.reason});if(i.outcome==="waiting"){let c={...e,switchover:{...e.switchover,preflight:i.preflight}};return{...g(c,i.reason,{own:20,servers:20,sentinels:20}),
-    again:20}}let a=os(t,e.switchoverPhase,i.candidates),d={...e.switchover,preflight:void 0};return le(a,{...e,switchover:d,switchoverPhase:a.memory})}function Og(t,e,{
-    id:n},r){let o=e.switchoverPhase,s=d=>Nr(e,{id:n,outcome:o.phase==="elect"?"refused":"aborted",reason:d});if(o.phase==="catch-up"&&t.now-o.since>=sl)return s(`t\
-    he replica did not catch up within ${sl/1e3} s`);let i=ns(t,o,r),a=i.memory;if(a.phase==="by-sentinel")return s("the promotion was not confirmed in time");if(a.
-    phase==="over"){let d=Pg(t,n,o);return d?{...Nr(e,d),log:i.log}:s(i.why)}return a.phase!=="pause"||o.phase==="pause"?le(i,{...e,switchoverPhase:a}):a.epoch===void 0?
-    s("the Sentinels did not elect this agent"):le(i,{...e,switchoverPhase:a,durable:{...e.durable,switchoverEpoch:a.epoch}})}function Pg(t,e,n){if(n.phase!=="agree")
-    return;let{servers:r,sentinels:o}=t.plan,s=A(t,n.since);if(!(s.master!==n.chosen||s.votes<=o.length/2))return{id:e,outcome:"switched",master:r.indexOf(n.chosen),
-    writesPausedMs:n.lastMs??0}}function Nr({switchover:t,switchoverPhase:e,durable:n},r){return cl({switchover:{results:t.results},switchoverPhase:{lastMs:e.lastMs},
-    durable:n},r)}function cl(t,e){let n=[e,...t.switchover.results??[]].slice(0,Rg),r=e.outcome==="switched"?[]:[h(`switchover-${e.outcome}`,{},e.reason)];return{...g(
-    {...t,switchover:{...t.switchover,results:n}},e.outcome),log:r,again:1}}function ll(t,e){let{plan:n}=t,r=new _r(e.numbers),{nextNumber:o}=r,{durable:s}=e,i=Qc(t,e,r);if(i)return i;let a=r.add("client-redirect",zd(t,e.clientRedirect)),
-    d={sentinel:e.sentinel,durable:s},c=a.isSentinelStopped&&t.sentinel.state==="waiting",l=r.add("sentinel",c?g(d,"the local Sentinel stays stopped, because the ot\
-    her side of the partition may have a master"):xr(Ir(t),d));s=l.durable;let u=r.add("busy-loop",Gd(t,e.busyLoop));if(!n.hasServer){let Ao=t.sentinel.state==="wai\
-    ting"&&l.sentinel.startedAt===void 0?r.reasonOf("sentinel"):void 0,kp=r.logWaiting(t.now,e.waiting,Ao);return r.finish({...e,waiting:kp,sentinel:l.sentinel,busyLoop:u,
-    durable:s,numbers:r.numbers})}let p={switchover:e.switchover,switchoverPhase:e.switchoverPhase,durable:s},m=r.add("switchover",al(t,p,o)),f=m.switchover.request?
-    m.switchoverPhase:r.add("planned-stop",fr(t,m.switchoverPhase,o)),y={resume:e.resume,durable:m.durable},S=r.add("resume",tl(t,y,Ae(f),o));s=S.durable;let v=!Ae(
-    f)&&!s.fenced,E=e.maintenance.role==="replica"?e.maintenance.followed:void 0,N={start:e.start,durable:s},U=r.add("start",Xc(t,N)??Fc(t,N,o)),{start:F}=U;s=U.durable;
-    let V=r.add("maintenance",Ar(t,{maintenance:e.maintenance,durable:s},v));s=V.durable;let _e=r.add("isolation",vc(t,{cutOff:e.cutOff,durable:s}));s=_e.durable;let me=r.
-    add("fence",ic(t,{fence:e.fence,durable:s},!Ae(f)));s=me.durable;let de=!Ae(f)&&!s.fenced,Ut=r.add("lease",Rr(t,e.lease,me.fence,de,o));Ut.mustFence&&(s={...s,fenced:!0});
-    let gn=r.add("stale-role",Zc(t,e.staleRole,s.fenced)),Sn=r.add("node-loss",Ec(t,e.nodeLoss,o)),vn=r.add("blocked-connections",Bd(t,e.held,f,s.fenced)),nt=r.add(
-    "hang",vr(t,e.hang,s.seenAsMaster)),wo=r.add("busy",Hi(t,e.busy,s.seenAsMaster,o)),z=V.maintenance.role==="master"?E:void 0,wp=r.add("demotion",tc(t,e.demotion,
-    !Ae(f),E)),bp=r.add("crash",Zd(t,e.crash,o,rs(f))),Ap=r.add("takeover",Wd(t,e.takeover,Pr(Sn),o)),bo=r.add("candidacy",Xd(t,{candidacy:e.candidacy,durable:s},o));
-    s=bo.durable;let Mp=[e.takeover,e.candidacy].some(({failover:pi,promoted:Ao})=>pi??Ao),Ep=r.add("announcement",Ud(t,e.announcement,z,Mp,o)),Rp=r.add("disagreeme\
-    nt",rc(t,e.disagreement,!Ae(f),o)),Op=r.add("foreign-master",pc(t,e.foreignMaster,!Ae(f),o)),Pp=r.add("stuck-failover",el(t,e.stuck,s.candidate!==void 0)),Ip=r.
-    hasOrdered("save-incarnation")?e.incarnationId:r.add("incarnation-id",yc(t,e.incarnationId)),Tp=s.candidate!==void 0||bo.candidacy.waitingSince!==void 0,xp=Ig(t,
-    F.startedAt!==void 0,Tp,r),_p=r.logWaiting(t.now,e.waiting,xp);return r.finish({durable:s,numbers:r.numbers,start:F,maintenance:V.maintenance,cutOff:_e.cutOff,fence:me.
-    fence,lease:Ut.lease,nodeLoss:Sn,clientRedirect:a,staleRole:gn,hang:nt,busy:wo,demotion:wp,crash:bp,announcement:Ep,disagreement:Rp,foreignMaster:Op,takeover:Ap,
-    stuck:Pp,candidacy:bo.candidacy,switchoverPhase:f,switchover:m.switchover,resume:S.resume,held:vn,sentinel:l.sentinel,busyLoop:u,waiting:_p,incarnationId:Ip,chain:e.
-    chain,feederOrder:e.feederOrder,promotion:e.promotion})}function Ig(t,e,n,r){return t.server.state==="waiting"?e?void 0:r.reasonOf("start"):n?r.reasonOf("candid\
-    acy"):void 0}var Tg=250,Cr=class{constructor(e,n,r,o){this.host=e;this.observedState=n;this.now=r;this.changed=o;let{mayReceive:s,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
-    e.randomId(),this.observed={mayReceive:s,isSite:i,isFormerSite:a,record:d,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",o={head:0,attached:Ee(n,M(n)),lacksSentinel:r};
-    return{version:1,...e,...e.phase==="receiving"&&o,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
+    reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(l=>l.reason===r)?.at??Number.NEGATIVE_INFINITY,
+    d=e-o>=my&&e-a>=il,c=e-(i[0]?.at??s)>=il;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(y("waiting",{},r));let p=i.filter(l=>l.reason!==r).
+    slice(0,hy-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...p]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
+    since:c}=e.waiting,p=d===void 0?void 0:{reason:d,since:c};return new Eo(e,n,s,r,p,a,o,i)}},Eo=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
+    needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
+    this.names.map((e,n)=>[e,this.reasons[n]]))}};function yy(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Mo=5e3,gy=1e4,Sy=500;function al(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<Mo?
+    {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?dl(t,e,r.master,r,[y("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
+    vy(t,Or(e,{adoptingSince:o,startedAt:void 0}),o)}function vy(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Ry(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Ro(e):Ao(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),p=c.answered===0?by(d):void 0;if(p!==void 0)
+    return Ao(e,p,{sentinels:500});let l=wy(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(u||d.someUnreached);if(f&&i)return Ro(Or(e,{adopted:l,
+    seesDown:u}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,gy)+1e3;return{...Ro(Or(e,{adopted:l,seesDown:u,heldUntil:r+h})),log:[y("sentinel-start-delayed",
+    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return Ey(t,Or(e,Ay),l,c.answered)}function wy(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function by({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function Ey(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    currentEpoch:Math.max(i,s.currentEpoch)},d=n?[y("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return dl(t,e,n?.master??o.servers[0],a,
+    d)}function Or(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Ao(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Ro(t){return Ao(t,
+    "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Sy})}function Ry(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
+    for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=T(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(J(
+    s,t.now))n.someUnreached=!0;else if(fe(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var Ay={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function dl(t,e,n,r,s){let o=t.sentinelState.
+    hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
+    durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
+    log:[...s,y("start-sentinel",{master:n,epoch:o})],again:100}}var My=1e4,Oy=3e3;function cl(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?al(t,e):xy(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
+    el in this pod"}}function Py(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<Mo?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
+     was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
+    y("sentinel-killed",{limitMs:Er,reason:"unresponsive"})]}}function xy(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Er)return Py(t,e);let d=T(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),p=c?{nearest:e.durable.patient?300:1e3}:
+    {nearest:300,replicas:1e3},l={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:p,log:[]};return!c&&d.hasLinkedReplica&&
+    (l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,hadDataRecorded:!0}),l.durable.patient&&Ty(t,d,c,l),{memory:l.sentinel===e.sentinel&&
+    l.durable===e.durable?e:{sentinel:l.sentinel,durable:l.durable},orders:l.orders,needs:p,why:l.why,log:l.log}}function Ty(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
+    sentinel,a=!e.met&&_y(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
+    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=My;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Iy(s,r);return}r.durable={...r.
+    durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentin\
+    el did not reach the master within its startup grace period"}function Iy(t,e){let{masterRepliesSince:n,reconnectAfter:r=Oy}=e.sentinel;n===void 0?e.sentinel={...e.
+    sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(y("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
+    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function _y({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
+    e-(r.answeredAt??-1/0)<2500}var Ny=5e3,ky=1500;function ll(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return m(Oo,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
+    if(i>=r.since&&s-i<Ny)return{...m(e,"start requested"),again:100};if(o.there&&o.foreign)return m(Oo,`${o.fault}`);let a=n&&Ly(t,n);if(!n||!(Ge(n)||a!==void 0||!M(
+    t)))return{...m(Oo,Po,{servers:200,sentinels:200}),again:200};let d=Qt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];d.push({do:"start-server",setAside:o.fault!==
+    void 0});let c={epoch:n.ballot.epoch,movedAside:o.fault&&`damaged-file (${o.fault})`},p=[Ge(n)?y("start-master",c):y("start-replica",{master:a,...c})];return{...m(
+    {startedAt:s},"starting the server"),orders:d,log:p}}var Po="there is no master yet",Oo={};function Ly(t,e){let n=Ye(e)?.master,r=D(t,n);if(r===void 0||n===e.ordinal)
+    return;let s=A(t.servers.get(r),t.now-ky);return W(t,n)?.isLeading||s?.role==="master"?r:void 0}var pl="/switchover";var To=3e3,fl=100,Cy=1e3,Dy=5e3,jy=150,Fy=15e3,$y=3,Uy=1500,Hy=4;function ml(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:p}=d,{own:l}=n,u=l?.isLeading===!0&&l.term.isWritable&&M(t),f=(S,E)=>{let w=l?.term.
+    epoch??0;return ul(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!p?.some(({id:S})=>S===r.id)){let S=Wy(
+    t,d,r,u,n.isFenced);return S===void 0?f("requested",r):Io(d,{id:r.id,outcome:"refused",reason:S})}if(c)return ul(t,d,c,n);if(s!==void 0&&!d.stopping)return u?f(
+    "pod-stopping"):Vy(t,d,l,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=l.server==="running"&&to(t,l.term.epoch)?d.downSince??
+    i:void 0,v=By(t,l,g);return v?f(v):m(g===d.downSince?d:{...d,downSince:g},"no switchover")}function Vy(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
+    epoch&&n.server==="running")&&r<To?ge(e,"waiting for the election",{}):Sl(t,m(e,"not master"))}function By(t,e,n=t.now){let{plan:r,now:s,sentinels:o}=t;for(let i of o.
+    values()){let a=T(i,s-Uy);if(a?.isForced&&a.master===r.me&&a.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function hl({
+    current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function an({
+    current:t,stopping:e}){return t?.pausedAt!==void 0||e!==void 0}function Wy({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the po\
+    d is stopping, which already triggers a switchover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has \
+    expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer\
+     the master"}function ul(t,e,n,{own:r,hasVotes:s,pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?qy(t,d,
+    r):r?.isLeading?n.phase==="preflight"?Gy(t,d):n.phase==="catch-up"?Yy(t,d,o):n.phase==="votes"&&s?ge({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"\
+    pausing writes",{}):i-n.since<To?ge(d,"starting the election",{}):xe(t,d,"too few Sentinels or agents are reachable for an election"):xe(t,d,"the server has exi\
+    ted")}function Gy(t,e){let{now:n,plan:r}=t,{current:s}=e,{since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<To?ge(S,v,{own:20,servers:20,sentinels:20}):xe(t,e,v),c=k(
+    t),p=A(c,o);if(!c||!p)return d("the master does not reply");if(i&&s.elections===0){let v=_(t,o);if(v.answered<P(r.sentinels.length))return d("too few Sentinels \
+    reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)return xe(t,e,"a failover or another switchover has started since the request was made")}let u=s.
+    checkpoint!==void 0&&n-s.checkpoint.at<=fl?s.checkpoint:{offset:p.offset,at:c.infoAt},h=yl(t,s).map(v=>gl(t,v,p,o,a==="pod-stopping"?0:u.offset));if(!h.includes(
+    void 0)){let v=h.join(", and ")||"there is no replica";return d(v,{...e,current:{...s,checkpoint:u}})}return{...ge({...e,current:{...s,phase:"votes",since:n}},"\
+    starting the election",{}),log:[y("switchover-started",{from:r.me,reason:a})]}}function yl({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(
+    n=>n!==t.ordinal):[e.to]}function gl(t,e,n,r,s){let o=`server ${e}`,i=t.servers.get(t.plan.servers[e]),a=A(i,r);if(!a||fe(i))return`${o} does not reply`;if(a.syncing||
+    a.loading)return`${o} is loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=W(t,e);return d?d.canServe?
+    a.offset<s?`${o} is more than ${fl} ms behind the master`:void 0:`${o} is stopping, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}
+    function Yy(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?void 0:A(k(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=yl(t,s),c=d.find(l=>gl(t,l,o,n,o.
+    offset)===void 0),p=d.find(l=>W(t,l)?.canServe&&W(t,l)?.hasCaughtUp);if(c!==void 0&&(c<=(p??c)||i>=jy))return ge({...e,current:{...s,phase:"election",since:r,chosen:c}},
+    "starting the election",{})}let a=s.cause==="pod-stopping"||n===void 0?Dy:Cy;return i<a?ge(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):
+    xe(t,e,`the replica did not catch up within ${a/1e3} s`)}function qy(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){
+    let S=i.elections+1;if(S>=$y)return xe(t,e,"this server was elected again");let{cause:E,request:w}=i;return ge({...e,current:{cause:E,request:w,phase:"preflight",
+    since:r,epoch:a,elections:S}},"trying again",{})}let c=D(t,d),p=_(t,i.since),l=p.epoch>i.epoch&&p.votes>=P(o.sentinels.length),u=i.pausedMs??(l?Math.round(s-(i.
+    pausedAt??s)):void 0);if(!l||d===void 0||d===o.ordinal||b(t)?.master!==c)return n.server==="down"||n.server==="stopped"?xe(t,e,"the server has exited"):r-i.since>=
+    Fy?xe(t,e,"the election did not finish in time"):ge({...e,current:{...i,pausedMs:u}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!==
+    "election"||d!==(f.to??d)))return xe(t,e,`a failover promoted server ${d} in the meantime`);let h=u??0,g={...e,current:void 0,lastMs:h};return{...f?Io(g,{id:f.id,
+    outcome:"switched",master:d,writesPausedMs:h}):ge(g,"switched",{}),log:[y("switchover-completed",{to:c,epoch:a,writesPausedMs:h})]}}function xe(t,{current:e,...n},r){
+    let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return Io(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,r),log:[y(
+    `switchover-${o}`,{},r)]};let i=[y("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Sl(t,{...m(n,r),log:i})}function Sl({server:t},e){
+    return{...e,memory:{...e.memory,stopping:{run:t.run}},orders:[{do:"release-hook"}]}}function Io(t,e){let n=[e,...t.results??[]].slice(0,Hy),r=e.outcome==="switc\
+    hed"?[]:[y(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function vl(t,e){let n=new Mr(e.numbers),r={...e};r.receiving=sl(t,r.receiving,r.member.report,n);let s=ol(t);s||(t.plan.hasServer&&(Ky(t,r,n),Xy(t,r,n)),zy(t,r,
+    n));let o=s?n.reasonOf("phase"):Jy(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function Ky(t,e,n){let{nextNumber:r}=n,
+    {report:s}=e.member;e.pause=So(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",$c(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
+    on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",ml(t,e.switchover,a));let d=Dc(t,e.member);if(d&&s){let u={member:d,
+    own:s,switchover:hl(e.switchover,s),isNodeLost:Ar(e.nodeLoss)},{failover:f,ballot:h,choice:g}=n.add("failover",cc(t,e.failover,u,n));e.failover=f,(h||g)&&(d={...d,
+    ballot:h??d.ballot,choice:g})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0;e.member=jc(t,e.member,d,{pausedAt:o,isStopping:c},n),e.start=n.add(
+    "start",rl(t,e.start)??ll(t,e.start,d));let{report:p}=e.member;if(!p)return;e.announcement=n.add("announcement",Qd(t,e.announcement,p));let l=zd(t,e.sentinelPromotion,
+    p,r);e.sentinelPromotion=n.add("sentinel-promotion",l)}function Xy(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;n.hasOrdered("start-server")&&(e.durable=
+    {...e.durable,seenAsMaster:!1,fenced:!1});let i=o===!0||an(e.switchover);Object.assign(e,n.add("fence",uc(t,{fence:e.fence,durable:e.durable},!i)));let a=!i&&!e.
+    durable.fenced,{lease:d,mustFence:c}=n.add("lease",Ac(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.durable={...e.durable,fenced:!0}),e.pause=n.add("pause",Vc(t,e.pause,
+    Qy(e),r));let p=e.pause.mayBePaused;p!==e.durable.paused&&(e.durable={...e.durable,paused:p});let l=s?.isLeading&&!p?s.term.epoch:void 0,u={maintenance:e.maintenance,
+    durable:e.durable};Object.assign(e,n.add("maintenance",xc(t,u,l))),e.hang=n.add("hang",Sc(t,e.hang,e.durable.seenAsMaster,s?.server==="recovering")),!n.hasOrdered(
+    "save-incarnation")&&(e.incarnationId=n.add("incarnation-id",Rc(t,e.incarnationId)))}function Qy({switchover:t,member:e,durable:n}){return an(t)?"switchover":e.
+    isDeposed?"deposed":n.fenced?"fenced":void 0}function zy(t,e,n){if(!M(t)){let d=m(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.
+    sentinel.state==="running"?{...d,orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",tc(t,e.clientRedirect));let r={sentinel:e.sentinel,
+    durable:e.durable},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?m(r,"the local Sentinel stays stopped, because the other side of the parti\
+    tion may have a master"):cl(qc(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,isNodeLost:Ar(e.nodeLoss)};
+    e.downAfter=n.add("down-after",oa(t,e.downAfter,a)),e.busyLoop=n.add("busy-loop",Jd(t,e.busyLoop))}function Jy(t,e,n){if(!t.plan.hasServer)return t.sentinel.state===
+    "waiting"&&e.sentinel.startedAt===void 0&&M(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("star\
+    t")!==Po)return n.reasonOf("start");if(!(!r&&!dn(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function dn({failover:t,switchover:e}){return!e.current&&
+    (t.sealedSince!==void 0||t.attempt!==void 0)}var Zy=5e3;function wl(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-Zy,n??t.server.since),
+    o=me(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=P(t.plan.sentinels.length)}var eg=250,Pr=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
+    e.randomId(),this.observed={mayReceive:o,isSite:i,isFormerSite:a,record:d,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
+    let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:St(n),attached:Me(n,b(n)),lacksSentinel:r};
+    return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
     uted."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),this.observed.pending={order:e,receivedAt:this.now(),hasCurrentNonce:r},this.replyToFeeder=
     n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending?.order.order==="allow-start"&&!e&&(this.observed.startAllowedAt=this.now()),this.observed.
     pending=void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,n.isSaving=!0,n.unusedId=r.randomId(),
-    r.save(e,o=>{n.isSaving=--this.openSaves>0,o&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
-    watches.clear(),this.peers.clear(),r;for(let o of Fe(this.observedState().plan)){let s=this.watches.get(o)??{isOpen:!1,retryAt:n};this.watches.set(o,s),!s.isOpen&&
-    (s.retryAt<=n?this.request(o,s,n):r=Math.min(r,s.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,o=>{if(this.watches.get(e)===n){if(n.isOpen=
-    !1,n.nonce=o?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Tg),o){let{phase:s,id:i,load:a,promotedOffset:d,site:c}=o;this.peers.set(e,{record:{phase:s,id:i,load:a,
-    promotedOffset:d,site:c},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Lr=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
+    r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
+    watches.clear(),this.peers.clear(),r;for(let s of Ce(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
+    (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
+    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+eg),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,site:p}=s;this.peers.set(e,{record:{phase:o,
+    id:i,load:a,promotedOffset:d,promotedIn:c,site:p},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var xr=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>600?e:r}}};var xt=5e3,Us=200,xg=3,_t=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var Et=5e3,_o=200,tg=3,Rt=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
-    return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let o=this.polls.get(e);if(!o)return Number.POSITIVE_INFINITY;
-    let s=Math.max(n,this.isConnected?this.props.minPollIntervalMs??xg:this.reconnectDelay(r));if(!o.inFlight){let i=o.attemptAt+s;if(!Ge(i,n,r))return i;this.poll(
-    o,r,!0)}return o.dueAt=o.attemptAt+s,o.dueAt>r?o.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,
-    {seen:r,connectedOnly:o}=this.props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;
-    let s=this.connection.connectedSince;if(n!==void 0&&e-Math.max(n,s??n)>=xt&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.
-    pendingSince(e),o&&s===void 0&&this.connectingSince!==void 0){let i=this.connectingSince+xt;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(
-    n,s??n)+xt}reconnectDelay(e){return this.props.reconnectDelay?.(e)??Us}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.
+    return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
+    let o=Math.max(n,this.isConnected?this.props.minPollIntervalMs??tg:this.reconnectDelay(r));if(!s.inFlight){let i=s.attemptAt+o;if(!He(i,n,r))return i;this.poll(
+    s,r,!0)}return s.dueAt=s.attemptAt+o,s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,
+    {seen:r,connectedOnly:s}=this.props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;
+    let o=this.connection.connectedSince;if(n!==void 0&&e-Math.max(n,o??n)>=Et&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.
+    pendingSince(e),s&&o===void 0&&this.connectingSince!==void 0){let i=this.connectingSince+Et;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(
+    n,o??n)+Et}reconnectDelay(e){return this.props.reconnectDelay?.(e)??_o}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.
     props.connectedOnly)return n;let r=this.connection.connectedSince;if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.
-    connectingSince<xt))return this.connectingSince+xt}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.
-    seen.pendingSince=this.pendingSince(n),this.connection.ask(e.query,n,o=>{e.inFlight=!1,this.close(n),o==="again"?this.poll(e,this.props.now(),r):o==="closed"&&r?
-    this.poll(e,this.props.now(),!1):this.conclude(e,n,o==="closed"&&this.props.isRemote?"silent":o)})}close(e){this.open.length===1?this.open.pop():this.open.splice(
-    this.open.indexOf(e),1)}conclude(e,n,r){let{seen:o,connectedOnly:s}=this.props,i=this.props.now();if(r==="silent"&&s){if(this.connectingSince!==void 0&&i-this.connectingSince<
-    xt){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);o.busySince=r==="script"?o.busySince??
-    n:void 0;let a=_g(r),d=r!=="same"||o.contact!==a;o.contact=a,o.askedAt=n,r!=="silent"&&(o.answeredAt=i),o.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.
-    changed():this.props.unchanged()}};function _g(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var kt=Number.NEGATIVE_INFINITY;function ul(){return{contact:"unknown",askedAt:kt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:kt,position:void 0,positionAt:kt}}
-    function pl(){return{contact:"unknown",askedAt:kt,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:kt,vote:void 0,replicas:void 0,replicasAt:kt}}function ml({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var Cg=15e3,Dr=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
+    connectingSince<Et))return this.connectingSince+Et}poll(e,n,r){e.attemptAt=n,e.inFlight=!0,this.isConnected||(this.connectingSince??=n),this.open.push(n),this.props.
+    seen.pendingSince=this.pendingSince(n),this.connection.ask(e.query,n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.poll(e,this.props.now(),r):s==="closed"&&r?
+    this.poll(e,this.props.now(),!1):this.conclude(e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(
+    this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<
+    Et){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??
+    n:void 0;let a=ng(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.
+    changed():this.props.unchanged()}};function ng(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var cn=Number.NEGATIVE_INFINITY;function bl(){return{contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:cn}}function El(){return{
+    contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:cn,vote:void 0,replicas:void 0,replicasAt:cn}}function Rl({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var og=15e3,Tr=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
     addSentinel(r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=
     this.addConfirmation()),this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
-    let{own:e,confirmSeen:n}=this;if(e===void 0)return;let[r,o]=e.seen.askedAt>=n.askedAt?[e.seen,n]:[n,e.seen];if(r.busySince!==void 0)return Math.min(r.busySince,
-    o.busySince??r.busySince)}get awaitsLocalReply(){return this.own?.seen.pendingSince!==void 0||this.confirmSeen.pendingSince!==void 0}get isLocalConnected(){return this.
+    let{own:e,confirmSeen:n}=this;if(e===void 0)return;let[r,s]=e.seen.askedAt>=n.askedAt?[e.seen,n]:[n,e.seen];if(r.busySince!==void 0)return Math.min(r.busySince,
+    s.busySince??r.busySince)}get awaitsLocalReply(){return this.own?.seen.pendingSince!==void 0||this.confirmSeen.pendingSince!==void 0}get isLocalConnected(){return this.
     own?.isConnected===!0}setLocalProcess({state:e,since:n}){e!==this.ownProcess.state&&e==="running"&&(this.confirmed=void 0),this.ownProcess={state:e,since:n}}expireServer(e){
     this.serverPollers[this.props.plan.servers.indexOf(e)]?.expire("info")}expireNearest(){this.nearest?.expire("view"),this.props.changed()}want(e,n){return Math.min(
     this.scheduleServers(e,n),this.scheduleSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.POSITIVE_INFINITY;
-    for(let o of this.all)r=Math.min(r,o.tick(e));return r}scheduleServers({own:e,servers:n,positions:r,confirmed:o},s){let i=Number.POSITIVE_INFINITY;for(let a of this.
-    serverPollers)a===this.own?(e!==void 0&&(i=Math.min(i,a.want("info",a.isConnected?e:0,s))),o!==void 0&&a.isConnected&&(i=Math.min(i,this.confirm.want("confirm",
-    o,s))),a.isConnected&&(i=Math.min(i,a.want("clients",Cg,s)))):n!==void 0&&(i=Math.min(i,a.want("info",n,s))),r!==void 0&&(i=Math.min(i,a.want("position",r,s)));
-    return i}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=e.reconnect;let o=Number.POSITIVE_INFINITY;for(let s of this.sentinelPollers){
-    let i=s===this.nearest,a=i?fl(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!s.isConnected?0:a,c=i?fl(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&
-    (o=Math.min(o,s.want("view",d,n))),c!==void 0&&(o=Math.min(o,s.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&(o=Math.min(o,s.want("cpu",e.cpu,n)))}return o}addServer(e){
-    let{plan:n,transport:r,now:o,changed:s,unchanged:i}=this.props,a=ul();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new _t({connection:l=>r.toServer(e,d?"\
-    watch":"peer",l),seen:a,queries:r.serverQueries(e,a),now:o,changed:s,unchanged:i,isRemote:!d,...d&&{connectedOnly:!0,minPollIntervalMs:10,reconnectDelay:l=>this.
-    localDelay(l),onLost:()=>{c.expire("info"),s()}}});return c}addConfirmation(){let{plan:e,transport:n,now:r,changed:o,unchanged:s}=this.props,i=n.confirmQuery(a=>{
-    let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.confirmed=a,d&&!e.detectNodeLoss});return new _t({connection:a=>n.toServer(e.
-    me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:o,unchanged:s,connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{
-    plan:n,transport:r,now:o,changed:s,unchanged:i}=this.props,a=pl();this.sentinels.set(e,a);let d=n.hasSentinel&&e===n.nearest;return new _t({connection:c=>r.toSentinel(
-    e,c),seen:a,queries:r.sentinelQueries(e,a),now:o,changed:s,unchanged:i,isRemote:!d,reconnectDelay:()=>this.sentinelReconnectMs??(d?50:Us)})}localDelay(e){return ml(
-    this.ownProcess,this.goneSince,e)}};function fl(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var jr=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[o,s]of this.at){if(this.at.size<=200&&r-s<3e4)break;this.at.delete(o),this.map.delete(o)}this.changed()}collector(e,n){let r=n,o="done";return s=>{
-    s!=="done"&&o!=="failed"&&(o=s),--r===0&&this.set(e,o)}}};var Fr=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,o){this.needs=e,this.steady=ja(e,n),this.decideAt=Math.min(o,r+n)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&!Ge(this.decideAt,1e3,e)}nextWakeAt(e,n,r){let o=Math.min(this.decideAt,n);return r?Math.min(o,e+250):
-    o}};var $r=class{constructor(e){this.props=e;let{host:n,plan:r,transport:o,observed:s,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new jr(
-    d,c),this.peers=new Dr({plan:r,transport:o,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Cr(e.incarnation,()=>this.observed,
-    d,c),this.observed={...s,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,confirmed:void 0,confirmPendingSince:void 0,
-    results:this.results.map,incarnation:this.incarnation?.observed},this.memory=rn(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new Fr;leases=new Lr;isDue=!1;pollAt=Number.
+    for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.serverPollers)
+    i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",r,s))),i.isConnected&&
+    (o=Math.min(o,i.want("clients",og,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=
+    e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Al(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&
+    r&&!o.isConnected?0:a,c=i?Al(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",
+    c,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=bl();this.
+    servers.set(e,a);let d=n.hasServer&&e===n.me,c=new Rt({connection:p=>r.toServer(e,d?"watch":"peer",p),seen:a,queries:r.serverQueries(e,a),now:s,changed:o,unchanged:i,
+    isRemote:!d,...d&&{connectedOnly:!0,minPollIntervalMs:10,reconnectDelay:p=>this.localDelay(p),onLost:()=>{c.expire("info"),o()}}});return c}addConfirmation(){let{
+    plan:e,transport:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuery(a=>{let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.
+    confirmed=a,d&&!e.detectNodeLoss});return new Rt({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,
+    connectedOnly:!0,reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=El();this.sentinels.set(
+    e,a);let d=n.hasSentinel&&e===n.nearest;return new Rt({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,
+    reconnectDelay:()=>this.sentinelReconnectMs??(d?50:_o)})}localDelay(e){return Rl(this.ownProcess,this.goneSince,e)}};function Al(t,e){return t===void 0||e===void 0?
+    t??e:Math.min(t,e)}var Ir=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var _r=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Va(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&!He(this.decideAt,1e3,e)}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):
+    s}};var Nr=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new Ir(
+    d,c),this.peers=new Tr({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Pr(e.incarnation,()=>this.observed,
+    d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,confirmed:void 0,
+    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=Js(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new _r;leases=new xr;agents=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.onRenewal(e),n?this.isDue||
-    this.sleep(e):this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=ll}=this.props,{observed:r,peers:o}=this,s=e.clock.now();r.now=s,r.realNow=e.clock.realNow();
-    let i=Math.min(e.observe(r,s),o.tick(s));o.setLocalProcess(r.server),r.confirmed=o.confirmed,r.confirmPendingSince=o.confirmPendingSince,r.busySince=o.busySince,
-    r.lease=this.leases.lease;let a=n(r,this.memory);this.decision=a,this.memory=a.memory;for(let d of a.log)e.log(d);for(let d of a.orders)this.execute(d);e.persist(
-    this.memory.durable,r),e.decided(),this.scheduler.decided(a,s,i),this.leases.expectWithin(a.needs.lease,s),this.poll(s)}execute(e){e.do==="save-incarnation"?this.
-    incarnation?.save(e.record):e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):this.props.host.execute(e)}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.
-    watchPeers(n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(
-    this.pollAt,this.leases.lateAt),o=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));o!==this.wakesAt&&(this.wakesAt=o,n.clock.expect(o),n.
-    sleep(o-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?
-    this.poll(e):this.runOnce()}};var Ol=require("node:crypto"),Kr=require("node:fs"),Pl=require("node:http"),Il=require("node:path");var yl=require("node:events"),gl=require("node:http");function hl(t,e,n){let r=new Map;t.on("connection",o=>{if(r.set(o,o.remoteAddress),o.once("close",()=>r.delete(o)),r.size<=e)return;let s=new Map;for(let[a,d]of r)
-    n(a)||s.set(d,[...s.get(d)??[],a]);let[i=o]=[...s.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var Dg=128,Ur=5e3,jg=15e3,Fg=8192,$g=/^(::ffff:)?127\.|^::1$/;async function Sl(t){let e={maxHeaderSize:Fg,connectionsCheckingInterval:2*Ur},n=(0,gl.createServer)(
-    e,(r,o)=>{let[s="/",i]=(r.url??"/").split("?",2),a=Ug(t,{path:s,query:new URLSearchParams(i),request:r,response:o});a&&cn(o,a)});return hl(n,Dg,r=>r.timeout===0),
-    n.headersTimeout=Ur,n.requestTimeout=Ur,n.timeout=Ur,await(0,yl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function Ug({get:t,
-    signedPost:e={},post:n},r){let{method:o,socket:s}=r.request;if(o==="POST"&&Object.hasOwn(e,r.path))return s.setTimeout(jg),e[r.path]?.(r);if(o==="POST"&&n)return $g.
-    test(s.remoteAddress??"")?(s.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(o!=="GET")return{status:405,body:"method not allowed"};
-    let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function cn(t,{status:e,body:n,contentType:r}){
+    this.sleep(e):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.
+    now()});let{plan:r,epochRecord:s}=this.observed;r.holdsReplies&&r.detectNodeLoss&&e.ordinal===s?.term.master&&this.leaseRenewed(),n&&this.changed()}agentDisconnected(e){
+    this.agents.delete(e)&&this.changed()}reapply(e){let{memory:n}=this;this.memory=e==="role"?{...n,member:{...n.member,role:{}}}:{...n,downAfter:{orderedAt:this.props.
+    host.clock.now()}},this.changed()}runOnce(){this.isDue=!1;let{host:e,decide:n=vl}=this.props,{observed:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.
+    realNow();let i=Math.min(e.observe(r,o),s.tick(o));s.setLocalProcess(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.
+    busySince,r.lease=this.leases.lease;let a=n(r,this.memory);this.decision=a;let{report:d}=a.memory.member,c=d!==void 0&&d!==this.memory.member.report;this.memory=
+    a.memory,c&&(e.publish(d),this.changed());for(let p of a.log)e.log(p);for(let p of a.orders)this.execute(p);e.persist(this.memory.durable,r),e.decided(),this.scheduler.
+    decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.poll(o)}execute(e){e.do==="save-incarnation"?this.incarnation?.save(e.record):e.do==="reply-to-fee\
+    der"?this.incarnation?.reply(e.refusal):e.do==="save-record"?this.saveRecord(e.record):this.props.host.execute(e)}saveRecord(e){let{observed:n}=this;n.isSavingRecord=
+    !0,this.props.host.saveRecord(e,r=>{n.isSavingRecord=!1,r&&(n.epochRecord=e),this.changed()})}poll(e){let{needs:n}=this.scheduler,r=this.incarnation?.watchPeers(
+    n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,
+    this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.
+    wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):
+    this.runOnce()}};var Cl=require("node:crypto"),Vr=require("node:fs"),Dl=require("node:http"),jl=require("node:path");var At="/incarnation",kr="x-signature";var Lr=["new","receiving","promoting","active"];var Ol=require("node:events"),Pl=require("node:http");function Ml(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var ag=128,Cr=5e3,dg=15e3,cg=8192,lg=/^(::ffff:)?127\.|^::1$/;async function xl(t){let e={maxHeaderSize:cg,connectionsCheckingInterval:2*Cr},n=(0,Pl.createServer)(
+    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=pg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Mt(s,a)});return Ml(n,ag,r=>r.timeout===0),
+    n.headersTimeout=Cr,n.requestTimeout=Cr,n.timeout=Cr,await(0,Ol.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function pg({get:t,
+    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(dg),e[r.path]?.(r);if(s==="POST"&&n)return lg.
+    test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
+    let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Mt(t,{status:e,body:n,contentType:r}){
     t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function Vr(t){return{status:t===void 0?200:503,body:t??"ok"}}function vl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function Br(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Hr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    `)}function Dr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Tl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function jr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Fr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var ln=/^[\w-]{1,64}$/,ug=/^[\w.:-]{1,253}$/,fg=/^diverged-\w{1,32}\.rdb$/,mg=["loading","complete","failed"],hg=1e8,yg=2*8192+1024;async function Ot(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>yg)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    parse(n)}}function Il(t){let e=Pt(t),n={id:ce(e,"id",ln),nonce:ce(e,"nonce")},r=Ur(e,"order",["attach","record","promote","migration","site","allow-start","keep\
+    -dump"]);if(r==="site")return{...n,order:r,site:kl(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:ce(e,"file",fg)};
+    if(r==="record")return{...n,order:r,load:Nl(e.load)};if(r==="migration")return{...n,order:r,record:Ll(e.record)};if(r==="promote")return{...n,order:r,offset:je(
+    e,"offset",0)};let s={host:ce(e,"host",ug),port:je(e,"port",1,65535)};return{...n,order:r,...s,source:ce(e,"source"),discard:e.discard===!0}}function ko(t){let e=Pt(
+    t);return{phase:Ur(e,"phase",Lr),...e.id!==void 0&&{id:ce(e,"id",ln)},...e.load!==void 0&&{load:Nl(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:je(e,"\
+    promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:je(e,"promotedIn",0)},...e.migration!==void 0&&{migration:Ll(e.migration)},...e.hasReceived===!0&&{hasReceived:!0},
+    ...e.site!==void 0&&{site:kl(e.site)}}}function _l(t){return{...ko(t),version:1,nonce:ce(Pt(t),"nonce",ln)}}function Nl(t){let e=Pt(t),n={source:ce(e,"source"),
+    state:Ur(e,"state",mg)};return e.problem===void 0?n:{...n,problem:ce(e,"problem")}}function kl(t){let e=Pt(t);return{version:je(e,"version",1),role:Ur(e,"role",
+    vc),term:je(e,"term",1,hg),...e.pair!==void 0&&{pair:ce(e,"pair",ln)},...e.follows!==void 0&&{follows:ce(e,"follows",ln)},...e.syncedAt!==void 0&&{syncedAt:je(e,
+    "syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function Ll(t){let e=Pt(t);return{...e,version:je(e,"version",0)}}function Pt(t){if(typeof t=="object"&&t!==null)
+    return t;throw new Error("expected a JSON object")}function ce(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missin\
+    g or invalid`)}function Ur(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function je(t,e,n,r=Number.
+    MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var gg=3e3,Sg=1e3;function xt(t){let e=Fl(t);if((0,Vr.existsSync)(e))try{return ko(JSON.parse((0,Vr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
+     is unreadable (${n.message}). Copy it from another server.`)}}function Fl(t){return(0,jl.join)(t,"incarnation.json")}var Hr=class{constructor(e,n){this.context=
+    e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=xt(e.settings.dataDir)}context;enqueue;mayReceive;isSite;isFormerSite;stored;randomId(){
+    return(0,Cl.randomBytes)(8).toString("hex")}save(e,n){let r=Fl(this.context.settings.dataDir),s=`${JSON.stringify(e)}
+    `;this.enqueue(()=>Ve(r,s).then(()=>n(!0),o=>{this.context.log(y("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(N(r)===s),Sg)}))}fetch(e,n,r){
+    this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?At:`${At}?a\
+    fter=${n}`,a=AbortSignal.timeout(gg),d=await Fr((0,Dl.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return _l((await Ot(d)).value);
+    d.resume()}};var op=require("node:fs"),jo=require("node:path");var $l=require("node:timers/promises"),Lo=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,$l.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Ul(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Lo(n,r);for(let c=1;;c++){try{return await t()}catch(p){if(performance.now()>
+    a)throw p;i?.(p,c)}await d.wait(o)}}var le=require("node:fs"),Br=require("node:path");var pn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Br.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
+    exec(N(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Vl(`${this.pathPrefix}.waiting`)} ${Vl(`${this.pathPrefix}\
+    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=Hl(`${this.pathPrefix}.waiting`),this.running=Hl(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
+    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,le.openSync)(`${this.pathPrefix}.orders`,le.constants.
+    O_RDWR|le.constants.O_NONBLOCK);try{(0,le.writeSync)(r,`${e} ${n}
+    `)}finally{(0,le.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
+    this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,Br.basename)(this.running):void 0;n===this.process.state&&r===this.process.
+    run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function Hl(t){let[e,n=""]=(N(t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}function Vl(t){let e=(0,le.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Yl=require("node:fs"),Wr=require("node:fs/promises"),un=require("node:path");var Bl=require("node:net");var Wl={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Gl(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    let p=ue(t[a][d]);s.set(p,c).set(e[a][d],c),o.set(c,p)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(ue(d))??a);return{
+    isFormer:a=>i.has(a),canonical:a=>s.get(ue(a))??a,like:(a,d)=>a!==void 0&&(0,Bl.isIP)(a)===0?o.get(d)??d:d}}function ql(t,e,n,{canonical:r}=Wl){let s=(0,un.join)(t,"sentinel"),{master:o,...i}=Bn(N((0,un.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:vg(o,
+    N(On(t)),n,r),...i,hadData:(0,Yl.existsSync)(we(t,"had-data"))}}function vg(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Kl(t){let e=(0,un.join)(t,"sentinel");for(let n of await(0,Wr.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Wr.rm)((0,un.join)(e,n),{force:!0})}var L=require("node:fs/promises"),K=require("node:path");function Co(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:wg(t)}:void 0}
+    function wg(t){let e=9;for(;t[e]===250;){let n=Xl(t,e+1),r=n&&Xl(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
+    return`Valkey ${r.text}`;e=r.end}}function Xl(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
+    192];return r===void 0?void 0:{text:"",end:e+1+r}}function Ql(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
+    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var bg=80;function Eg({engine:t,
+    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function zl(t,e,n){if(Rg(e,n))return;
+    let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod \
+    an empty volume so that it syncs from the master`}function Rg({magic:t,version:e},n){return t==="REDIS"?e<=Eg(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
+    bg}var Ag=65536,Tt="dump.rdb",Mg=/^temp-.*\.(rdb|aof|manifest)$/,Og=255,Pg=9,Gr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
+    dir=(0,K.join)(e,"redis")}dataDir;persistent;snapshots;dir;async ensureWritable(){await Do(this.dir)}async inspect(e,n,r){let s=await this.removeLeftovers();return{
+    ...await this.read(e,n,r),removed:s}}async read(e,n,r){if(this.snapshots)return this.inspectSnapshot(e,n);let s=(0,K.join)(this.dir,Qe),o=(await(0,L.readdir)(s).
+    catch(()=>[])).sort(),i=await ep(s,o);if(!(this.persistent&&await tp(s,o)))return{data:{there:!1,position:Je},fingerprint:i};let d=await Us(s,o).catch(()=>{}),c=await(0,L.readFile)(
+    we(this.dataDir,"outdated"),"utf8").catch(()=>{}),p=c!==void 0&&c===(d?.base??""),u=c!==void 0&&!p||!await It(we(this.dataDir,"incomplete")),f=d?await Zl(s,d,e,
+    Jl(n,i)?n:void 0):{fault:"the manifest of the append-only files is missing or unreadable"},h=u&&d&&!f?await ud(s,d,r):Je;return{data:{there:u,position:h,...p&&{
+    outdated:p},...f},fingerprint:i}}async inspectSnapshot(e,n){let r=[Tt],s=await ep(this.dir,r);if(!await tp(this.dir,r))return{data:{there:!1,position:Je},fingerprint:s};
+    let o=!await It((0,K.join)(this.dataDir,"redis.incomplete")),i={manifest:Tt,base:Tt,increments:[]},a=await Zl(this.dir,i,e,Jl(n,s)?n:void 0);return{data:{there:o,
+    position:o&&!a?Xt:Je,...a},fingerprint:s}}async setAside(){let e=this.snapshots?Tt:Qe,n=(0,K.join)(this.dir,`${e}.damaged`);return await(0,L.rm)(n,{recursive:!0,
+    force:!0}),await(0,L.rename)((0,K.join)(this.dir,e),n),await(0,L.rm)(we(this.dataDir,"outdated"),{force:!0}),n}async restoreSetAside(){let e=(0,K.join)(this.dir,
+    this.snapshots?Tt:Qe),n=`${e}.damaged`;if(!await It(n))return;let r=await It(we(this.dataDir,"incomplete"));if(!(await It(e)&&!r))return await(0,L.rm)(e,{recursive:!0,
+    force:!0}),await(0,L.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,K.join)(this.dir,Qe)])for(let r of await(0,L.readdir)(n).catch(()=>[])){
+    let s=!this.persistent&&n===this.dir&&r===Tt;if(!Mg.test(r)&&!s)continue;let o=(0,K.join)(n,r),{size:i}=await(0,L.stat)(o);await(0,L.rm)(o,{force:!0}),e.push(`${r}\
+    (${i})`)}return e}};async function Do(t){let e=(0,K.join)(t,".room");try{await(0,L.mkdir)(t,{recursive:!0,mode:448}),await(0,L.writeFile)(e,Buffer.alloc(Ag))}catch(n){
+    let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
+     not full, and that the pod sets fsGroup`)}finally{await(0,L.rm)(e,{force:!0}).catch(()=>{})}}function Jl(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Zl(t,e,n,r){
+    let{base:s,increments:o,manifest:i}=e;for(let c of s===void 0?o:[s,...o])if(!await It((0,K.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=s&&
+    await xg(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await Tg(t,s);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
+    status}; see the log of the redis container)`}}async function xg(t,e,n){let r=Co(await Gn((0,K.join)(t,e),0,512)),s=Ql(n);return r&&s?zl(e,r,s):void 0}async function Tg(t,e){
+    let n=(0,K.join)(t,e),{size:r}=await(0,L.stat)(n);if(r===0)return`${e} is empty`;if(!(Co(await Gn(n,0,512))!==void 0))return;let[o]=await Gn(n,Math.max(0,r-Pg),
+    1);return o===Og?void 0:`${e} is truncated`}async function ep(t,e){let n=[];for(let r of e){let s=await(0,L.stat)((0,K.join)(t,r)).catch(()=>{});s&&n.push(`${r}\
+    :${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function tp(t,e){for(let n of e){let r=await(0,L.stat)((0,K.join)(t,n)).catch(()=>{});if(r&&r.size>
+    0)return!0}return!1}async function It(t){return(0,L.access)(t).then(()=>!0,()=>!1)}var rp=require("node:path");var Yr=class{path;text;constructor(e){this.path=(0,rp.join)(e,"agent.json"),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(U(this.path,n),this.text=n)}};var Ig=5e3,sp="start",ip=128,_g=[4,6,7,8,11].map(t=>ip+t),qr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
 immutable: true
 ---
 apiVersion: v1
@@ -1104,424 +1089,386 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-ee9048e1
+  name: development-agent-3bf08c15
 data:
   agent.cjs.part2: |
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var wl=["active","standby","demoted","fenced"];var Vg="redis_sentinel_heartbeat",XO=`#!lua name=${Vg}
-    `;var ln=/^[\w-]{1,64}$/,Bg=/^[\w.:-]{1,253}$/,Hg=/^diverged-\w{1,32}\.rdb$/,Gg=["loading","complete","failed"],Yg=1e8,Wg=2*8192+1024;async function Yr(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>Wg)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function bl(t){let e=Nt(t),n={id:ue(e,"id",ln),nonce:ue(e,"nonce")},r=Wr(e,"order",["attach","record","promote","migration","site","allow-start","keep\
-    -dump"]);if(r==="site")return{...n,order:r,site:El(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:ue(e,"file",Hg)};
-    if(r==="record")return{...n,order:r,load:Ml(e.load)};if(r==="migration")return{...n,order:r,record:Rl(e.record)};if(r==="promote")return{...n,order:r,offset:et(
-    e,"offset",0)};let o={host:ue(e,"host",Bg),port:et(e,"port",1,65535)};return{...n,order:r,...o,source:ue(e,"source"),discard:e.discard===!0}}function Bs(t){let e=Nt(
-    t);return{phase:Wr(e,"phase",wr),...e.id!==void 0&&{id:ue(e,"id",ln)},...e.load!==void 0&&{load:Ml(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:et(e,"\
-    promotedOffset",0)},...e.migration!==void 0&&{migration:Rl(e.migration)},...e.hasReceived===!0&&{hasReceived:!0},...e.site!==void 0&&{site:El(e.site)}}}function Al(t){
-    return{...Bs(t),version:1,nonce:ue(Nt(t),"nonce",ln)}}function Ml(t){let e=Nt(t),n={source:ue(e,"source"),state:Wr(e,"state",Gg)};return e.problem===void 0?n:{...n,
-    problem:ue(e,"problem")}}function El(t){let e=Nt(t);return{version:et(e,"version",1),role:Wr(e,"role",wl),term:et(e,"term",1,Yg),...e.pair!==void 0&&{pair:ue(e,
-    "pair",ln)},...e.follows!==void 0&&{follows:ue(e,"follows",ln)},...e.syncedAt!==void 0&&{syncedAt:et(e,"syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function Rl(t){
-    let e=Nt(t);return{...e,version:et(e,"version",0)}}function Nt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function ue(t,e,n=/^/){
-    let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missing or invalid`)}function Wr(t,e,n){let r=n.find(o=>o===t[e]);if(r!==void 0)
-    return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function et(t,e,n,r=Number.MAX_SAFE_INTEGER){let o=t[e];if(typeof o=="number"&&Number.isInteger(
-    o)&&o>=n&&o<=r)return o;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var qg=3e3,Kg=1e3;function un(t){let e=Tl(t);if((0,Kr.existsSync)(e))try{return Bs(JSON.parse((0,Kr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
-     is unreadable (${n.message}). Copy it from another server.`)}}function Tl(t){return(0,Il.join)(t,"incarnation.json")}var qr=class{constructor(e,n){this.context=
-    e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=un(e.settings.dataDir)}context;enqueue;mayReceive;isSite;isFormerSite;stored;randomId(){
-    return(0,Ol.randomBytes)(8).toString("hex")}save(e,n){let r=Tl(this.context.settings.dataDir),o=`${JSON.stringify(e)}
-    `;this.enqueue(()=>Ye(r,o).then(()=>n(!0),s=>{this.context.log(h("error",{},`volume: ${r} cannot be written: ${s.message}`)),setTimeout(()=>n(x(r)===o),Kg)}))}fetch(e,n,r){
-    this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:o}=this.context,s=r?.(e,o.agentPort).host??e,i=n===void 0?bt:`${bt}?a\
-    fter=${n}`,a=AbortSignal.timeout(qg),d=await Hr((0,Pl.request)({host:s,port:o.agentPort,path:i,signal:a}));if(d.statusCode===200)return Al((await Yr(d)).value);
-    d.resume()}};var Jl=require("node:fs"),Ws=require("node:path");var xl=require("node:timers/promises"),Hs=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,xl.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function _l(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:o=Number.POSITIVE_INFINITY,signal:s,onError:i}=e,a=performance.now()+o,d=new Hs(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(s)}}var pe=require("node:fs"),Cl=require("node:path");var pn=class{constructor(e,n,r,o,s){this.prepare=o;this.changed=s;this.pathPrefix=(0,Cl.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
-    return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
-    exec(x(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Nl(`${this.pathPrefix}.waiting`)} ${Nl(`${this.pathPrefix}\
-    .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=kl(`${this.pathPrefix}.waiting`),this.running=kl(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
-    r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,pe.openSync)(`${this.pathPrefix}.orders`,pe.constants.
-    O_RDWR|pe.constants.O_NONBLOCK);try{(0,pe.writeSync)(r,`${e} ${n}
-    `)}finally{(0,pe.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
-    this.waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function kl(t){let[e,
-    n=""]=(x(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function Nl(t){let e=(0,pe.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Fl=require("node:fs"),Xr=require("node:fs/promises"),mn=require("node:path");var Ll=require("node:net");var Dl={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function jl(t,e,n,r={}){let o=new Map,s=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
-    let l=he(t[a][d]);o.set(l,c).set(e[a][d],c),s.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!o.has(a)));for(let[a,d]of i)o.set(a,o.get(he(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>o.get(he(a))??a,like:(a,d)=>a!==void 0&&(0,Ll.isIP)(a)===0?s.get(d)??d:d}}function $l(t,e,n,{canonical:r}=Dl){let o=(0,mn.join)(t,"sentinel"),{master:s,...i}=$n(x((0,mn.join)(o,"sentinel.conf")),e);return{master:s===void 0?void 0:Xg(s,
-    x(In(t)),n,r),...i,hadData:(0,Fl.existsSync)(ye(t,"had-data"))}}function Xg(t,e,n,r){for(let s of(e??"").split(`
-    `)){let[i,a]=s.split(" ");if(a===t)return n[Number(i)]}let o=r(t);return n.includes(o)?o:void 0}async function Ul(t){let e=(0,mn.join)(t,"sentinel");for(let n of await(0,Xr.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Xr.rm)((0,mn.join)(e,n),{force:!0})}var T=require("node:fs/promises"),Y=require("node:path");function Gs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Qg(t)}:void 0}
-    function Qg(t){let e=9;for(;t[e]===250;){let n=Vl(t,e+1),r=n&&Vl(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
-    return`Valkey ${r.text}`;e=r.end}}function Vl(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
-    192];return r===void 0?void 0:{text:"",end:e+1+r}}function Bl(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
-    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var Jg=80;function zg({engine:t,
-    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Hl(t,e,n){if(Zg(e,n))return;
-    let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod \
-    an empty volume so that it syncs from the master`}function Zg({magic:t,version:e},n){return t==="REDIS"?e<=zg(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
-    Jg}var eS=65536,Ct="dump.rdb",tS=/^temp-.*\.(rdb|aof|manifest)$/,nS=255,rS=9,Qr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
-    dir=(0,Y.join)(e,"redis")}dataDir;persistent;snapshots;dir;async ensureWritable(){await Ys(this.dir)}async inspect(e,n,r){let o=await this.removeLeftovers();if(this.
-    snapshots)return{...await this.inspectSnapshot(e,n),removed:o};let s=(0,Y.join)(this.dir,St),i=(await(0,T.readdir)(s).catch(()=>[])).sort(),a=await Wl(s,i),d=await Ve(
-    ye(this.dataDir,"first-start"));if(!(this.persistent&&await ql(s,i)))return{data:{there:!1,firstStart:d,position:je},fingerprint:a,removed:o};let l=await qo(s,i).
-    catch(()=>{}),u=await(0,T.readFile)(ye(this.dataDir,"outdated"),"utf8").catch(()=>{}),p=u!==void 0&&u===(l?.base??""),f=u!==void 0&&!p||!await Ve(ye(this.dataDir,
-    "incomplete")),y=l?await Yl(s,l,e,Gl(n,a)?n:void 0):{fault:"the manifest of the append-only files is missing or unreadable"},S=f&&l&&!y?await Ca(s,l,r):je;return{
-    data:{there:f,firstStart:d,position:S,...p&&{outdated:p},...y},fingerprint:a,removed:o}}async inspectSnapshot(e,n){let r=[Ct],o=await Wl(this.dir,r),s=await Ve(
-    (0,Y.join)(this.dataDir,"redis.first-start"));if(!await ql(this.dir,r))return{data:{there:!1,firstStart:s,position:je},fingerprint:o};let i=!await Ve((0,Y.join)(
-    this.dataDir,"redis.incomplete")),a={manifest:Ct,base:Ct,increments:[]},d=await Yl(this.dir,a,e,Gl(n,o)?n:void 0);return{data:{there:i,firstStart:s,position:i&&
-    !d?ut:je,...d},fingerprint:o}}async setAside(){let e=this.snapshots?Ct:St,n=(0,Y.join)(this.dir,`${e}.damaged`);return await(0,T.rm)(n,{recursive:!0,force:!0}),
-    await(0,T.rename)((0,Y.join)(this.dir,e),n),await(0,T.rm)(ye(this.dataDir,"outdated"),{force:!0}),n}async restoreSetAside(){let e=(0,Y.join)(this.dir,this.snapshots?
-    Ct:St),n=`${e}.damaged`;if(!await Ve(n))return;let r=await Ve(ye(this.dataDir,"incomplete"));if(!(await Ve(e)&&!r))return await(0,T.rm)(e,{recursive:!0,force:!0}),
-    await(0,T.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,Y.join)(this.dir,St)])for(let r of await(0,T.readdir)(n).catch(()=>[])){let o=!this.
-    persistent&&n===this.dir&&r===Ct;if(!tS.test(r)&&!o)continue;let s=(0,Y.join)(n,r),{size:i}=await(0,T.stat)(s);await(0,T.rm)(s,{force:!0}),e.push(`${r}(${i})`)}
-    return e}};async function Ys(t){let e=(0,Y.join)(t,".room");try{await(0,T.mkdir)(t,{recursive:!0,mode:448}),await(0,T.writeFile)(e,Buffer.alloc(eS))}catch(n){let{
-    code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and not\
-     full, and that the pod sets fsGroup`)}finally{await(0,T.rm)(e,{force:!0}).catch(()=>{})}}function Gl(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function Yl(t,e,n,r){
-    let{base:o,increments:s,manifest:i}=e;for(let c of o===void 0?s:[o,...s])if(!await Ve((0,Y.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=o&&
-    await oS(t,o,n);if(a)return{fault:a,foreign:!0};let d=o&&await sS(t,o);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
-    status}; see the log of the redis container)`}}async function oS(t,e,n){let r=Gs(await or((0,Y.join)(t,e),0,512)),o=Bl(n);return r&&o?Hl(e,r,o):void 0}async function sS(t,e){
-    let n=(0,Y.join)(t,e),{size:r}=await(0,T.stat)(n);if(r===0)return`${e} is empty`;if(!(Gs(await or(n,0,512))!==void 0))return;let[s]=await or(n,Math.max(0,r-rS),
-    1);return s===nS?void 0:`${e} is truncated`}async function Wl(t,e){let n=[];for(let r of e){let o=await(0,T.stat)((0,Y.join)(t,r)).catch(()=>{});o&&n.push(`${r}\
-    :${o.size}:${Math.floor(o.mtimeMs)}`)}return n.join(" ")}async function ql(t,e){for(let n of e){let r=await(0,T.stat)((0,Y.join)(t,n)).catch(()=>{});if(r&&r.size>
-    0)return!0}return!1}async function Ve(t){return(0,T.access)(t).then(()=>!0,()=>!1)}var Xl=require("node:path");var Lt=class{path;text;constructor(e){this.path=(0,Xl.join)(e,"agent.json"),this.text=x(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&($(this.path,n),this.text=n)}};var iS=5e3,Ql="start",zl=128,aS=[4,6,7,8,11].map(t=>zl+t),Jr=class{constructor(e,n,r,o){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=o;let{
-    settings:s,clock:i}=e,{runDir:a}=s,d=()=>e.changed();this.volume=new Qr(s.dataDir,s.persistent,s.snapshots),this.redis=new pn(a,"redis",i.now(),c=>this.prepareServer(
-    c),d),this.sentinel=new pn(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Lt(a),this.saved=this.
-    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,firstStart:!1,position:je};sentinelState;stateFile;saved;startedHere;poll(e){
-    this.redis.poll(e),this.sentinel.poll(e)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.saved,server:{token:e,data:this.data,loaded:!1,aside:n}})}get hasStarted(){
-    return this.startedHere!==void 0&&this.startedHere===this.redis.runningToken}loadState(){let{durable:e={},server:n,sentinelToken:r}=this.saved,o=n!==void 0&&n.token===
-    this.redis.runningToken,s=r!==void 0&&r===this.sentinel.runningToken;o&&(this.data=n.data);let{patient:i,...a}=e,d=s?i:!0,c=this.sentinel.runningToken!==void 0&&
-    d!==void 0;return{...o&&a,...c&&{patient:d}}}saveState(e,n){let{saved:r}=this,{server:o}=r,s=this.redis.runningToken,i=this.sentinel.runningToken??r.sentinelToken;
-    if(o&&o.token===s&&!o.loaded){let l=n.servers.get(n.plan.me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(o={...o,loaded:!0})}else s!==void 0&&o?.token!==s&&
-    (o={token:s,data:this.data,loaded:!0});let a=o?.loaded===!0&&o.token===s;a&&this.waiting.clear(Ql);let d=a?void 0:r.blameless;(!(o===r.server&&i===r.sentinelToken)||
-    e!==r.durable||d!==r.blameless)&&this.write({...r,durable:e,server:o,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(e),this.waiting.
-    clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;H((0,Ws.join)(n.runDir,
-    "hand-over.asked"));let o=this.exitedEarly();if(o!==void 0){let s=`the server exited with status ${o} before it was ready. See the log of the redis container`;this.
-    waiting.set(Ql,s,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();let s=this.failedToLoad(o);s!==void 0&&this.saved.server?.
-    aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:s,a=i===void 0?this.saved.failure:{status:i},d=un(n.dataDir)?.id,{data:c,fingerprint:l,removed:u}=await this.
-    volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),u.length>0&&r(h("temp-files-removed",{files:u.join(",")})),
-    c.fault!==void 0&&r(h("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.saved;return!n||e?.token!==n.token||
-    n.loaded?void 0:e.status>0&&e.status<zl||aS.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,Jl.existsSync)(Tn(this.context.settings.runDir)))return this.
-    isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=await this.volume.restoreSetAside();e&&n!==void 0&&(e.data.there&&await this.facts.
-    write("incomplete",!1),this.context.log(h("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={blameless:!0,failure:void 0};this.write(
-    {...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.retryUntilSuccess("sentinel",async()=>{await Ys(
-    (0,Ws.join)(e,"sentinel")),await Ul(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){await _l(n,{delayMs:iS,onError:({message:o})=>this.
-    waiting.set(e,o,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.context;return $l(e.dataDir,e.masterName,n.servers,
-    r)}};var dS=6e4,Zl=5e3,cS=1e3,lS=500,uS=1e3,zr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return Ge(this.dueAt,Zl,e)&&(this.dueAt=e+(this.aheadMs===void 0?Zl:dS),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...o]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=pS(r,o);let s=Math.abs(this.aheadMs??0)>=uS;s!==this.isSkewed&&n(s?h("clock-skew\
-    ed",{aheadMs:Math.round(this.aheadMs??0)}):h("clock-in-sync")),this.isSkewed=s}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
-    let o=Date.now();r.ask(["INFO","server"],s=>{let i=Date.now(),a=s.kind==="reply"&&typeof s.reply=="string"?s.reply:"",d=Number(He(a).get("server_time_usec"))/1e3,
-    c=i>=o&&i-o<=lS;n(c&&Number.isFinite(d)?d-(o+i)/2:void 0)},cS)})}};function pS(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
-    sort((i,a)=>i-a),[o=t,s=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-o)>Math.abs(t-s)?t-o:t-s}var eu=require("node:path");var mS=6e4,fS=65536,Zr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new j(mS);tick(e){return this.
-    schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=x((0,eu.join)(e.runDir,"redis.limit"))??"",{planned:o}=this,
-    s=Number(r),i=s<=o-fS;this.status=/^\d+\n$/.test(r)?{limit:s,planned:o,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-l\
-    owered",{limitBytes:s,plannedBytes:o})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var hS=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],yS=1e3,gS=1e4,eo=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:o=[]}=e,s=typeof o=="function"?o():o;this.link=new Se({...e,setup:[...s,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
-    yS:gS;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),
-    e+n)}};function tu(t,e){let{settings:n,plan:r,sentinelPasswords:o,endpointOf:s,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:at(n,
-    o),endpointOf:s,now:()=>i.now()};return new eo(a,hS,e)}function nu(t,e){let{settings:n,plan:r,memberNames:o}=t;return new eo(Qe(t,n.local,"lease-events"),[Xt],s=>{
-    SS(s,r.servers,o)&&e()})}function SS(t,e,n){let[,r,o]=t;return r===Xt&&typeof o=="string"&&e.includes(n.canonical(o))}var ru=require("node:path");var to=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:o,tlsStore:s,endpointOf:i,
-    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:at(r,o),endpointOf:i,now:()=>a.now(),setup:s&&d?()=>vS(r.dataDir):void 0,onReady:d?
-    ()=>this.setDebug():void 0},l=new ft(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
-    (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),o=this.reportedBy(e),{masterName:s}=this.
-    context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",s],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",s],l=!1;return{view:{commands:()=>l?
-    [c,d]:[d],take:(u,p,[m])=>{let{master:f,configEpoch:y,failoverState:S,heardMs:v,pingPendingMs:E,downAfterMs:N}=fe(u);if(f.host==="")return!1;let U=me=>f.flags.includes(
-    me),F=l;if(l=U("failover_in_progress"),l&&!F)return"again";o.master=An(m??null)?.host??f.host,o.port=f.port;let V={master:i(o.master),epoch:y,subjectivelyDown:U(
-    "s_down"),objectivelyDown:U("o_down"),failoverInProgress:U("failover_in_progress"),elected:U("failover_in_progress")&&S!=="wait_start",met:f.id!=="",heardMs:v,pingPendingMs:E,
-    downAfter:N,hasLinkedReplica:n.view?.hasLinkedReplica},_e=$a(V,n.view);return n.view=V,n.viewAt=p,_e?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",
-    s]],take:(u,p)=>{if(!B(u))return!1;let m=st(u).toSorted((f,y)=>Number(a(y.host))-Number(a(f.host)));return o.replicas=m.map(({host:f})=>f),n.replicas=new Map(m.
-    map(({host:f,flags:y,reportedMaster:S})=>[i(f),[...y,...S?[kr]:[]].join(",")])),n.replicasAt=p,r&&n.view&&(n.view={...n.view,hasLinkedReplica:m.some(({linkUp:f})=>f)}),
-    !0}},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:u=>this.recordCpu(u)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:o}=this.context,{sentinelDebug:s}=e;
-    this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...s],i=>{i.kind==="error"&&o(h("error",{},`SENTINEL DEBUG ${s.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
-    let n=He(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:o}=this.context,s=o.realNow(),
-    i=this.cpuBefore;return this.cpuBefore={realAt:s,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&s>i.realAt&&(this.cpu={at:o.now(),percent:(this.cpuBefore.ms-i.ms)/(s-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<ss?"same":!0}};function qs(t){let e=x((0,ru.join)(t,"sentinel","sentinel.conf"))??"";return _n(/^tls-cert-file .*$/m.exec(
-    e)?.[0]??"")}function ou(t){let e=t.split(`
+    settings:o,clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new Gr(o.dataDir,o.persistent,o.snapshots),this.redis=new pn(a,"redis",i.now(),c=>this.prepareServer(
+    c),d),this.sentinel=new pn(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Yr(a),this.saved=this.
+    stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Je};sentinelState;stateFile;saved;startedHere;poll(e){this.
+    redis.poll(e),this.sentinel.poll(e)}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,xt(this.context.settings.dataDir)?.
+    id);this.redis.process.since===e&&(this.data=n)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.saved,server:{token:e,data:this.data,loaded:!1,
+    aside:n}})}get hasStarted(){return this.startedHere!==void 0&&this.startedHere===this.redis.runningToken}loadState(){let{durable:e={},server:n,sentinelToken:r}=this.
+    saved,s=n!==void 0&&n.token===this.redis.runningToken,o=r!==void 0&&r===this.sentinel.runningToken;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.
+    runningToken!==void 0&&d!==void 0;return{...s&&a,...c&&{patient:d}}}saveState(e,n){let{saved:r}=this,{server:s}=r,o=this.redis.runningToken,i=this.sentinel.runningToken??
+    r.sentinelToken;if(s&&s.token===o&&!s.loaded){let p=n.servers.get(n.plan.me);p?.info?.loading===!1&&p.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&
+    s?.token!==o&&(s={token:o,data:this.data,loaded:!0});let a=s?.loaded===!0&&s.token===o;a&&this.waiting.clear(sp);let d=a?void 0:r.blameless;(!(s===r.server&&i===
+    r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.write({...r,durable:e,server:s,sentinelToken:i,blameless:d})}write(e){this.saved=e;try{this.stateFile.write(
+    e),this.waiting.clear("notes")}catch(n){this.waiting.set("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,log:r}=this.context;B((0,jo.join)(
+    n.runDir,"hand-over.asked"));let s=this.exitedEarly();if(s!==void 0){let o=`the server exited with status ${s} before it was ready. See the log of the redis con\
+    tainer`;this.waiting.set(sp,o,"error")}await this.retryUntilSuccess("server",async()=>{await this.volume.ensureWritable();let o=this.failedToLoad(s);o!==void 0&&
+    this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:{status:i},d=xt(n.dataDir)?.id,{data:c,
+    fingerprint:p,removed:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:p}}),l.length>0&&r(y("temp\
+    -files-removed",{files:l.join(",")})),c.fault!==void 0&&r(y("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.
+    saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<ip||_g.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,op.existsSync)(Pn(this.
+    context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=await this.volume.restoreSetAside();e&&n!==
+    void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.log(y("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={
+    blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.
+    retryUntilSuccess("sentinel",async()=>{await Do((0,jo.join)(e,"sentinel")),await Kl(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
+    await Ul(n,{delayMs:Ig,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return ql(e.dataDir,e.masterName,n.servers,r)}};var Ng=6e4,ap=5e3,kg=1e3,Lg=500,Cg=1e3,Kr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return He(this.dueAt,ap,e)&&(this.dueAt=e+(this.aheadMs===void 0?ap:Ng),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Dg(r,s);let o=Math.abs(this.aheadMs??0)>=Cg;o!==this.isSkewed&&n(o?y("clock-skew\
+    ed",{aheadMs:Math.round(this.aheadMs??0)}):y("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
+    let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ue(a).get("server_time_usec"))/1e3,
+    c=i>=s&&i-s<=Lg;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},kg)})}};function Dg(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
+    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var dp=require("node:path");var jg=6e4,Fg=65536,Xr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new V(jg);tick(e){return this.
+    schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,dp.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
+    o=Number(r),i=o<=s-Fg;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(y("memory-limit-l\
+    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var _t=require("node:crypto"),cp=require("node:events"),zr=require("node:net");var $g=200,Ug=1e3,Hg=4e3,Vg=16384,Bg=256,Wg=/^[0-9a-f]{32}$/,Qr=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;payload="";isLeading=!1;isClosed=!1;server;async listen(e){
+    this.server=(0,zr.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=Bg,await(0,cp.once)(this.server.listen({port:this.props.port,host:e}),"\
+    listening")}start(){for(let e of this.props.hosts.keys())this.dial(e);this.scheduleHeartbeat()}publish(e){this.payload=JSON.stringify(e),this.isLeading=e.isLeading;
+    for(let n of this.sessions)n.send(this.payload)}close(){this.isClosed=!0,this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}scheduleHeartbeat(){
+    let e=this.isLeading&&this.props.detectsNodeLoss?In:Ut;setTimeout(()=>{for(let n of this.sessions)n.heartbeat(e);this.isClosed||this.scheduleHeartbeat()},e).unref()}dial(e){
+    if(this.isClosed)return;let n=(0,zr.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.destroy(),Ug).unref();
+    n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),$g).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Fo(e,r,n!==void 0,()=>this.
+    payload,a=>{if(a!==""&&(o=Gg(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(o.ordinal,i),r.onReport(
+    o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},Fo=class{constructor(e,n,r,s,o){
+    this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on("data",i=>{try{this.read(i)}catch{
+    e.destroy()}}),e.write(`${this.nonce}
+    `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,_t.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;send(e){if(this.
+    peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
+    `)}heartbeat(e){this.silentMs+=e,this.silentMs>Hg?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>Vg)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(Wg.
+    test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
+    n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,_t.timingSafeEqual)(
+    a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
+    let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-report/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.
+    props.passwords().map(i=>(0,_t.createHmac)("sha256",i).update(o).digest("base64url"))}};function Gg(t,e){let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,
+    d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||!e(r))throw new Error("the report is invalid");return n}var Yg=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],qg=1e3,Kg=1e4,Jr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new ne({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
+    qg:Kg;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),
+    e+n)}};function lp(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:at(n,
+    s),endpointOf:o,now:()=>i.now()};return new Jr(a,Yg,e)}function pp(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Jr(Ae(t,n.local,"lease-events"),[Kt],o=>{
+    Xg(o,r.servers,s)&&e()})}function Xg(t,e,n){let[,r,s]=t;return r===Kt&&typeof s=="string"&&e.includes(n.canonical(s))}var up=require("node:path");var Zr=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
+    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:at(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>Qg(r.dataDir):void 0,onReady:d?
+    ()=>this.setDebug():void 0},p=new mt(c,n);return this.links.set(e,p.link),p}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
+    (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
+    context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],p=!1;return{view:{commands:()=>p?
+    [c,d]:[d],take:(l,u,[f])=>{let{master:h,configEpoch:g,failoverState:v,heardMs:S,downAfterMs:E}=pe(l);if(h.host==="")return!1;let w=se=>h.flags.includes(se),I=p;
+    if(p=w("failover_in_progress"),p&&!I)return"again";s.master=wn(f??null)?.host??h.host,s.port=h.port;let C={master:i(s.master),epoch:g,subjectivelyDown:w("s_down"),
+    objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:h.id!=="",isForced:w("force_fai\
+    lover"),heardMs:S,downAfter:E,hasLinkedReplica:n.view?.hasLinkedReplica},x=Wa(C,n.view);return n.view=C,n.viewAt=u,x?"same":!0}},replicas:{commands:()=>[["SENTI\
+    NEL","REPLICAS",o]],take:(l,u)=>{if(!Y(l))return!1;let f=it(l).toSorted((h,g)=>Number(a(g.host))-Number(a(h.host)));return s.replicas=f.map(({host:h})=>h),n.replicas=
+    new Map(f.map(({host:h,flags:g})=>[i(h),g.join(",")])),n.replicasAt=u,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:h})=>h)}),!0}},...r&&{cpu:{
+    commands:()=>[["INFO","cpu"]],take:l=>this.recordCpu(l)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.links.
+    get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(y("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
+    let n=Ue(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
+    i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
+    100}),this.cpu!==void 0&&this.cpu.percent<Zs?"same":!0}};function $o(t){let e=N((0,up.join)(t,"sentinel","sentinel.conf"))??"";return Dn(/^tls-cert-file .*$/m.exec(
+    e)?.[0]??"")}function fp(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function vS(t){let e=qs(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var no=class{constructor(e){this.context=e;this.servers=new Gn(e),this.sentinels=new to(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
-    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:o}=this.context,s=r.hasServer&&e===r.me;return{...Va(n,o),
-    ...s&&{clients:this.servers.clientsQuery()}}}confirmQuery(e){return Ba(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(e,n)}};var wS=["failover-completed","promotion-announced"],ro=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){wS.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    `))?.[1]}function Qg(t){let e=$o(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var es=class{constructor(e){this.context=e;this.servers=new Yn(e),this.sentinels=new Zr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return{
+    ...Xa(n,s,i?o:void 0),...i&&{clients:this.servers.clientsQuery()}}}confirmQuery(e){return Qa(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(
+    e,n)}};var zg=["failover-completed","promotion-announced"],ts=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){zg.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var uu=require("node:crypto"),pu=require("node:fs"),Ks=require("node:path"),mu=require("node:timers/promises");function su(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var oo=1;function iu(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function au(t){
-    return su(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),oo)}var du=require("node:http"),cu=require("node:stream/consumers");var bS=3e3;async function Dt({local:t,agentPort:e}){return(0,cu.text)(await Hr((0,du.request)({host:t,port:e,path:"/status",timeout:bS})))}var fu="switchover.json",lu=4e4,AS=250;async function hu(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [\
-    ORDINAL]");let[n=0,r]=e.map(Number),o=(0,uu.randomUUID)(),s=(0,Ks.join)(t.runDir,fu);if(!MS(s,JSON.stringify({id:o,epoch:n,to:r,unixMs:Date.now()})))return{id:o,
-    outcome:"refused",reason:"an earlier switchover request is still pending"};let i=performance.now();for(;performance.now()-i<lu;){await(0,mu.setTimeout)(AS);let d=(await Dt(
-    t).then(au,()=>{}))?.switchovers?.find(c=>c.id===o);if(d)return d;if(performance.now()-i>5e3&&x(s)?.includes(o))return H(s),{id:o,outcome:"refused",reason:"the \
-    agent did not read the request in time"}}throw new Error(`The agent reported no result within ${lu/1e3} s. It may have been restarted.`)}function yu(t,e){let n=(0,Ks.join)(
-    t,fu),r=x(n);if(r!==void 0)try{H(n);let{id:o,epoch:s,to:i,unixMs:a}=JSON.parse(r);return typeof o=="string"&&[s,i??0,a].every(Number.isSafeInteger)?{id:o,epoch:s,
-    to:i,madeAt:e-Math.abs(Date.now()-a)}:void 0}catch{return}}function MS(t,e){let n=`${t}.${process.pid}`;ne(n,e);try{return(0,pu.linkSync)(n,t),!0}catch(r){if(r.
-    code!=="EEXIST")throw r;return!1}finally{H(n)}}var Au=require("node:fs"),Qs=require("node:net"),Mu=require("node:path");var Su=5e3,gu=1e4,ES=3e4,RS=6e4;function vu(){return{polledAt:Number.NEGATIVE_INFINITY}}function wu(t,e){let{current:n,polledAt:r,now:o}=t;if(e.settled===n&&!t.
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Uo=require("node:crypto"),vp=require("node:fs"),ss=require("node:path"),wp=require("node:timers/promises");function mp(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var ns=1;function hp(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function rs(t){
+    return mp(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),ns)}var yp=require("node:http"),gp=require("node:stream/consumers");var Jg=3e3;async function et({local:t,agentPort:e}){return(0,gp.text)(await Fr((0,yp.request)({host:t,port:e,path:"/status",timeout:Jg})))}var Ho="switchover.json";async function bp(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
+    n=0,r]=e.map(Number),s=(0,Uo.randomUUID)(),o=(0,ss.join)(t.runDir,Ho);if(!Bo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier swit\
+    chover request is still pending"};let i=performance.now();for(;performance.now()-i<4e4;){await(0,wp.setTimeout)(250);let d=(await et(t).then(rs,()=>{}))?.switchovers?.
+    find(c=>c.id===s);if(d)return d;if(performance.now()-i>5e3&&N(o)?.includes(s))return B(o),{id:s,outcome:"refused",reason:"the agent did not read the request in \
+    time"}}throw new Error(`The agent reported no result within ${4e4/1e3} s. It may have been restarted.`)}function Ep(t,e){let n=(0,ss.join)(t,Ho),r=N(n);if(r!==void 0)
+    try{B(n);let s=JSON.parse(r);return Number.isSafeInteger(s.unixMs)?{...Vo(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Vo(t){let{id:e,
+    epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' an\
+    d 'to' must be whole numbers")}function Bo(t,e){let n=(0,ss.join)(t,Ho),r=`${n}.${(0,Uo.randomUUID)()}`;ee(r,JSON.stringify({...e,unixMs:Date.now()}));try{return(0,vp.linkSync)(
+    r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{B(r)}}var xp=require("node:fs"),Go=require("node:net"),Tp=require("node:path");var Ap=5e3,Rp=1e4,eS=3e4,tS=6e4;function Mp(){return{polledAt:Number.NEGATIVE_INFINITY}}function Op(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
     announcesAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certifica\
-    te"};let s={...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:
-    t.sentinels[t.own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[h("certificate-in-use",{id:n})],why:"in\
-     use"}:{memory:s,orders:i,log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:s,orders:i,log:a,why:"it is not known yet which cert\
-    ificate the local Sentinel uses"};let{killedAt:u}=e;if(u!==void 0&&o-u<RS)return{memory:s,orders:i,log:a,why:"the local Sentinel is restarting"};let p=OS(t,t.own);
-    if(p!==void 0)return{memory:{...s,turnSince:void 0},orders:i,log:a,why:p};let m=e.turnSince??r,f=c.id===n?gu*(1+t.own):gu,S=t.sentinels.every((E,N)=>N===t.own||
-    bu(E))?f:ES;if(r-m<S)return{memory:{...s,turnSince:m},orders:i,log:a,why:"the local Sentinel restarts next"};let v=c.id===n?"announces-ip-addresses":"new-certif\
-    icate";return{memory:{...s,turnSince:void 0,killedAt:o},orders:[{do:"end-sentinel"},...i],log:[h("sentinel-killed",{reason:v,id:n})],why:"the local Sentinel is \
-    restarting"}}function OS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,o=a=>a===n&&t[a]?.id!==e,s=t.find((a,d)=>!bu(a)&&!o(d));if(s&&r)return`waiting un\
-    til ${s.address} replies and reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.
-    address} to restart first`}function bu({healthy:t,untrusted:e}){return t||e===!0}var so=class{constructor(e,n=wu){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=vu();schedule=new j(Su);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
-    return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:o,sentinels:s}=this,{plan:i}=n,a=i.hasSentinel&&
-    n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:o,hasServer:c,
-    sentinels:s,own:a,announcesAddresses:d},{memory:u,orders:p,log:m=[],why:f}=this.decide(l,this.memory);this.memory=u,this.why=f;for(let y of m)n.log(y);for(let y of p)
-    this.execute(y)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Js=1e3,io=864e5,PS=14*io,ao=class{constructor(e,n,r,o,s){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=o;this.killSentinel=s;this.stamp=
-    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new so(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
-    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/io*10)/10,...this.ignored!==void 0&&
+    te"};let o={...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:
+    t.sentinels[t.own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[y("certificate-in-use",{id:n})],why:"in\
+     use"}:{memory:o,orders:i,log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which cert\
+    ificate the local Sentinel uses"};let{killedAt:l}=e;if(l!==void 0&&s-l<tS)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let u=nS(t,t.own);
+    if(u!==void 0)return{memory:{...o,turnSince:void 0},orders:i,log:a,why:u};let f=e.turnSince??r,h=c.id===n?Rp*(1+t.own):Rp,v=t.sentinels.every((E,w)=>w===t.own||
+    Pp(E))?h:eS;if(r-f<v)return{memory:{...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certif\
+    icate";return{memory:{...o,turnSince:void 0,killedAt:s},orders:[{do:"end-sentinel"},...i],log:[y("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is \
+    restarting"}}function nS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Pp(a)&&!s(d));if(o&&r)return`waiting un\
+    til ${o.address} replies and reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.
+    address} to restart first`}function Pp({healthy:t,untrusted:e}){return t||e===!0}var os=class{constructor(e,n=Op){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Mp();schedule=new V(Ap);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
+    n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,p={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
+    sentinels:o,own:a,announcesAddresses:d},{memory:l,orders:u,log:f=[],why:h}=this.decide(p,this.memory);this.memory=l,this.why=h;for(let g of f)n.log(g);for(let g of u)
+    this.execute(g)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Yo=1e3,is=864e5,rS=14*is,as=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new os(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
+    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/is*10)/10,...this.ignored!==void 0&&
     {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
-    let{plan:e,memberNames:n}=this.context,{master:r,replicas:o=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?o:[r,...o]).some(i=>(0,Qs.isIP)(
-    i)!==0&&(0,Qs.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
-    current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:o}=n;if(!o)return;
-    let{value:s,fault:i}=Le(o.dir,De(n,o));if(!s){i!==this.ignored&&r(h("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
-    return}if(this.ignored=void 0,s.id!==this.tlsStore.current.id)try{this.tlsStore.activate(s),r(h("certificate-renewed",{id:s.id,expires:new Date(s.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(h("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>PS||e-this.warnedAt<io)return;this.
-    warnedAt=e;let o=Number((r/io).toFixed(1));this.context.log(h("certificate-expiring",{days:o,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
-    context,r=Object.entries(Fo(this.tlsStore.config.dir)).flat(),o=s=>{s.kind==="error"&&n(h("error",{},`the server rejected the new certificate: ${s.message}`))};
-    this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],o,Js)}askCertificates(e){let{plan:n,settings:r}=this.context,o=n.hasSentinel?n.sentinels.indexOf(n.
-    nearest):-1,s=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),s,this.isOwnAccepted()]).then(([i,a,d])=>{let c=o<0?void 0:qs(r.
-    dataDir);e(i,a.map((l,u)=>u===o?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
-    r=n&&await Xs(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&B(r.reply)?_n(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
-    endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let o=r(e.nearest,n.sentinelPort);return(await ge(o,["PING"],Js,ce)).kind!=="untrusted"}async askSentinel(e){
-    let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,o]=await Promise.all([Xs(n,["SENTINEL","MASTER",this.context.settings.masterName]),
-    Xs(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:s,flags:i}=fe(
-    r.reply).master,a=ou(o.kind==="reply"?String(o.reply):"");return{address:e,id:a,healthy:s!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
-    tls?.dir??"";return Object.values(D).map(n=>{let r=(0,Au.statSync)((0,Mu.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function Xs(t,e){
-    return new Promise(n=>t.ask(e,n,Js))}var IS=2e3,Eu=5e3,TS=100,co=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:o,plan:s,clock:i,tlsStore:a,userPasswords:d,accounts:c,passwords:l,
-    sentinelPasswords:u,log:p}=e;this.clock=i,this.transport=new no(e);let{servers:m,sentinels:f}=this.transport,y=new sr(o.dataDir);this.lifecycle=new Jr(e,y,n,()=>this.
-    driver.peers.isLocalConnected);let{redis:S,sentinel:v,volume:E}=this.lifecycle,N=i.now();this.fileCheck.startIfDue(N)&&this.lifecycle.poll(N);let U=this.lifecycle.
-    loadState(),{data:F,sentinelState:V}=this.lifecycle,_e={server:S.process,sentinel:v.process,data:F,sentinelState:V,promoteOrdered:!1},me=new qr(e,z=>this.executor.
-    enqueueWrite("save-incarnation",z));this.driver=new $r({host:this,plan:s,transport:this.transport,observed:_e,savedMemory:U,incarnation:me});let{peers:de,results:Ut}=this.
-    driver,gn=new Xn(e,f,de.sentinels,Ut),Sn=new Un(e,S,v,E,z=>this.lifecycle.started(z));this.executor=new Kn(e,m,gn,Sn,y,Ut,z=>de.expireServer(z)),this.passwordRotations=
-    Od(e).map(z=>new lr(e,z,this.transport,de.sentinels,gn));let vn=()=>v.process.state==="running",nt=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&
-    new ao(e,a,this.transport,vn,nt),this.userPasswordRotation=d&&new ur(e,d,c,this.transport),s.hasSentinel&&o.engine==="valkey"&&(this.staleVotes=new rr(e,f,vn,nt)),
-    s.hasServer&&(this.clockSkew=new zr(e,m),this.memoryLimit=new Zr(e,o.memory,S)),this.settingsGuard=new Zn(e,this.transport,{lastView:()=>de.sentinels.get(s.nearest)?.
-    view,killSentinel:nt,log:z=>this.log(z)});let wo=[tu(e,()=>de.expireNearest()),s.detectNodeLoss&&s.hasServer&&nu(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,
-    this.userPasswordRotation,new ar(o,l,u,p),this.renewal,o.gatewayPort!==void 0&&new Dn(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.settingsGuard,Ri(o.
-    runDir)&&new Rn(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:nt})];this.tasks=wo.filter(z=>!!z)}context;whenDecided;clock;counters=new ro;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;tasks;fileCheck=new j(
+    let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,Go.isIP)(
+    i)!==0&&(0,Go.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
+    current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
+    let{value:o,fault:i}=Ne(s.dir,ke(n,s));if(!o){i!==this.ignored&&r(y("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
+    return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(y("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
+    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>rS||e-this.warnedAt<is)return;this.
+    warnedAt=e;let s=Number((r/is).toFixed(1));this.context.log(y("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
+    context,r=Object.entries(Ds(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(y("error",{},`the server rejected the new certificate: ${o.message}`))};
+    this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,Yo)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
+    nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:$o(r.
+    dataDir);e(i,a.map((p,l)=>l===s?{...p,id:c,untrusted:!d}:p))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
+    r=n&&await Wo(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&Y(r.reply)?Dn(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
+    endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await ye(s,["PING"],Yo,de)).kind!=="untrusted"}async askSentinel(e){
+    let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([Wo(n,["SENTINEL","MASTER",this.context.settings.masterName]),
+    Wo(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=pe(
+    r.reply).master,a=fp(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
+    tls?.dir??"";return Object.values(H).map(n=>{let r=(0,xp.statSync)((0,Tp.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function Wo(t,e){
+    return new Promise(n=>t.ask(e,n,Yo))}var sS=2e3,Ip=5e3,oS=100,iS=1e3,ds=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    passwords:p,sentinelPasswords:l,log:u}=e;this.clock=i,this.transport=new es(e);let{servers:f,sentinels:h}=this.transport,g=new lr(s.dataDir);this.lifecycle=new qr(
+    e,g,n,()=>this.driver.peers.isLocalConnected);let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.lifecycle.poll(w);let I=this.
+    lifecycle.loadState(),{data:C,sentinelState:x}=this.lifecycle;this.recordFile=new gt(s.dataDir);let se={agentId:(0,_p.randomBytes)(8).toString("hex"),epochRecord:this.
+    recordFile.read(),server:v.process,sentinel:S.process,data:C,sentinelState:x,promoteOrdered:!1},R=new Hr(e,oe=>this.executor.enqueueWrite("save-incarnation",oe));
+    this.driver=new Nr({host:this,plan:o,transport:this.transport,observed:se,savedMemory:I,incarnation:R});let{peers:G,results:wu}=this.driver,di=new nr(e,h,G.sentinels,
+    se.agentId),bu=new Kn(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let Eu=new Xn(e,v,S,E,oe=>this.lifecycle.started(
+    oe));this.executor=new Jn(e,f,di,Eu,g,wu,bu,()=>this.lifecycle.readData(),oe=>G.expireServer(oe)),this.passwordRotations=Kd(e).map(oe=>new hr(e,oe,this.transport,
+    G.sentinels,di));let ci=()=>S.process.state==="running",yn=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new as(e,a,this.transport,ci,yn),this.
+    userPasswordRotation=d&&new yr(e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new cr(e,h,ci,yn)),o.hasServer&&(this.clockSkew=new Kr(
+    e,f),this.memoryLimit=new Xr(e,s.memory,v)),this.settingsGuard=new or(e,this.transport,{lastView:()=>G.sentinels.get(o.nearest)?.view,killSentinel:yn,downAfter:()=>this.
+    memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),log:oe=>this.log(oe)});let Ru=[lp(e,()=>G.expireNearest()),
+    st(o)&&o.hasServer&&pp(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new ur(s,p,l,u),this.renewal,s.gatewayPort!==void 0&&
+    new Hn(e),this.staleVotes,this.clockSkew,this.memoryLimit,this.settingsGuard,Oi(s.runDir)&&new Rn(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:yn,
+    reapplyRole:()=>this.driver.reapply("role")})];this.tasks=Ru.filter(oe=>!!oe)}context;whenDecided;clock;counters=new ts;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;recordFile;peerNetwork;rolePasswords;tasks;fileCheck=new V(
     1e3);proxyCheckedAt=-1/0;stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
-    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Pd(this.
-    observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}start(){this.watchFiles(),this.driver.runOnce()}watchFiles(){
-    let{settings:e,log:n}=this.context,r=({message:o})=>{n(h("polling-files",{},o)),this.fileCheck=new j(TS)};try{(0,fn.watch)(e.runDir,{persistent:!1},()=>{this.fileCheck.
-    makeDue(),this.changed()}).on("error",r)}catch(o){r(o)}}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=this.clock.now()}defer(e){setImmediate(
-    e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n);let r=this.fileCheck.
-    due;for(let o of this.tasks)r=Math.min(r,o.tick(n));return e.sentinelCpu=this.transport.sentinels.cpu,e.clientsDisconnected=this.transport.servers.disconnected,
-    e.isProxied=n-this.proxyCheckedAt<IS,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState,r}execute(e){this.executor.execute(e)}persist(e,n){
-    this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.
-    servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(w(n,e.now-Eu)?.role)}this.whenDecided()}get isChangingMaster(){let{observed:e,
-    memory:n}=this,{failoverInProgress:r}=A(e,e.now-Eu);return r||Ae(n.switchoverPhase)||n.durable.candidate!==void 0}pollFiles(e,n){let{runDir:r}=this.context.settings;
-    this.lifecycle.poll(n);let o=(0,fn.existsSync)((0,zs.join)(r,"hand-over.asked"));e.stopRequestedAt=o?e.stopRequestedAt??n:void 0,e.switchover=yu(r,e.realNow)??e.
-    switchover,e.promoteOrdered=(0,fn.existsSync)((0,zs.join)(r,"promote"))}};var Zs=require("node:path");var jt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Zs.join)(e,"user-passwords"),this.stored=xS(x(this.path))}dir;users;path;stored;hashesOf(e){
-    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:o,missing:s,fault:i}=ee((0,Zs.join)(this.dir,r));if(o===void 0)return{
-    user:r,changed:!1,fault:s?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=Lo(o);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,
-    changed:!0})});return n.some(({changed:r})=>r)&&($(this.path,JSON.stringify(e)),this.stored=e),n}};function xS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Pu=require("node:crypto"),lo=require("node:fs"),hn=require("node:path");var Ru="cli-password.",_S=6e4;function Iu(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":wl(this.
+    observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
+    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Qr({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
+    i=>s?.(i,e.peerPort).host??i),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.
+    driver.reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n}=this.context.settings;this.peerNetwork.start(),this.
+    watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith("*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({
+    message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new V(oS)};try{(0,fn.watch)(e.runDir,{persistent:!1},()=>{this.fileCheck.makeDue(),this.changed()}).on("\
+    error",r)}catch(s){r(s)}}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=this.clock.now()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.
+    timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.pollFiles(e,n);let r=this.fileCheck.due;for(let o of this.tasks)r=Math.
+    min(r,o.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;return s!==this.rolePasswords&&this.memory.member.role.role?.kind==="\
+    leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,e.clientsDisconnected=this.transport.servers.disconnected,e.
+    isProxied=n-this.proxyCheckedAt<sS,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState,r}execute(e){this.executor.execute(e)}saveRecord(e,n){
+    this.executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),iS),r}n(!0)})}publish(e){this.peerNetwork.
+    publish(e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,
+    e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(A(n,e.now-Ip)?.role)}this.whenDecided()}get isChangingMaster(){
+    let{observed:e,memory:n}=this,{failoverInProgress:r}=_(e,e.now-Ip);return r||n.switchover.current!==void 0||dn(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
+    this.lifecycle.poll(n);let s=(0,fn.existsSync)((0,qo.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Ep(r,e.realNow)??e.
+    switchover,e.promoteOrdered=(0,fn.existsSync)((0,qo.join)(r,"promote"))}};var Ko=require("node:path");var Nt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Ko.join)(e,"user-passwords"),this.stored=aS(N(this.path))}dir;users;path;stored;hashesOf(e){
+    return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Z((0,Ko.join)(this.dir,r));if(s===void 0)return{user:r,
+    changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=ve(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});
+    return n.some(({changed:r})=>r)&&(U(this.path,JSON.stringify(e)),this.stored=e),n}};function aS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Lp=require("node:crypto"),cs=require("node:fs"),mn=require("node:path");var Np="cli-password.",dS=6e4;function Cp(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"exporte\
-    r":"default"),o=kS(t,e,r);for(let{path:a,modifiedAt:d}of Tu(t.runDir,new RegExp(`^${Ru}`)))Date.now()-d>_S&&H(a);let s=(0,hn.join)(t.runDir,`${Ru}${(0,Pu.randomUUID)()}`);
-    ne(s,`${o??""}
-    `);let i=[...NS(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:s,options:i}}function kS(t,e,n){let{users:r,usersDir:o}=t,s=o===void 0?[]:dt(t);
-    if(o!==void 0&&s.includes(n)){let{value:c,fault:l}=ee((0,hn.join)(o,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
-    let i=r?.default!=="closed";if(n==="default"&&i)return Ou(t,e);let a=r&&Ht.find(c=>c===n);if(a)return Oe(Ou(t,e)??"",a);let d=[...i?["default"]:[],...s,...r?["e\
-    xporter"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function Ou({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let o=r===
-    "sentinel"?e:"same",s=typeof o=="object"?o.file:t;if(o==="none"||s===void 0)return;let i=Q.load(n,ee(s),o==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function NS(t,e){let n=Cn(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
-    o=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return o;let[s]=Tu(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!s)throw new Error(
-    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,hn.join)(s.path,D[a]);return[...o,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function Tu(t,e){return(0,lo.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,hn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,lo.statSync)(n,{throwIfNoEntry:!1})?.
-    mtimeMs??0}))}var uo=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    r":"default"),s=cS(t,e,r);for(let{path:a,modifiedAt:d}of Dp(t.runDir,new RegExp(`^${Np}`)))Date.now()-d>dS&&B(a);let o=(0,mn.join)(t.runDir,`${Np}${(0,Lp.randomUUID)()}`);
+    ee(o,`${s??""}
+    `);let i=[...lS(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function cS(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:dt(t);
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:p}=Z((0,mn.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${p}.`);return c}
+    let i=r?.default!=="closed";if(n==="default"&&i)return kp(t,e);let a=r&&Ct.find(c=>c===n);if(a)return ie(kp(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["e\
+    xporter"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function kp({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
+    "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=Q.load(n,Z(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function lS(t,e){let n=$n(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=Dp(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
+    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,mn.join)(o.path,H[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
+    ey",i("key")]}function Dp(t,e){return(0,cs.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,mn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,cs.statSync)(n,{throwIfNoEntry:!1})?.
+    mtimeMs??0}))}var ls=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
-    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var ku={downAfter:Ft("DOWN_AFTER_MS",1,100),failoverTimeout:Ft("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:_u("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:Ft("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandoned:_u("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:Ft("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
-    MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},maxLag:Ft("MAX_LAG",1e3),strict:xu("FENCE"),detectNodeLoss:xu("DETECT_NODE_LOSS"),grace:Ft("GRAC\
-    E",1e3,1)};function Ft(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function xu(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function _u(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Nu=Object.keys(ku);function Cu(t){return Object.fromEntries(Nu.map(e=>[e,ku[e].read(t)]))}function Lu(t){return Object.fromEntries(Nu.map(e=>[e,t[e]]))}var Fu=require("node:net");function Du(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],o=Number(n?.[3]??e);return r!==void 0&&o>=1&&o<=65535?
-    {host:r,port:o}:void 0}function ju({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var ti=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function $u(t,e){let n=new ni(t),r=e(n);if(n.problems.
-    length>0)throw new ti(n.problems);return r}var ni=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
-    a single non-empty line"){return this.checked(e,o=>n.test(o),r)}oneOf(e,n){let r=o=>n.includes(o);return this.checked(e,r,n.map(o=>`'${o}'`).join(" or "))}number(e,n,r=999999999){
-    let o=s=>/^\d{1,9}$/.test(s)&&Number(s)>=n&&Number(s)<=r;return Number(this.checked(e,o,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
+    stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var $p=require("node:net");function jp(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
+    {host:r,port:s}:void 0}function Fp({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var Qo=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Up(t,e){let n=new zo(t),r=e(n);if(n.problems.
+    length>0)throw new Qo(n.problems);return r}var zo=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
+    let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=o=>ei(o).length>0&&ei(o).every(CS),r=ei(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=s=>s.split(",").map(i=>Du(i.trim(),n)),o=this.checked(e,s=>r(s).every(Boolean),
-    "addresses 'host:port', separated by commas");return r(o).filter(s=>s!==void 0)}checked(e,n,r){let o=this.environment[e];return o!==void 0&&n(o)?o:(this.problems.
-    push(`${e} must be ${r}, ${o===void 0?"but is not set":`got '${o}'`}`),"")}};function ei(t){return t.split(" ").filter(e=>e!=="")}function CS(t){return(0,Fu.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Uu(t){return $u(t,LS)}function LS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),o=t.
-    text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),s=Number(/\d+$/.exec(o)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
-    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||s<u.length||t.problems.push(`${l} must name a host for ordinal ${s}, got ${u.length} host(s\
-    ): ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Cu(t),namespace:t.text("NAMESPACE"),podName:o,ordinal:s,topology:t.text("TOPOLOGY"),masterName:t.
+    void 0:n}hosts(e){let n=s=>Xo(s).length>0&&Xo(s).every(pS),r=Xo(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>jp(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Xo(t){return t.split(" ").filter(e=>e!=="")}function pS(t){return(0,$p.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Hp(t){return Up(t,uS)}function uS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
+    oneOf("PERSISTENT",["yes","snapshots","no"]),c=(p,l)=>{l.length===0||o<l.length||t.problems.push(`${p} must name a host for ordinal ${o}, got ${l.length} host(s\
+    ): ${l.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...ui(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
     text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
-    port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),gatewayPort:t.has("GATEWAY_PORT")?t.port("GA\
-    TEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,sentinels:a,quorum:t.number(
-    "QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'").trim().
-    split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.optional("STANDBY")===
-    "no",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:DS(
-    t),exporter:jS(t),tls:FS(t),users:US(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path(
-    "DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function DS(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";
-    let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function jS(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPO\
-    RTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function FS(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.
-    path("TLS_DIR"),clients:e,transition:$S(t)}}function $S(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PO\
-    RT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function US(t){if(t.has("DEFAULT_USER"))return{default:t.
-    oneOf("DEFAULT_USER",["closed","open","used"])}}function O(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Be(t,e,n){return{...O(t,e,n),type:"counter"}}function ri(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:o,help:s,samples:i})=>[`# HELP ${t}${r} ${s}`,`# TYPE ${t}${r} ${o}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${VS(a)} ${d}`)]).join(`
+    port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),peerPort:t.port("PEER_PORT"),gatewayPort:t.has(
+    "GATEWAY_PORT")?t.port("GATEWAY_PORT"):void 0,podIps:t.has("GATEWAY_PORT")?t.text("POD_IPS").split(","):void 0,bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
+    sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
+    00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
+    optional("STANDBY")==="no",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile(
+    "PASSWORD_FILE"),sentinelPassword:fS(t),exporter:mS(t),tls:hS(t),users:gS(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
+    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function fS(t){if(!t.has("SE\
+    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function mS(t){if(t.has("EXPORTER_PASSWORDS"))
+    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function hS(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
+    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:yS(t)}}function yS(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
+    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function gS(t){if(t.
+    has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.optional("DRILL_USER")}}function O(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Fe(t,e,n){return{...O(t,e,n),type:"counter"}}function Jo(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
+    ([a,d,c=""])=>`${t}${r}${c}${SS(a)} ${d}`)]).join(`
     `)}
-    `}function xe(t){return t?1:0}function VS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${BS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function BS(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Vu=5e3,HS=1e4;function Bu(t){let{observed:e,memory:n,counters:r,clock:o,certificate:s,now:i}=t,a=A(e,i-Vu);return ri("redis_sentinel_agent_",[Gu(),...e.plan.
-    hasServer?YS(t):[],...GS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
+    `}function Te(t){return t?1:0}function SS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${vS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function vS(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Vp=5e3,wS=1e4;function Bp(t){let{observed:e,memory:n,counters:r,clock:s,certificate:o,now:i}=t,a=_(e,i-Vp);return Jo("redis_sentinel_agent_",[Gp(),...e.plan.
+    hasServer?ES(t):[],...bS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
     O("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",a.master===void 0?0:a.votes),O("config_epoch","The n\
-    ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Yu(qS(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
-    tchover.",mo(n.switchoverPhase.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("las\
-    t_failover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},
-    r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",mo(n.crash.lastMs)),Be("setting_c\
-    hanges_total","Number of times that the agent found a guarded setting (one that it enforces) changed.",(r.decisions.get("setting-restored")??0)+(r.decisions.get(
-    "setting-not-restored")??0)),Be("stalls_total","Number of times that the agent process was stalled.",o.stalls),Be("stalled_seconds_total","Total time that the a\
-    gent was stalled. This time does not count towards timeouts.",o.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",o.longestStallMs/
-    1e3),Be("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([d,c])=>[{decision:d},c])),O("certificate_expire\
-    s_timestamp_seconds","Unix time at which the certificate in use expires.",s&&Date.parse(s.expires)/1e3),O("certificate_ignored","Whether the mounted certificate\
-     is ignored because it is invalid.",s&&xe(s.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function Hu(t,e){
-    return ri("redis_sentinel_agent_",[Gu(),...Yu([...t].map(Wu(e)))])}function Gu(){return O("build_info","Always 1. The label holds the Node.js version of the age\
-    nt.",[[{node:process.version},1]])}function GS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
-    e.",wr.map(e=>[{phase:e},xe(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",xe(t?.phase==="receiving"&&t.load?.state==="fai\
-    led"))]}function YS({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:o,memoryLimit:s,now:i}){let a=w(P(t),i-Vu);return[O("server_up","Whether the server\
-     of this pod replies.",xe(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"master"},xe(a?.role==="mas\
-    ter")],[{role:"replica"},xe(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first observed the server of this p\
-    od as master.",mo(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",xe(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
-    "The replication offset of the server.",a?.offset),...WS(t,a),Be("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
-     a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/1e3),Be("server_c\
+    ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Yp(AS(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
+    tchover.",us(n.switchover.lastMs)),Fe("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("last_fai\
+    lover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},
+    r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",us(n.failover.lastCrashMs)),Fe("s\
+    etting_changes_total","Number of times that the agent found a guarded setting (one that it enforces) changed.",(r.decisions.get("setting-restored")??0)+(r.decisions.
+    get("setting-not-restored")??0)),Fe("stalls_total","Number of times that the agent process was stalled.",s.stalls),Fe("stalled_seconds_total","Total time that t\
+    he agent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
+    1e3),Fe("decisions_total","Number of decisions that the agent has logged, by event name.",[...r.decisions].map(([d,c])=>[{decision:d},c])),O("certificate_expire\
+    s_timestamp_seconds","Unix time at which the certificate in use expires.",o&&Date.parse(o.expires)/1e3),O("certificate_ignored","Whether the mounted certificate\
+     is ignored because it is invalid.",o&&Te(o.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function Wp(t,e){
+    return Jo("redis_sentinel_agent_",[Gp(),...Yp([...t].map(qp(e)))])}function Gp(){return O("build_info","Always 1. The label holds the Node.js version of the age\
+    nt.",[[{node:process.version},1]])}function bS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
+    e.",Lr.map(e=>[{phase:e},Te(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",Te(t?.phase==="receiving"&&t.load?.state==="fai\
+    led"))]}function ES({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:s,memoryLimit:o,now:i}){let a=A(k(t),i-Vp);return[O("server_up","Whether the server\
+     of this pod replies.",Te(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"master"},Te(a?.role==="mas\
+    ter")],[{role:"replica"},Te(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first observed the server of this p\
+    od as master.",us(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",Te(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
+    "The replication offset of the server.",a?.offset),...RS(t,a),Fe("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
+     a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/1e3),Fe("server_c\
     lients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
-    {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",xe(e.durable.fenced)),O("server_clock_ahead_seco\
-    nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",mo(o)),O("server_memory_limit_bytes","Memory limit of the server \
-    container.",s),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function WS({
-    plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,o=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),s=r.filter(({online:i,
-    lagMs:a})=>i&&a<=(t.maxLag||HS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",s.length),O("replica_lag_seconds","Ti\
-    me since the last acknowledgement from each replica.",o(({lagMs:i})=>i/1e3)),O("replica_behind_bytes","Bytes of the replication stream that each replica has not\
-     acknowledged.",o(i=>Math.max(0,n-i.offset)))]}function Yu(t){return[O("waiting","1 for each component of this pod that is waiting, with the reason as a label.",
-    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function qS({decision:t,
-    waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Wu(n))}function Wu(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},
-    Math.max(0,t-r)/1e3]}function mo(t){return t===void 0?void 0:t/1e3}var fo=5e3,oi=["redis","sentinel","master","replica"];function qu(t,e,n,r){let o=e.incarnation?.record?.phase,s=o==="promoting"&&e.servers.get(e.plan.me)?.info?.
-    role==="master";if((o==="receiving"||o==="promoting")&&!s)return KS(t,e);if(t==="sentinel")return tt(JS(e,r));let i=tt(QS(e,r));if(i)return{...i,certain:e.servers.
-    get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?zS(e,n,r):ZS(e,r)}function KS(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="repli\
-    ca"&&XS(e))return;if(t!=="redis")return $t("the topology is receiving data");let o=r.get(n.me)?.contact??"unknown";return o==="answered"?void 0:tt(`the server d\
-    oes not reply (${o})`)}function XS(t){let{contact:e,info:n}=t.servers.get(t.plan.me)??{};return t.incarnation?.record?.site?.syncedAt===void 0||e!=="answered"||
-    !n?!1:!n.loading&&(Jt(n)||q(t))}function QS({plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!==
-    "answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:o,infoAt:s}=r;if(n-s>fo)return`the server has not replied for ${Math.round((n-s)/
-    1e3)} s`;if(o.loading)return"the server is loading data from disk or from a full sync";if(o.role!=="master")return o.linkUp?o.syncing?"the replica is receiving \
-    a full sync":void 0:`the replica has no link to its master ${o.master}`}function JS({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in thi\
-    s pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel does not reply (${r?.contact??"unknown"})`:n-r.viewAt>fo?`the Sentinel has no\
-    t replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel reports no master":void 0}function zS(t,e,n){let{plan:r}=t;if(t.servers.get(r.
-    me)?.info?.role!=="master")return $t("the server is a replica");if(e.durable.fenced)return $t("the master is isolated, and its writes are paused");if(e.switchoverPhase.
-    phase!==void 0)return $t("a switchover is in progress");let o=A(t,n-fo),s=b(r.sentinels.length);if(o.answered<s)return tt(`${o.answered} of ${r.sentinels.length}\
-     Sentinels reply, and ${s} are required`);if(o.master===void 0)return tt("the Sentinels report two masters");if(o.master!==r.me)return $t(`the Sentinels report ${o.
-    master} as master`);if(!(o.votes>=s))return tt(`only ${o.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function ZS(t,e){let{plan:n}=t,
-    r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return $t("the server is the master");let o=A(t,e-fo).master;return o===r.master?void 0:tt(`the replica repli\
-    cates from ${r.master}, but the Sentinels report ${o} as master`)}function $t(t){return{reason:t,certain:!0}}function tt(t){return t===void 0?void 0:{reason:t,certain:!1}}var ev=3e4,tv={reason:"the pod does not accept clients yet",certain:!1};function Ku(t,e,{start:n,volume:r,listeners:o,transition:s},i){let a=()=>e.reasons.get("\
-    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>ev?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
-    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=qu(d,c.observed,c.memory,t.now()),u=o.find(p=>p.of===(d==="sentinel"?d:"redis"));
-    return l??(u?.isOpen===!1?tv:void 0)},incarnation:()=>i()?.incarnation,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},metrics(){let d=i(),c=r?.read();if(!d)
-    return Hu(e.reasons,t.realNow());let{observed:l,memory:u,decision:p,counters:m,renewal:f}=d,y=f?.status;return Bu({observed:l,memory:u,decision:p,counters:m,clock:t,
-    certificate:y,clockAheadMs:d.clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,diskUsage:c,now:t.now()})},status(){let d=i();if(!d)return{
-    version:oo,waiting:e.all()};let{observed:c,memory:l,decision:u}=d,{why:p,needs:m,waiting:f}=u??{},y=d.passwordRotations.map(S=>S.status.text).join("; ")||"no pa\
-    ssword";return{version:oo,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(f),fenced:l.durable.fenced,isSwitchingOver:l.
-    switchoverPhase.phase!==void 0&&l.switchoverPhase.phase!=="over",switchovers:l.switchover.results,isCandidate:l.durable.candidate!==void 0,why:{...p,password:y,
-    staleVotes:d.staleVotes?.why},transition:s,...o.length>0&&{listeners:Object.fromEntries(o.map(S=>[S.of,S.status]))},...d.renewal&&{certificate:d.renewal.status},
-    passwords:d.passwordStates,clockAheadMs:d.clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status,settingChanges:d.settingsGuard.status,needs:m,known:{...c,servers:Object.
-    fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}function Xu(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"failing";case"NOLB":return"stoppi\
-    ng";case"DOWN":return"down";default:return}}function Qu(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var ho=class{waiting=new Set;get size(){
-    return this.waiting.size}hold(e,n,r=250){let o=setTimeout(()=>{this.waiting.delete(s),n()},r),s={attempt:e,timer:o};return this.waiting.add(s),()=>this.end(s)}recheck(){
-    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var Zu=require("node:crypto");var Ju=require("node:crypto");function zu(t,e){return(0,Ju.createHmac)("sha256",e).update(t).digest("hex")}var nv=2e3;async function ep({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return rv(t,n);let{driver:o}=n,s=e.get("after"),i=()=>o.status?.nonce!==s;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,nv))}),Br(o.status)}async function rv(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
-    must not exceed ${8192} bytes.`};try{let{text:r,value:o}=await Yr(t);if(!ov(r,String(t.headers[mc]),n))return{status:401,body:"The signature is invalid. Sign th\
-    e request body with the topology's password."};let s=bl(o),i=await new Promise(a=>e.submit(s,a));return i.refusal!==void 0?{...Br(i),status:409}:{...Br(i),status:i.
-    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function ov(t,e,{used:n,accepted:r}){let o=[n,r].filter(a=>a!==
-    void 0),s=o.length===0?[""]:o.flatMap(a=>[a,Oe(a,"replication")]),i=Buffer.from(e);return s.some(a=>{let d=Buffer.from(zu(t,a));return d.length===i.length&&(0,Zu.timingSafeEqual)(
-    d,i)})}function tp({port:t,bind:e,endpoints:n,longPolls:r}){let o=s=>{ep(s,n.incarnation(),r).then(i=>cn(s.response,i))};return Sl({port:t,host:e.startsWith("*")?void 0:
-    e.split(" ")[0],signedPost:{[bt]:o},get:{[bt]:o,"/livez":()=>Vr(n.livez()),"/startedz":()=>Vr(n.startedz()),"/readyz":s=>av(s,n,r),"/metrics":()=>vl(n.metrics()),
-    "/status":()=>({status:200,body:iu(n.status()),contentType:"application/json"})}})}function av({query:t,request:e,response:n},r,o){let s=oi.find(u=>u===t.get("o\
-    f"));if(!s)return{status:400,body:`'of' must be one of ${oi.join(", ")}, got '${t.get("of")??""}'`};let i=()=>Vr(r.readyz(s)?.reason),a=Xu(e.headers["x-haproxy-\
-    server-state"]);if(!a)return i();r.onProxyCheck(s);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(s),p=Qu(a,u&&{...u,certain:u.certain||d});return p!==void 0&&
-    cn(n,{status:p,body:u?.reason??"ok"}),p!==void 0};if(c())return;let l=o.hold(c,()=>cn(n,i()),d?4e3:250);e.socket.once("close",l)}var np=require("node:fs/promises"),yo=class{constructor(e){this.folder=e}folder;last;isMeasuring=!1;read(){return this.isMeasuring||this.measure(),this.last}async measure(){
-    this.isMeasuring=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,np.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isMeasuring=
-    !1}};function rp(t,{servers:e,sentinels:n}){let{namespace:r,topology:o,ordinal:s,hasServer:i,hasSentinel:a}=t;return{...Lu(t),ordinal:s,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[s],servers:e,sentinels:n,nearest:n[a?s:s%n.length],electorId:Uo(r,o,"agent",s),sentinelIds:n.map((d,c)=>Uo(r,o,c)),persistent:t.persistent}}var op=require("node:fs"),si=require("node:path");var dv=1e3;async function sp(t,e=!1){let{runDir:n,passwordsDir:r,podName:o,redisPort:s}=t,i=un(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await cv(
-    t,e);let d=To(t);if(!d)throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");let c=t.passwordFile,l=c===
-    void 0?Q.none():Q.load(r,ee(c));if(!l)throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");let u=lv(t,d);for(let m of kn(t,
-    d).servers){let f=l.accepted===void 0?[l.used]:[l.used,l.accepted];for(let y of f){let S=await ge({...u(m,s),...L(t,"agent",y)},["INFO","replication"],dv,ce);if(S.
-    kind==="reply"&&ot(String(S.reply))?.role==="master")throw new Error(`${m} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'\
-    .`);if(S.kind!=="denied")break}}let p=(0,op.existsSync)((0,si.join)(n,"redis.waiting"));if(!a&&!p&&!new Lt(n).read().durable?.candidate)throw new Error("Nothing\
-     was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.");return ne((0,si.join)(n,"promote"),""),h(
-    "promote",{pod:o},": requested. Follow the log of this pod's agent")}async function cv(t,e){if(!t.hasServer||t.ordinal!==0)throw new Error("While the topology i\
-    mports data, only server 0 can be promoted. Run promote in the pod of server 0.");let{incarnation:n}=JSON.parse(await Dt(t));if(n?.phase!=="receiving")throw new Error(
-    "The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A mover or a restore Job is still attached to server 0. Run 'cdkrs \
-    cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:r}=n;
-    if(r&&r.state!=="complete"&&!e){let o=r.problem===void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${o}. Run 'promote --incompl\
-    ete' to use the partial data anyway.`)}}function lv(t,e){let{tls:n,runDir:r,local:o}=t,s=(c,l)=>({host:c,port:l});if(!n)return s;let{value:i,fault:a}=Le(n.dir,De(
-    t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Ln(t,new lt({tls:n,runDir:r,local:o},i),e)??s}var ap=require("node:net");var ip=6381;async function dp(t,e){let{servers:n,sentinels:r,redisPort:o,masterName:s}=t,i=26379,a=di(t),d=(p,...m)=>ge({...p,tls:a},m,2500,ce),c=async(p,m)=>ii(p,m,await d(
-    {host:p,port:m},"PING")),l=async p=>{let m={host:p,port:i,...L(t,"agent",pv(t))},f=await d(m,"SENTINEL","GET-MASTER-ADDR-BY-NAME",s),y=f.kind==="reply"?An(f.reply):
-    void 0;return y?{...ii(p,i,await d(y,"PING")),master:ju(y)}:ii(p,i,f)},u=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(p=>c(p,o)),...t.gatewayPort===
-    void 0?[]:n.map(p=>c(p,ip)),...r.map(l),...e.map(p=>p.split(":")).map(([p,m])=>c(`${p}${u}`,Number(m)))])}function ii(t,e,n){let r=(0,ap.isIP)(t)===0?t.replace(
-    /\..*/,""):t,o=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:o?void 0:wn(n)}}function pv({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
-    return Q.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function di(t){if(!t.tls||!Pe(t))return;let{value:e,fault:n}=Le(t.tls.dir,De(t,t.tls));if(!e)
-    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function cp(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var mv=3e4,fv=32,hv=cp("agent",process.stderr);function ae(t){hv({event:t.name,...t.fields,message:yi(t)})}var go=class{constructor(e,n=ae){this.now=e;this.emit=
-    n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let o=this.now(),s=this.reasons.get(e);if(s?.reason!==n&&this.reasons.set(e,{reason:n,since:s?.
-    since??o}),o-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<mv)return;this.loggedAt.delete(n),this.loggedAt.set(n,o);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>fv&&i!==void 0&&this.loggedAt.delete(i),this.emit(h(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var lp=require("node:crypto"),up=require("node:path");async function pp(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:o,usersDir:s=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=s===
-    ""?[]:dt(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(u=>(0,up.join)(s,u))].map(u=>{let{value:p,fault:m}=ee(u);if(p===void 0)throw new Error(`A new pod co\
-    uld not use ${u}: ${m}.`);return p}),c=["passwords","sentinel-passwords"].map(u=>Q.load(o,{},u)),l=new jt(o,s,i);return{acceptedFor:await yv(t,i,e),isCurrent:d.
-    includes(e)||c.some(u=>u?.used===e),isRotating:c.some(u=>u?.accepted)||i.some(u=>l.hashesOf(u).length>1)}}async function yv(t,e,n){let{local:r,hasServer:o,hasSentinel:s,
-    redisPort:i,sentinelPort:a}=t,d=di(t),c=new Set;for(let l of[...o?[i]:[],...s?[a]:[]]){let u=async(m,f)=>{let y=await ge({host:r,port:l,tls:d},["AUTH",m,f],2500,
-    ce);if(y.kind==="reply")return!0;if(y.kind==="denied"&&y.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${wn(
-    y)}.`)},p=l===a&&await u("default",(0,lp.randomUUID)());for(let m of p?e:["default",...e])await u(m,n)&&c.add(m);t.users&&await u("agent",Oe(n,"agent"))&&c.add(
-    "agent")}return[...c]}var mp=require("node:net");function fp(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var gv=5e3,Sv=2e3,vv=1024,wv=/^\n{1,64}$/,
-    So=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,mp.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    o=>this.accept(o));r.maxConnections=Sv,await new Promise((o,s)=>{r.once("error",s),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},o)}),setInterval(
-    ()=>this.send(),gv).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
-    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>vv?e.destroy():e.write(`${this.lastSent}\
+    {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",Te(e.durable.fenced)),O("server_clock_ahead_seco\
+    nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",us(s)),O("server_memory_limit_bytes","Memory limit of the server \
+    container.",o),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function RS({
+    plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),o=r.filter(({online:i,
+    lagMs:a})=>i&&a<=(t.maxLag||wS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",o.length),O("replica_lag_seconds","Ti\
+    me since the last acknowledgement from each replica.",s(({lagMs:i})=>i/1e3)),O("replica_behind_bytes","Bytes of the replication stream that each replica has not\
+     acknowledged.",s(i=>Math.max(0,n-i.offset)))]}function Yp(t){return[O("waiting","1 for each component of this pod that is waiting, with the reason as a label.",
+    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function AS({decision:t,
+    waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(qp(n))}function qp(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},
+    Math.max(0,t-r)/1e3]}function us(t){return t===void 0?void 0:t/1e3}var fs=5e3,Zo=["redis","sentinel","master","replica"];function Kp(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return MS(t,e);
+    if(t==="sentinel")return nt(xS(e,r));let o=nt(PS(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
+    TS(e,n,r):IS(e,r)}function MS(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&OS(e))return;if(t!=="redis")return tt("the topology is receiving da\
+    ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:nt(`the server does not reply (${s})`)}function OS(t){let{contact:e,info:n}=t.servers.get(
+    t.plan.me)??{};return t.incarnation?.record?.site?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(rd(n)||Qt(t))}function PS({plan:t,servers:e},n){if(!t.hasServer)
+    return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,
+    infoAt:o}=r;if(n-o>fs)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full \
+    sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}function xS({
+    plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel do\
+    es not reply (${r?.contact??"unknown"})`:n-r.viewAt>fs?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel rep\
+    orts no master":void 0}function TS(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return tt("the server is a replica");if(e.durable.fenced)return tt(
+    "the master is isolated, and its writes are paused");if(an(e.switchover))return tt("a switchover is in progress");if(e.member.isDeposed)return tt("another maste\
+    r is being elected");let s=_(t,n-fs),o=P(r.sentinels.length);if(s.answered<o)return nt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are req\
+    uired`);if(s.master===void 0)return nt("the Sentinels report two masters");if(s.master!==r.me)return tt(`the Sentinels report ${s.master} as master`);if(!(s.votes>=
+    o))return nt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function IS(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.
+    role!=="replica")return tt("the server is the master");let s=_(t,e-fs).master;return s===r.master?void 0:nt(`the replica replicates from ${r.master}, but the Se\
+    ntinels report ${s} as master`)}function tt(t){return{reason:t,certain:!0}}function nt(t){return t===void 0?void 0:{reason:t,certain:!1}}var _S=3e4,NS={reason:"the pod does not accept clients yet",certain:!1};function Xp(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
+    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>_S?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
+    hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let p=Kp(d,c.observed,c.memory,t.now()),l=s.find(u=>u.of===(d==="sentinel"?d:"redis"));
+    return p??(l?.isOpen===!1?NS:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},metrics(){
+    let d=i(),c=r?.read();if(!d)return Wp(e.reasons,t.realNow());let{observed:p,memory:l,decision:u,counters:f,renewal:h}=d,g=h?.status;return Bp({observed:p,memory:l,
+    decision:u,counters:f,clock:t,certificate:g,clockAheadMs:d.clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,diskUsage:c,now:t.now()})},
+    status(){let d=i();if(!d)return{version:ns,waiting:e.all()};let{observed:c,memory:p,decision:l}=d,{why:u,needs:f,waiting:h}=l??{},g=d.passwordRotations.map(v=>v.
+    status.text).join("; ")||"no password";return{version:ns,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(h),fenced:p.durable.
+    fenced,isSwitchingOver:p.switchover.current!==void 0,switchovers:p.switchover.results,isCandidate:dn(p),why:{...u,password:g,staleVotes:d.staleVotes?.why},transition:o,
+    ...s.length>0&&{listeners:Object.fromEntries(s.map(v=>[v.of,v.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,clockAheadMs:d.
+    clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status,settingChanges:d.settingsGuard.status,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.
+    fromEntries(c.sentinels)},memory:p}}}}function Qp(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"failing";case"NOLB":return"stoppi\
+    ng";case"DOWN":return"down";default:return}}function zp(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var ms=class{waiting=new Set;get size(){
+    return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}recheck(){
+    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var hs=require("node:crypto");function ei(t,e){return(0,hs.createHmac)("sha256",e).update(t).digest("hex")}function Jp(t,e,n){return ei(`switchover ${t} ${e}`,n)}
+    function ys(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,hs.timingSafeEqual)(n,r)}var kS=2e3;async function Zp({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return LS(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
+    r.hold(d,a,kS))}),jr(s.status)}async function LS(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
+    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await Ot(t);if(!CS(r,String(t.headers[kr]),n))return{status:401,body:"The signature is invalid. Sign th\
+    e request body with the topology's password."};let o=Il(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...jr(i),status:409}:{...jr(i),status:i.
+    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function CS(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
+    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,ie(i,"replication")])).some(i=>ys(e,ei(t,i)))}async function eu(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Ot(t);return DS(n,String(t.headers[kr]),e)?Bo(e.settings.
+    runDir,Vo(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The s\
+    ignature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accept\
+    ed: ${n.message}.`}}}function DS(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
+    [];return[ve(o),ve(i),...d].some(p=>ys(e,Jp(n.topology,t,p)))}function tu({port:t,bind:e,endpoints:n,longPolls:r}){let s=i=>{Zp(i,n.incarnation(),r).then(a=>Mt(i.response,a))},o=({request:i,response:a})=>{eu(i,n.switchover()).
+    then(d=>Mt(a,d))};return xl({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[At]:s,[pl]:o},get:{[At]:s,"/livez":()=>Dr(n.livez()),"/startedz":()=>Dr(
+    n.startedz()),"/readyz":i=>$S(i,n,r),"/metrics":()=>Tl(n.metrics()),"/status":()=>({status:200,body:hp(n.status()),contentType:"application/json"})}})}function $S({
+    query:t,request:e,response:n},r,s){let o=Zo.find(l=>l===t.get("of"));if(!o)return{status:400,body:`'of' must be one of ${Zo.join(", ")}, got '${t.get("of")??""}\
+    '`};let i=()=>Dr(r.readyz(o)?.reason),a=Qp(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let l=r.
+    readyz(o),u=zp(a,l&&{...l,certain:l.certain||d});return u!==void 0&&Mt(n,{status:u,body:l?.reason??"ok"}),u!==void 0};if(c())return;let p=s.hold(c,()=>Mt(n,i()),
+    d?4e3:250);e.socket.once("close",p)}var nu=require("node:fs/promises"),gs=class{constructor(e){this.folder=e}folder;last;isMeasuring=!1;read(){return this.isMeasuring||this.measure(),this.last}async measure(){
+    this.isMeasuring=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,nu.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isMeasuring=
+    !1}};function ru(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...fi(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Pa(r,s,c)),persistent:t.persistent}}var su=require("node:fs"),ti=require("node:path");var US=1e3;async function ou(t,e=!1){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=xt(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await HS(
+    t,e);let d=new gt(t.dataDir).read()===void 0,c=await et(t).then(g=>rs(g).isCandidate,()=>!1),p=Ps(t);if(!p)throw new Error("The pod's agent has not resolved the\
+     members' addresses yet, so nothing was done. See its log.");let l=t.passwordFile,u=l===void 0?Q.none():Q.load(r,Z(l));if(!u)throw new Error("The pod has no pas\
+    sword yet, so nothing was done. See the agent's log.");let f=VS(t,p);for(let g of jn(t,p).servers){let v=u.accepted===void 0?[u.used]:[u.used,u.accepted];for(let S of v){
+    let E=await ye({...f(g,o),...F(t,"agent",S)},["INFO","replication"],US,de);if(E.kind==="reply"&&ot(String(E.reply))?.role==="master"&&!d&&!c)throw new Error(`${g}\
+     is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`);if(E.kind!=="denied")break}}let h=(0,su.existsSync)((0,ti.join)(n,"red\
+    is.waiting"));if(!a&&!h&&!c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agen\
+    t's log.");return ee((0,ti.join)(n,"promote"),""),y("promote",{pod:s},": requested. Follow the log of this pod's agent")}async function HS(t,e){let{incarnation:n}=JSON.
+    parse(await et(t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||
+    t.ordinal!==r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error(
+    "A mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove '\
+    migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function VS(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,p)=>({
+    host:c,port:p});if(!n)return o;let{value:i,fault:a}=Ne(n.dir,ke(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Un(t,new pt({tls:n,runDir:r,local:s},
+    i),e)??o}var au=require("node:net");var iu=6381;async function du(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=si(t),d=(u,...f)=>ye({...u,tls:a},f,2500,de),c=async(u,f)=>ni(u,f,await d(
+    {host:u,port:f},"PING")),p=async u=>{let f={host:u,port:i,...F(t,"agent",WS(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=h.kind==="reply"?wn(h.reply):
+    void 0;return g?{...ni(u,i,await d(g,"PING")),master:Fp(g)}:ni(u,i,h)},l=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(u=>c(u,s)),...t.gatewayPort===
+    void 0?[]:n.map(u=>c(u,iu)),...r.map(p),...e.map(u=>u.split(":")).map(([u,f])=>c(`${u}${l}`,Number(f)))])}function ni(t,e,n){let r=(0,au.isIP)(t)===0?t.replace(
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Sn(n)}}function WS({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    return Q.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function si(t){if(!t.tls||!Re(t))return;let{value:e,fault:n}=Ne(t.tls.dir,ke(t,t.tls));if(!e)
+    throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function cu(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var GS=3e4,YS=32,qS=cu("agent",process.stderr);function re(t){qS({event:t.name,...t.fields,message:gi(t)})}var Ss=class{constructor(e,n=re){this.now=e;this.emit=
+    n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
+    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<GS)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
+    size>YS&&i!==void 0&&this.loggedAt.delete(i),this.emit(y(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var lu=require("node:crypto"),pu=require("node:path");async function uu(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
+    ""?[]:dt(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(l=>(0,pu.join)(o,l))].map(l=>{let{value:u,fault:f}=Z(l);if(u===void 0)throw new Error(`A new pod cou\
+    ld not use ${l}: ${f}.`);return u}),c=["passwords","sentinel-passwords"].map(l=>Q.load(s,{},l)),p=new Nt(s,o,i);return{acceptedFor:await KS(t,i,e),isCurrent:d.includes(
+    e)||c.some(l=>l?.used===e),isRotating:c.some(l=>l?.accepted)||i.some(l=>p.hashesOf(l).length>1)}}async function KS(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    redisPort:i,sentinelPort:a}=t,d=si(t),c=new Set;for(let p of[...s?[i]:[],...o?[a]:[]]){let l=async(f,h)=>{let g=await ye({host:r,port:p,tls:d},["AUTH",f,h],2500,
+    de);if(g.kind==="reply")return!0;if(g.kind==="denied"&&g.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${p} could not be tested: ${Sn(
+    g)}.`)},u=p===a&&await l("default",(0,lu.randomUUID)());for(let f of u?e:["default",...e])await l(f,n)&&c.add(f);t.users&&await l("agent",ie(n,"agent"))&&c.add(
+    "agent")}return[...c]}var fu=require("node:net");function mu(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var XS=5e3,QS=2e3,zS=1024,JS=/^\n{1,64}$/,
+    vs=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,fu.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    s=>this.accept(s));r.maxConnections=QS,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
+    ()=>this.send(),XS).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
+    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>zS?e.destroy():e.write(`${this.lastSent}\
 
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>wv.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>JS.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
-    `)}};var hp=500;async function yp(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:ci(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function ci(t,e,n,r){
-    if(e===void 0)return Q.none();for(;;){let o=ee(e),s=Q.load(t.passwordsDir,o,n);if(s)return s;r.set("agent",o.missing?Rd:`password: ${o.fault}`,o.missing?"waitin\
-    g":"error"),await new Promise(i=>setTimeout(i,hp))}}async function gp(t,e){let{tls:n,runDir:r,local:o}=t;if(n)for(;;){let{value:s,fault:i="",missing:a}=Le(n.dir,
-    De(t,n));if(s)return t.exporter!==void 0&&Pe(t)&&!Ji(s,o)&&ae(h("error",{},`certificate: it does not include ${o}, so this pod's exporter cannot connect to the \
-    server`)),new lt({tls:n,runDir:r,local:o},s);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,hp))}}var yn=require("node:net");var bv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},Av=22,Mv=3e5,Ev=4,Rv=511,vo=class{constructor(e){this.props=e;this.limits=
-    {...bv,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/Ev)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    `)}};var hu=500;async function yu(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:oi(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function oi(t,e,n,r){
+    if(e===void 0)return Q.none();for(;;){let s=Z(e),o=Q.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?qd:`password: ${s.fault}`,s.missing?"waiting":
+    "error"),await new Promise(i=>setTimeout(i,hu))}}async function gu(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=Ne(n.dir,ke(
+    t,n));if(o)return t.exporter!==void 0&&Re(t)&&!ma(o,s)&&re(y("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the ser\
+    ver`)),new pt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,hu))}}var hn=require("node:net");var ZS={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},ev=22,tv=3e5,nv=4,rv=511,ws=class{constructor(e){this.props=e;this.limits=
+    {...ZS,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/nv)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,o=(0,yn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Mv},s=>this.admit(s));return o.maxConnections=this.
-    limits.connections,this.server=o,new Promise(s=>{o.on("error",a=>{this.logError(a.message),!o.listening&&(this.server===o&&(this.server=void 0),s())});let i=n.startsWith(
-    "*")?{}:{host:n.split(" ")[0]};o.listen({port:e,backlog:Rv,...i},()=>{this.fault=void 0,s()})})}logError(e){e!==this.fault&&this.props.log(h("error",{},`${this.
+    port:e,bind:n}=this.props,s=(0,hn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:tv},o=>this.admit(o));return s.maxConnections=this.
+    limits.connections,this.server=s,new Promise(o=>{s.on("error",a=>{this.logError(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith(
+    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:rv,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(y("error",{},`${this.
     props.of} listener: ${e}`)),this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.
-    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new li(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
-    closeIfStalled(),addBuffered:o=>{this.bufferedBytes+=o},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
-    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=Ov(this.props.inside).finally(()=>{this.probing=void 0}),
-    this.probing}};function Ov({host:t,plain:e}){return new Promise(n=>{let r=(0,yn.connect)({host:t,port:e}),o=i=>{clearTimeout(s),r.destroy(),n(i)},s=setTimeout(()=>o(
-    !0),1e3);r.once("connect",()=>o(!0)),r.once("error",({code:i})=>o(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var li=class{constructor(e,n,r,o){this.outer=e;this.inside=
-    n;this.limits=r;this.events=o;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
-    "end",()=>{this.inner||this.destroy()}),e.once("data",s=>this.route(s))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
+    pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new ii(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
+    closeIfStalled(),addBuffered:s=>{this.bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
+    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=sv(this.props.inside).finally(()=>{this.probing=void 0}),
+    this.probing}};function sv({host:t,plain:e}){return new Promise(n=>{let r=(0,hn.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
+    !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ii=class{constructor(e,n,r,s){this.outer=e;this.inside=
+    n;this.limits=r;this.events=s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
+    "end",()=>{this.inner||this.destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
     this.isDestroyed||(this.isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.
-    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:o}=this.inside,{outer:s}=this,i=e[0]===Av?o:r,a=(0,yn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
-    this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,s),s.on(
-    "data",d=>this.forward(a,d,s)),s.once("end",()=>a.end()),a.on("data",d=>this.forward(s,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
-    pause();let o=e.writableLength;if(this.bufferedBytes+=o,this.events.addBuffered(o),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
-    (this.bufferedBytes-=o,this.events.addBuffered(-o),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;
+    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===ev?s:r,a=(0,hn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
+    this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on(
+    "data",d=>this.forward(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
+    pause();let s=e.writableLength;if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
+    (this.bufferedBytes-=s,this.events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;
     (e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once(
-    "close",()=>clearTimeout(r)),e.destroySoon()})}};var Pv="usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]";async function Iv(t){let e=Uu(process.
-    env);if(t.length===0)return Tv(e);if(t[0]==="connect"){let n=await dp(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
-    `,()=>process.exit(0));return}if(t[0]==="switchover")return ui(()=>hu(e,t.slice(1)));if(t[0]==="cli-login")return ui(async()=>Iu(e,t.slice(1)));if(t[0]==="test-\
-    password")return ui(()=>pp(e,(0,Sp.readFileSync)(0,"utf8")));if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${Pv}, got '${t.
-    join(" ")}'`);t[0]==="promote"?ae(await sp(e,t.length>1)):process.stdout.write(await Dt(e))}async function ui(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function Tv(t){hd(t,ae);let e=new uo,n=new go(()=>e.realNow()),r=new ho,o,s={hasNames:!1},i=[],a=t.hasServer&&
-    t.persistent?new yo(t.dataDir):void 0,d=Ku(e,n,{start:s,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>o);await tp({port:t.agentPort,bind:t.bind,
-    endpoints:d,longPolls:r});let c=new So(()=>fp(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>bi({settings:t,waiting:de=>n.set("agent",de)}),
-    u=t.tls&&await l();u&&Ai(t,u),s.hasNames=!0;let p=await ci(t,t.passwordFile,"passwords",n),m=await yp(t,p,n),f=await gp(t,n),y=u??await l();n.clear("agent");let S=kn(
-    t,y),v=rp(t,S),E=jl(t,y,S,En(t.runDir)),N=Ln(t,f,y),{usersDir:U,passwordsDir:F}=t,V=U===void 0?void 0:new jt(F,U,dt(t)),_e=new On(t,p,V);o=new co({settings:t,plan:v,
-    passwords:p,sentinelPasswords:m,tlsStore:f,endpointOf:N,memberNames:E,accounts:_e,userPasswords:V,clock:e,log:ae,changed:()=>o?.changed()},n,()=>{r.recheck(),c.
-    update()}),ae(h("agent-started",{address:v.me,ordinal:v.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),o.start(),i.push(...xv(
-    t,o));for(let de of i)de.start();let me=await Ii({settings:t},y);ae(h("addresses-changed",{names:Object.keys(me).join(","),to:Object.values(me).join(",")})),process.
-    exit(0)}function xv(t,e){let{bind:n,redisPort:r,sentinelPort:o,hasServer:s,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:ae,stalled:()=>e.stalled()},c=(l,u)=>{
-    let p=Cn(t,l);return p?[new vo({...d,of:l,port:u,inside:p,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...s?c("redis",r):[],...i?c("sentinel",o):[]]}function vp(t){
+    "close",()=>clearTimeout(r)),e.destroySoon()})}};var ov="usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]";async function iv(t){let e=Hp(process.
+    env);if(t.length===0)return av(e);if(t[0]==="connect"){let n=await du(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    `,()=>process.exit(0));return}if(t[0]==="switchover")return ai(()=>bp(e,t.slice(1)));if(t[0]==="cli-login")return ai(async()=>Cp(e,t.slice(1)));if(t[0]==="test-\
+    password")return ai(()=>uu(e,(0,Su.readFileSync)(0,"utf8")));if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${ov}, got '${t.
+    join(" ")}'`);t[0]==="promote"?re(await ou(e,t.length>1)):process.stdout.write(await et(e))}async function ai(t){try{console.log(JSON.stringify(await t()))}catch(e){
+    console.error(e.message),process.exitCode=1}}async function av(t){jd(t,re);let e=new ls,n=new Ss(()=>e.realNow()),r=new ms,s,o={hasNames:!1},i=[],a=t.hasServer&&
+    t.persistent?new gs(t.dataDir):void 0,d=Xp(e,n,{start:o,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>s);await tu({port:t.agentPort,bind:t.bind,
+    endpoints:d,longPolls:r});let c=new vs(()=>mu(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let p=()=>Ei({settings:t,waiting:G=>n.set("agent",G)}),l=t.
+    tls&&await p();l&&Ri(t,l),o.hasNames=!0;let u=await oi(t,t.passwordFile,"passwords",n),f=await yu(t,u,n),h=await gu(t,n),g=l??await p();n.clear("agent");let v=jn(
+    t,g),S=ru(t,v),E=Gl(t,g,v,En(t.runDir)),w=Un(t,h,g),{usersDir:I,passwordsDir:C}=t,x=I===void 0?void 0:new Nt(C,I,dt(t)),se=new An(t,u,x);s=new ds({settings:t,plan:S,
+    passwords:u,sentinelPasswords:f,tlsStore:h,endpointOf:w,memberNames:E,accounts:se,userPasswords:x,clock:e,log:re,changed:()=>s?.changed()},n,()=>{r.recheck(),c.
+    update()}),re(y("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await s.start(),i.push(
+    ...dv(t,s));for(let G of i)G.start();let R=await Ti({settings:t},g);re(y("addresses-changed",{names:Object.keys(R).join(","),to:Object.values(R).join(",")})),process.
+    exit(0)}function dv(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:re,stalled:()=>e.stalled()},c=(p,l)=>{
+    let u=$n(t,p);return u?[new ws({...d,of:p,port:l,inside:u,mayOpen:()=>e.mayAdmitClients(p)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function vu(t){
     let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
-    `);ae(h("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",vp);process.
-    on("unhandledRejection",vp);Iv(process.argv.slice(2)).catch(t=>{ae(h("error",{},t.message)),process.exit(1)});
+    `);re(y("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",vu);process.
+    on("unhandledRejection",vu);iv(process.argv.slice(2)).catch(t=>{re(y("error",{},t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1
@@ -1539,18 +1486,18 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-970129da
+  name: development-verify-bfbea296
 data:
   verify.cjs: |
-    // Joins and runs the 2 parts of program f5c65eb5, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program e57bc4ee, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   verify.cjs.part1: |
-    "use strict";var gl=Object.create;var ss=Object.defineProperty;var Sl=Object.getOwnPropertyDescriptor;var kl=Object.getOwnPropertyNames;var _l=Object.getPrototypeOf,bl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var wl=(r,e,t,n)=>{if(e&&typeof e=="object"||typeof e=="function")for(let s of kl(e))!bl.call(r,s)&&s!==t&&ss(r,s,{get:()=>e[s],enumerable:!(n=Sl(e,s))||n.enumerable});
-    return r};var El=(r,e,t)=>(t=r!=null?gl(_l(r)):{},wl(e||!r||!r.__esModule?ss(t,"default",{value:r,enumerable:!0}):t,r));var vs=g((jf,Il)=>{Il.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
+    "use strict";var bl=Object.create;var cs=Object.defineProperty;var wl=Object.getOwnPropertyDescriptor;var El=Object.getOwnPropertyNames;var Pl=Object.getPrototypeOf,xl=Object.prototype.hasOwnProperty;var g=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var Rl=(r,e,t,n)=>{if(e&&typeof e=="object"||typeof e=="function")for(let s of El(e))!xl.call(r,s)&&s!==t&&cs(r,s,{get:()=>e[s],enumerable:!(n=wl(e,s))||n.enumerable});
+    return r};var vl=(r,e,t)=>(t=r!=null?bl(Pl(r)):{},Rl(e||!r||!r.__esModule?cs(t,"default",{value:r,enumerable:!0}):t,r));var Ds=g((Gf,Bl)=>{Bl.exports={acl:{arity:-2,flags:[],keyStart:0,keyStop:0,step:0,subcommands:{cat:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,
     step:0},deluser:{arity:-3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,requestPolicy:"all_nodes",responsePolicy:"all_succeeded",step:0},dryrun:{
     arity:-4,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},genpass:{arity:-2,flags:["noscript","loading","stale"],keyStart:0,keyStop:0,step:0},
     getuser:{arity:3,flags:["admin","noscript","loading","stale"],keyStart:0,keyStop:0,step:0},help:{arity:2,flags:["loading","stale"],keyStart:0,keyStop:0,step:0},
@@ -1779,27 +1726,27 @@ data:
     arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrangebyscore:{arity:-4,flags:["readonly"],keyStart:1,keyStop:1,step:1},zrevrank:{arity:-3,flags:["r\
     eadonly","fast"],keyStart:1,keyStop:1,step:1},zscan:{arity:-3,flags:["readonly"],keyStart:1,keyStop:1,step:1},zscore:{arity:3,flags:["readonly","fast"],keyStart:1,
     keyStop:1,step:1},zunion:{arity:-3,flags:["readonly","movablekeys"],keyStart:0,keyStop:0,step:0},zunionstore:{arity:-4,flags:["write","denyoom","movablekeys"],keyStart:1,
-    keyStop:1,step:1}}});var xe=g(G=>{"use strict";var Ll=G&&G.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(G,"__esModule",{value:!0});G.getKeyIndexes=
-    G.hasFlag=G.exists=G.list=void 0;var Nl=Ll(vs()),pt=Nl.default;G.list=Object.keys(pt);var tr={};G.list.forEach(r=>{tr[r]=pt[r].flags.reduce(function(e,t){return e[t]=
-    !0,e},{})});function Bl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!pt[r]}G.exists=Bl;function $l(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
-    toLowerCase():r,!tr[r])throw new Error("Unknown command "+r);return!!tr[r][e]}G.hasFlag=$l;function ql(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
-    let n=pt[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let d=0;d<e.length&&s.subcommands;d++){
-    let f=s.subcommands[String(e[d]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(d,f)=>{let y=[],h=Number(d[f]);for(let _=0;_<h;_++)y.push(
-    _+f+1);return y},l=(d,f,y)=>{for(let h=f;h<d.length-1;h+=1)if(String(d[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
+    keyStop:1,step:1}}});var Te=g(H=>{"use strict";var ql=H&&H.__importDefault||function(r){return r&&r.__esModule?r:{default:r}};Object.defineProperty(H,"__esModule",{value:!0});H.getKeyIndexes=
+    H.hasFlag=H.exists=H.list=void 0;var jl=ql(Ds()),ht=jl.default;H.list=Object.keys(ht);var ir={};H.list.forEach(r=>{ir[r]=ht[r].flags.reduce(function(e,t){return e[t]=
+    !0,e},{})});function Ul(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!ht[r]}H.exists=Ul;function Fl(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
+    toLowerCase():r,!ir[r])throw new Error("Unknown command "+r);return!!ir[r][e]}H.hasFlag=Fl;function Hl(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
+    let n=ht[r];if(!n)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let s=n;for(let u=0;u<e.length&&s.subcommands;u++){
+    let f=s.subcommands[String(e[u]).toLowerCase()];if(!f)break;s=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let y=[],h=Number(u[f]);for(let S=0;S<h;S++)y.push(
+    S+f+1);return y},l=(u,f,y)=>{for(let h=f;h<u.length-1;h+=1)if(String(u[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
     zinterstore":case"zdiffstore":i.push(0,...a(e,1));break;case"eval":case"evalsha":case"eval_ro":case"evalsha_ro":case"fcall":case"fcall_ro":case"blmpop":case"bzm\
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
-    push(...a(e,0));break}case"msetex":{let d=Number(e[0]);for(let f=0;f<d;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let d=l(e,5,"STORE");d&&i.push(d);let f=l(
-    e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let d=l(e,4,"STORE");d&&i.push(d);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let d=1;d<e.length-1;d++){let f=e[d];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(d+=1,f=e[d],f!=="#"&&(o?i.push([d,xs(
-    f)]):i.push(d))):y==="BY"?(d+=1,o?i.push([d,xs(e[d])]):i.push(d)):y==="STORE"&&(d+=1,i.push(d))}break;case"migrate":if(e[2]==="")for(let d=5;d<e.length-1;d++){let f=e[d];
-    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=d+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let d=r==="\
-    xread"?0:3;d<e.length-1;d++)if(String(e[d]).toUpperCase()==="STREAMS"){for(let f=d+1;f<=d+(e.length-1-d)/2;f++)i.push(f);break}break;default:if(s.step>0){let d=s.
-    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=d;y<f;y+=s.step)i.push(y)}break}return i}G.getKeyIndexes=ql;function xs(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ts=g(ae=>{"use strict";Object.defineProperty(ae,"__esModule",{value:!0});ae.tryCatch=ae.errorObj=void 0;ae.errorObj={e:{}};var rr;function jl(r,e){try{let t=rr;
-    return rr=null,t.apply(this,arguments)}catch(t){return ae.errorObj.e=t,ae.errorObj}}function Ul(r){return rr=r,jl}ae.tryCatch=Ul});var _e=g(nr=>{"use strict";Object.defineProperty(nr,"__esModule",{value:!0});var Te=Ts();function As(r){setTimeout(function(){throw r},0)}function Fl(r,e,t){return typeof e==
-    "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Te.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Te.tryCatch(e)(null):Te.
-    tryCatch(e)(null,n),s===Te.errorObj&&As(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Te.tryCatch(e)(n);s===Te.errorObj&&As(s.e)}),
-    r}nr.default=Fl});var sr=g(Cs=>{Cs.default=class{}});var yt=g((Yf,ir)=>{var Os=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
+    push(...a(e,0));break}case"msetex":{let u=Number(e[0]);for(let f=0;f<u;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let u=l(e,5,"STORE");u&&i.push(u);let f=l(
+    e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let u=l(e,4,"STORE");u&&i.push(u);let f=l(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
+    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,Is(
+    f)]):i.push(u))):y==="BY"?(u+=1,o?i.push([u,Is(e[u])]):i.push(u)):y==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
+    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=u+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let u=r==="\
+    xread"?0:3;u<e.length-1;u++)if(String(e[u]).toUpperCase()==="STREAMS"){for(let f=u+1;f<=u+(e.length-1-u)/2;f++)i.push(f);break}break;default:if(s.step>0){let u=s.
+    keyStart-1,f=s.keyStop>0?s.keyStop:e.length+s.keyStop+1;for(let y=u;y<f;y+=s.step)i.push(y)}break}return i}H.getKeyIndexes=Hl;function Is(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var Ls=g(le=>{"use strict";Object.defineProperty(le,"__esModule",{value:!0});le.tryCatch=le.errorObj=void 0;le.errorObj={e:{}};var or;function Vl(r,e){try{let t=or;
+    return or=null,t.apply(this,arguments)}catch(t){return le.errorObj.e=t,le.errorObj}}function Gl(r){return or=r,Vl}le.tryCatch=Gl});var we=g(ar=>{"use strict";Object.defineProperty(ar,"__esModule",{value:!0});var Ce=Ls();function Ns(r){setTimeout(function(){throw r},0)}function Yl(r,e,t){return typeof e==
+    "function"&&r.then(n=>{let s;t!==void 0&&Object(t).spread&&Array.isArray(n)?s=Ce.tryCatch(e).apply(void 0,[null].concat(n)):s=n===void 0?Ce.tryCatch(e)(null):Ce.
+    tryCatch(e)(null,n),s===Ce.errorObj&&Ns(s.e)},n=>{if(!n){let i=new Error(n+"");Object.assign(i,{cause:n}),n=i}let s=Ce.tryCatch(e)(n);s===Ce.errorObj&&Ns(s.e)}),
+    r}ar.default=Yl});var lr=g($s=>{$s.default=class{}});var mt=g((Xf,cr)=>{var Bs=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
     47403,23285,19156,31415,27286,6769,2640,14899,10770,56317,52188,64447,60318,39801,35672,47931,43802,27814,31879,19684,23749,11298,15363,3168,7233,60846,64911,52716,
@@ -1808,74 +1755,74 @@ data:
     38312,34185,62830,58703,54572,50445,13538,9411,5280,1153,29798,25671,21540,17413,42971,47098,34713,38840,59231,63358,50973,55100,9939,14066,1681,5808,26199,30326,
     17941,22068,55628,51565,63758,59695,39368,35305,47498,43435,22596,18533,30726,26663,6336,2273,14466,10403,52093,56156,60223,64286,35833,39896,43963,48026,19061,
     23124,27191,31254,2801,6864,10931,14994,64814,60687,56684,52557,48554,44427,40424,36297,31782,27655,23652,19525,15522,11395,7392,3265,61215,65342,53085,57212,44955,
-    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],Hl=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
+    49082,36825,40952,28183,32310,20053,24180,11923,16050,3793,7920],Wl=function(e){for(var t,n=0,s=0,i=[],o=e.length;n<o;n++)t=e.charCodeAt(n),t<128?i[s++]=t:t<2048?
     (i[s++]=t>>6|192,i[s++]=t&63|128):(t&64512)===55296&&n+1<e.length&&(e.charCodeAt(n+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++n)&1023),i[s++]=t>>
-    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},Ms=ir.exports=function(e){for(var t,
-    n=0,s=-1,i=0,o=0,a=typeof e=="string"?Hl(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Os[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
-    16383;i=Os[(t^i>>8)&255]^i<<8}return i&16383};ir.exports.generateMulti=function(e){for(var t=1,n=e.length,s=Ms(e[0]);t<n;)if(Ms(e[t++])!==s)return-1;return s}});var Is=g(ht=>{"use strict";Object.defineProperty(ht,"__esModule",{value:!0});ht.defaults=void 0;var Gl=/^(?:0|[1-9]\d*)$/;function Vl(r){return r==null}function Ds(r,e){
-    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Yl(r){return Number.isSafeInteger(r)&&r>=0}function zl(r){return r!=null&&typeof r!="function"&&Yl(r.length)}
-    function Wl(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Kl(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return Gl.test(r)}}function Ql(r,e,t){return Wl(t)&&(typeof e=="number"&&zl(t)&&Kl(e)&&e<t.length||typeof e==
-    "string"&&e in t)?Ds(t[e],r):!1}function Xl(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&Ql(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
-    if(Vl(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&Ds(l,t[a]))&&(r[a]=o[a])}}return r}ht.defaults=Xl});var Ls=g(mt=>{"use strict";Object.defineProperty(mt,"__esModule",{value:!0});mt.isArguments=void 0;function Jl(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function Zl(r){return r!==null&&typeof r=="object"&&Jl(r)==="[object Arguments]"}mt.isArguments=Zl});var gt=g(Q=>{"use strict";var ec=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
+    18|240,i[s++]=t>>12&63|128,i[s++]=t>>6&63|128,i[s++]=t&63|128):(i[s++]=t>>12|224,i[s++]=t>>6&63|128,i[s++]=t&63|128);return i},qs=cr.exports=function(e){for(var t,
+    n=0,s=-1,i=0,o=0,a=typeof e=="string"?Wl(e):e,l=a.length;n<l;){if(t=a[n++],s===-1)t===123&&(s=n);else if(t!==125)o=Bs[(t^o>>8)&255]^o<<8;else if(n-1!==s)return o&
+    16383;i=Bs[(t^i>>8)&255]^i<<8}return i&16383};cr.exports.generateMulti=function(e){for(var t=1,n=e.length,s=qs(e[0]);t<n;)if(qs(e[t++])!==s)return-1;return s}});var Us=g(gt=>{"use strict";Object.defineProperty(gt,"__esModule",{value:!0});gt.defaults=void 0;var zl=/^(?:0|[1-9]\d*)$/;function Kl(r){return r==null}function js(r,e){
+    return r===e||Number.isNaN(r)&&Number.isNaN(e)}function Ql(r){return Number.isSafeInteger(r)&&r>=0}function Xl(r){return r!=null&&typeof r!="function"&&Ql(r.length)}
+    function Jl(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function Zl(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return zl.test(r)}}function ec(r,e,t){return Jl(t)&&(typeof e=="number"&&Xl(t)&&Zl(e)&&e<t.length||typeof e==
+    "string"&&e in t)?js(t[e],r):!1}function tc(r,...e){r=Object(r);let t=Object.prototype,n=e.length,s=n>2?e[2]:void 0;s&&ec(e[0],e[1],s)&&(n=1);for(let i=0;i<n;i++){
+    if(Kl(e[i]))continue;let o=e[i];for(let a in o){let l=r[a];(l===void 0||!t.hasOwnProperty.call(r,a)&&js(l,t[a]))&&(r[a]=o[a])}}return r}gt.defaults=tc});var Fs=g(St=>{"use strict";Object.defineProperty(St,"__esModule",{value:!0});St.isArguments=void 0;function rc(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function nc(r){return r!==null&&typeof r=="object"&&rc(r)==="[object Arguments]"}St.isArguments=nc});var kt=g(Q=>{"use strict";var sc=Q&&Q.__createBinding||(Object.create?(function(r,e,t,n){n===void 0&&(n=t);var s=Object.getOwnPropertyDescriptor(e,t);(!s||("get"in
     s?!e.__esModule:s.writable||s.configurable))&&(s={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,n,s)}):(function(r,e,t,n){n===void 0&&(n=t),
-    r[n]=e[t]})),Ns=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&ec(e,r,t)};Object.defineProperty(Q,"_\
-    _esModule",{value:!0});Q.noop=void 0;function tc(){}Q.noop=tc;Ns(Is(),Q);Ns(Ls(),Q)});var $s=g(Bs=>{Bs.default=()=>()=>{}});var Us=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var rc=$s(),or=200;
-    ee.MAX_ARGUMENT_LENGTH=or;var nc="ioredis";function qs(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
-    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=qs;function js(r,e){
-    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=js;function sc(r){let e=(0,rc.default)(`${nc}:${r}`);function t(...n){
-    if(e.enabled){for(let s=1;s<n.length;s++){let i=qs(n[s]);typeof i=="string"&&i.length>or&&(n[s]=js(i,or))}return e.apply(null,n)}}return Object.defineProperties(
+    r[n]=e[t]})),Hs=Q&&Q.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&sc(e,r,t)};Object.defineProperty(Q,"_\
+    _esModule",{value:!0});Q.noop=void 0;function ic(){}Q.noop=ic;Hs(Us(),Q);Hs(Fs(),Q)});var Gs=g(Vs=>{Vs.default=()=>()=>{}});var zs=g(ee=>{"use strict";Object.defineProperty(ee,"__esModule",{value:!0});ee.genRedactedString=ee.getStringValue=ee.MAX_ARGUMENT_LENGTH=void 0;var oc=Gs(),dr=200;
+    ee.MAX_ARGUMENT_LENGTH=dr;var ac="ioredis";function Ys(r){if(r!==null)switch(typeof r){case"boolean":return;case"number":return;case"object":if(Buffer.isBuffer(
+    r))return r.toString("hex");if(Array.isArray(r))return r.join(",");try{return JSON.stringify(r)}catch{return}case"string":return r}}ee.getStringValue=Ys;function Ws(r,e){
+    let{length:t}=r;return t<=e?r:r.slice(0,e)+' ... <REDACTED full-length="'+t+'">'}ee.genRedactedString=Ws;function lc(r){let e=(0,oc.default)(`${ac}:${r}`);function t(...n){
+    if(e.enabled){for(let s=1;s<n.length;s++){let i=Ys(n[s]);typeof i=="string"&&i.length>dr&&(n[s]=Ws(i,dr))}return e.apply(null,n)}}return Object.defineProperties(
     t,{namespace:{get(){return e.namespace}},enabled:{get(){return e.enabled}},destroy:{get(){return e.destroy}},log:{get(){return e.log},set(n){e.log=n}}}),t}ee.default=
-    sc});var Hs=g(Fs=>{Fs.default={}});var Y=g(k=>{"use strict";Object.defineProperty(k,"__esModule",{value:!0});k.noop=k.isArguments=k.defaults=k.Debug=k.zipMap=k.isResp2SubscriberMode=k.CONNECTION_CLOSED_ERROR_MSG=
-    k.shuffle=k.sample=k.resolveTLSProfile=k.parseURL=k.optimizeErrorStack=k.toArg=k.convertMapToArray=k.convertObjectToArray=k.timeout=k.packObject=k.isInt=k.wrapMultiResult=
-    k.convertBufferToString=void 0;var ze=gt();Object.defineProperty(k,"defaults",{enumerable:!0,get:function(){return ze.defaults}});Object.defineProperty(k,"isArg\
-    uments",{enumerable:!0,get:function(){return ze.isArguments}});Object.defineProperty(k,"noop",{enumerable:!0,get:function(){return ze.noop}});var ic=Us();k.Debug=
-    ic.default;var oc=Hs();function ar(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
-    Buffer&&e==="utf8"?r[s].toString():ar(r[s],e);return n}if(ac(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
-    ar(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}k.convertBufferToString=
-    ar;function ac(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function lc(r){if(!r)return null;
-    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}k.wrapMultiResult=lc;function Vs(r){let e=parseFloat(
-    r);return!isNaN(r)&&(e|0)===e}k.isInt=Vs;function cc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}k.packObject=cc;function dc(r,e){let t=null,
-    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}k.timeout=dc;function uc(r){let e=[],t=Object.
-    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}k.convertObjectToArray=uc;function fc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
-    e[t+1]=n,t+=2}),e}k.convertMapToArray=fc;function pc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
-    r).toString():String(r)}k.toArg=pc;function yc(r,e,t){let n=e.split(`
+    lc});var Qs=g(Ks=>{Ks.default={}});var Y=g(_=>{"use strict";Object.defineProperty(_,"__esModule",{value:!0});_.noop=_.isArguments=_.defaults=_.Debug=_.zipMap=_.isResp2SubscriberMode=_.CONNECTION_CLOSED_ERROR_MSG=
+    _.shuffle=_.sample=_.resolveTLSProfile=_.parseURL=_.optimizeErrorStack=_.toArg=_.convertMapToArray=_.convertObjectToArray=_.timeout=_.packObject=_.isInt=_.wrapMultiResult=
+    _.convertBufferToString=void 0;var Ye=kt();Object.defineProperty(_,"defaults",{enumerable:!0,get:function(){return Ye.defaults}});Object.defineProperty(_,"isArg\
+    uments",{enumerable:!0,get:function(){return Ye.isArguments}});Object.defineProperty(_,"noop",{enumerable:!0,get:function(){return Ye.noop}});var cc=zs();_.Debug=
+    cc.default;var dc=Qs();function ur(r,e){if(r instanceof Buffer)return r.toString(e);if(Array.isArray(r)){let t=r.length,n=Array(t);for(let s=0;s<t;++s)n[s]=r[s]instanceof
+    Buffer&&e==="utf8"?r[s].toString():ur(r[s],e);return n}if(uc(r)){let t=Object.keys(r),n={};for(let s of t){let i=r[s],o=i instanceof Buffer&&e==="utf8"?i.toString():
+    ur(i,e);s==="__proto__"||s==="constructor"?Object.defineProperty(n,s,{value:o,configurable:!0,enumerable:!0,writable:!0}):n[s]=o}return n}return r}_.convertBufferToString=
+    ur;function uc(r){if(r===null||typeof r!="object")return!1;let e=Object.getPrototypeOf(r);return e===Object.prototype||e===null}function fc(r){if(!r)return null;
+    let e=[],t=r.length;for(let n=0;n<t;++n){let s=r[n];s instanceof Error?e.push([s]):e.push([null,s])}return e}_.wrapMultiResult=fc;function Js(r){let e=parseFloat(
+    r);return!isNaN(r)&&(e|0)===e}_.isInt=Js;function pc(r){let e={},t=r.length;for(let n=1;n<t;n+=2)e[r[n-1]]=r[n];return e}_.packObject=pc;function yc(r,e){let t=null,
+    n=function(){t&&(clearTimeout(t),t=null,r.apply(this,arguments))};return t=setTimeout(n,e,new Error("timeout")),n}_.timeout=yc;function hc(r){let e=[],t=Object.
+    keys(r);for(let n=0,s=t.length;n<s;n++)e.push(t[n],r[t[n]]);return e}_.convertObjectToArray=hc;function mc(r){let e=[],t=0;return r.forEach(function(n,s){e[t]=s,
+    e[t+1]=n,t+=2}),e}_.convertMapToArray=mc;function gc(r){return r===null||typeof r>"u"?"":typeof r=="number"&&Number.isInteger(r)&&!Number.isSafeInteger(r)?BigInt(
+    r).toString():String(r)}_.toArg=gc;function Sc(r,e,t){let n=e.split(`
     `),s="",i;for(i=1;i<n.length&&n[i].indexOf(t)!==-1;++i);for(let o=i;o<n.length;++o)s+=`
     `+n[o];if(r.stack){let o=r.stack.indexOf(`
-    `);r.stack=r.stack.slice(0,o)+s}return r}k.optimizeErrorStack=yc;function hc(r){if(Vs(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
-    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let d={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{d[h]=Gs(h,y)}),(0,ze.
-    defaults)(l,d)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=Gs(l,a)});let o={};return(s.
+    `);r.stack=r.stack.slice(0,o)+s}return r}_.optimizeErrorStack=Sc;function kc(r){if(Js(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),n=e.startsWith("//");
+    if(e[0]==="/"&&!n){let a=e.indexOf("?"),l={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=Xs(h,y)}),(0,Ye.
+    defaults)(l,u)}return l}let s;t?s=new URL(e):n?s=new URL("redis:"+e):s=new URL("redis://"+e);let i={};s.searchParams.forEach((a,l)=>{i[l]=Xs(l,a)});let o={};return(s.
     username||s.password)&&(o.username=decodeURIComponent(s.username),o.password=decodeURIComponent(s.password)),s.pathname&&s.pathname!=="/"&&(t||n?s.pathname.length>
-    1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,ze.defaults)(o,i),o}k.parseURL=
-    hc;function Gs(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function mc(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
-    let t=oc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}k.resolveTLSProfile=mc;function gc(r,e=0){let t=r.
-    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}k.sample=gc;function Sc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
-    [r[t],r[e]]}return r}k.shuffle=Sc;k.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function kc(r){return!!r?.subscriber&&r?.protocol!==3}k.isResp2SubscriberMode=
-    kc;function _c(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}k.zipMap=_c});var Ys=g(Ae=>{"use strict";Object.defineProperty(Ae,"__esModule",{value:!0});Ae.parseBlockOption=Ae.parseSecondsArgument=void 0;var lr=r=>{if(typeof r=="number")
-    return r;if(Buffer.isBuffer(r))return lr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},bc=r=>{if(typeof r=="string")
-    return r;if(Buffer.isBuffer(r))return r.toString()},wc=r=>{let e=lr(r);if(e!==void 0)return e<=0?0:e*1e3};Ae.parseSecondsArgument=wc;var Ec=r=>{for(let e=0;e<r.
-    length;e++){let t=bc(r[e]);if(t&&t.toLowerCase()==="block"){let n=lr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ae.parseBlockOption=Ec});var zs=g(v=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.sortedSetWithScorePairCommands=v.transformStreamReadReply=v.transformPairReply=v.transformVsimReply=
-    v.wrapStreamMapPairs=v.flattenNestedArrayItems=v.passthroughReplyTransformer=void 0;var Pc=function(r){return r};v.passthroughReplyTransformer=Pc;var Rc=function(r){
-    if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};v.
-    flattenNestedArrayItems=Rc;var vc={2:{legacy:v.passthroughReplyTransformer,resp3:v.passthroughReplyTransformer},3:{legacy:v.flattenNestedArrayItems,resp3:v.passthroughReplyTransformer}},
-    xc={2:{legacy:v.flattenNestedArrayItems,resp3:v.passthroughReplyTransformer},3:{legacy:v.flattenNestedArrayItems,resp3:v.passthroughReplyTransformer}},Tc=function(r){
-    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};v.wrapStreamMapPairs=Tc;var Ac={2:{legacy:v.passthroughReplyTransformer,
-    resp3:v.passthroughReplyTransformer},3:{legacy:v.wrapStreamMapPairs,resp3:v.passthroughReplyTransformer}},Cc=function(r,e){return xc[e.protocol][e.replyMapping](
-    r,e)};v.transformVsimReply=Cc;var Oc=function(r,e){return vc[e.protocol][e.replyMapping](r,e)};v.transformPairReply=Oc;var Mc=function(r,e){return Ac[e.protocol][e.
-    replyMapping](r,e)};v.transformStreamReadReply=Mc;v.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
-    byscore","zrevrange","zrevrangebyscore"]});var te=g(dr=>{"use strict";Object.defineProperty(dr,"__esModule",{value:!0});var Ws=xe(),Dc=yt(),Ic=_e(),be=Y(),St=Ys(),Ce=zs(),U=class r{static checkFlag(e,t){
+    1&&(o.db=s.pathname.slice(1)):o.path=s.pathname),s.hostname&&(o.host=s.hostname.replace(/^\[|\]$/g,"")),s.port&&(o.port=s.port),(0,Ye.defaults)(o,i),o}_.parseURL=
+    kc;function Xs(r,e){if(r==="family"){let t=Number.parseInt(e,10);if(!Number.isNaN(t))return t}return e}function _c(r){let e=r?.tls;typeof e=="string"&&(e={profile:e});
+    let t=dc.default[e?.profile];return t&&(e=Object.assign({},t,e),delete e.profile,r=Object.assign({},r,{tls:e})),r}_.resolveTLSProfile=_c;function bc(r,e=0){let t=r.
+    length;return e>=t?null:r[e+Math.floor(Math.random()*(t-e))]}_.sample=bc;function wc(r){let e=r.length;for(;e>0;){let t=Math.floor(Math.random()*e);e--,[r[e],r[t]]=
+    [r[t],r[e]]}return r}_.shuffle=wc;_.CONNECTION_CLOSED_ERROR_MSG="Connection is closed.";function Ec(r){return!!r?.subscriber&&r?.protocol!==3}_.isResp2SubscriberMode=
+    Ec;function Pc(r,e){let t=new Map;return r.forEach((n,s)=>{t.set(n,e[s])}),t}_.zipMap=Pc});var Zs=g(Ae=>{"use strict";Object.defineProperty(Ae,"__esModule",{value:!0});Ae.parseBlockOption=Ae.parseSecondsArgument=void 0;var fr=r=>{if(typeof r=="number")
+    return r;if(Buffer.isBuffer(r))return fr(r.toString());if(typeof r=="string"){let e=Number(r);return Number.isFinite(e)?e:void 0}},xc=r=>{if(typeof r=="string")
+    return r;if(Buffer.isBuffer(r))return r.toString()},Rc=r=>{let e=fr(r);if(e!==void 0)return e<=0?0:e*1e3};Ae.parseSecondsArgument=Rc;var vc=r=>{for(let e=0;e<r.
+    length;e++){let t=xc(r[e]);if(t&&t.toLowerCase()==="block"){let n=fr(r[e+1]);return n===void 0?void 0:n<=0?0:n}}return null};Ae.parseBlockOption=vc});var ei=g(x=>{"use strict";Object.defineProperty(x,"__esModule",{value:!0});x.sortedSetWithScorePairCommands=x.transformStreamReadReply=x.transformPairReply=x.transformVsimReply=
+    x.wrapStreamMapPairs=x.flattenNestedArrayItems=x.passthroughReplyTransformer=void 0;var Tc=function(r){return r};x.passthroughReplyTransformer=Tc;var Cc=function(r){
+    if(!Array.isArray(r))return r;let e=null;for(let t=0;t<r.length;t++){let n=r[t];Array.isArray(n)?(e||(e=r.slice(0,t)),e.push(...n)):e&&e.push(n)}return e??r};x.
+    flattenNestedArrayItems=Cc;var Ac={2:{legacy:x.passthroughReplyTransformer,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},
+    Oc={2:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer},3:{legacy:x.flattenNestedArrayItems,resp3:x.passthroughReplyTransformer}},Mc=function(r){
+    if(!Array.isArray(r))return r;let e=[];for(let t=0;t<r.length;t+=2)e.push([r[t],r[t+1]]);return e};x.wrapStreamMapPairs=Mc;var Dc={2:{legacy:x.passthroughReplyTransformer,
+    resp3:x.passthroughReplyTransformer},3:{legacy:x.wrapStreamMapPairs,resp3:x.passthroughReplyTransformer}},Ic=function(r,e){return Oc[e.protocol][e.replyMapping](
+    r,e)};x.transformVsimReply=Ic;var Lc=function(r,e){return Ac[e.protocol][e.replyMapping](r,e)};x.transformPairReply=Lc;var Nc=function(r,e){return Dc[e.protocol][e.
+    replyMapping](r,e)};x.transformStreamReadReply=Nc;x.sortedSetWithScorePairCommands=["zdiff","zinter","zpopmax","zpopmin","zunion","zrandmember","zrange","zrange\
+    byscore","zrevrange","zrevrangebyscore"]});var te=g(yr=>{"use strict";Object.defineProperty(yr,"__esModule",{value:!0});var ti=Te(),$c=mt(),Bc=we(),Ee=Y(),_t=Zs(),Oe=ei(),j=class r{static checkFlag(e,t){
     return t=t.toLowerCase(),!!this.getFlagMap()[e][t]}static setArgumentTransformer(e,t){this._transformer.argument[e]=t}static setReplyTransformer(e,t){this._transformer.
     reply[e]=t}static getFlagMap(){return this.flagMap||(this.flagMap=Object.keys(r.FLAGS).reduce((e,t)=>(e[t]={},r.FLAGS[t].forEach(n=>{e[t][n]=!0}),e),{})),this.flagMap}constructor(e,t=[],n={},s){
     if(this.name=e,this.inTransaction=!1,this.isTraced=!1,this.isResolved=!1,this.isSettled=!1,this.transformed=!1,this.replyEncoding=n.replyEncoding,this.protocol=
     2,this.replyMapping="legacy",this.errorStack=n.errorStack,this.args=t.flat(),this.callback=s,this.initPromise(),n.keyPrefix){let i=n.keyPrefix instanceof Buffer,
     o=i?n.keyPrefix:null;this._iterateKeys(a=>a instanceof Buffer?(o===null&&(o=Buffer.from(n.keyPrefix)),Buffer.concat([o,a])):i?Buffer.concat([n.keyPrefix,Buffer.
-    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:Dc(e)}return this.
+    from(String(a))]):n.keyPrefix+a)}n.readOnly&&(this.isReadOnly=!0)}getSlot(){if(typeof this.slot>"u"){let e=this.getKeys()[0];this.slot=e==null?null:$c(e)}return this.
     slot}getKeys(){return this._iterateKeys()}setReplyContext(e){this.protocol=e?.protocol??2,this.replyMapping=e?.replyMapping??"legacy"}toWritable(e){let t,n="*"+
     (this.args.length+1)+`\r
     $`+Buffer.byteLength(this.name)+`\r
     `+this.name+`\r
-    `;if(this.bufferMode){let s=new cr;s.push(n);for(let i=0;i<this.args.length;++i){let o=this.args[i];o instanceof Buffer?o.length===0?s.push(`$0\r
+    `;if(this.bufferMode){let s=new pr;s.push(n);for(let i=0;i<this.args.length;++i){let o=this.args[i];o instanceof Buffer?o.length===0?s.push(`$0\r
     \r
     `):(s.push("$"+o.length+`\r
     `),s.push(o),s.push(`\r
@@ -1884,251 +1831,251 @@ data:
     `)}t=s.toBuffer()}else{t=n;for(let s=0;s<this.args.length;++s){let i=this.args[s];t+="$"+Buffer.byteLength(i)+`\r
     `+i+`\r
     `}}return t}stringifyArguments(){for(let e=0;e<this.args.length;++e){let t=this.args[e];typeof t=="string"||(t instanceof Buffer?this.bufferMode=!0:this.args[e]=
-    (0,be.toArg)(t))}}transformReply(e){this.replyEncoding&&(e=(0,be.convertBufferToString)(e,this.replyEncoding));let t=r._transformer.reply[this.name];return t&&(e=
+    (0,Ee.toArg)(t))}}transformReply(e){this.replyEncoding&&(e=(0,Ee.convertBufferToString)(e,this.replyEncoding));let t=r._transformer.reply[this.name];return t&&(e=
     t(e,{commandName:this.name,protocol:this.protocol,replyMapping:this.replyMapping})),e}setTimeout(e){this._commandTimeoutTimer||(this._commandTimeoutTimer=setTimeout(
     ()=>{this.isSettled||this.reject(new Error("Command timed out"))},e))}setBlockingTimeout(e){if(e<=0)return;this._blockingTimeoutTimer&&(clearTimeout(this._blockingTimeoutTimer),
     this._blockingTimeoutTimer=void 0);let t=Date.now();this._blockingDeadline===void 0&&(this._blockingDeadline=t+e);let n=this._blockingDeadline-t;if(n<=0){this.resolve(
     null);return}this._blockingTimeoutTimer=setTimeout(()=>{if(this.isSettled){this._blockingTimeoutTimer=void 0;return}this._blockingTimeoutTimer=void 0,this.resolve(
-    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,St.parseSecondsArgument)(e[4]);
-    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,St.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,St.parseSecondsArgument)(
-    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,St.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
+    null)},n)}extractBlockingTimeout(){let e=this.args;if(!e||e.length===0)return;let t=this.name.toLowerCase();if(t==="blmovem")return(0,_t.parseSecondsArgument)(e[4]);
+    if(r.checkFlag("LAST_ARG_TIMEOUT_COMMANDS",t))return(0,_t.parseSecondsArgument)(e[e.length-1]);if(r.checkFlag("FIRST_ARG_TIMEOUT_COMMANDS",t))return(0,_t.parseSecondsArgument)(
+    e[0]);if(r.checkFlag("BLOCK_OPTION_COMMANDS",t))return(0,_t.parseBlockOption)(e)}_clearTimers(){let e=this._commandTimeoutTimer;e&&(clearTimeout(e),delete this.
     _commandTimeoutTimer);let t=this._blockingTimeoutTimer;t&&(clearTimeout(t),delete this._blockingTimeoutTimer)}initPromise(){this.isResolved=!1,this.isSettled=!1;
     let e=new Promise((t,n)=>{if(!this.transformed){this.transformed=!0;let s=r._transformer.argument[this.name];s&&(this.args=s(this.args)),this.stringifyArguments()}
-    this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,be.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
-    n(s)}});this.promise=(0,Ic.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,Ws.exists)(this.name,{caseInsensitive:!0}))){
-    let t=(0,Ws.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
-    return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};U.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
+    this.resolve=this._convertValue(t),this.reject=s=>{this._clearTimers(),this.isSettled=!0,this.errorStack?n((0,Ee.optimizeErrorStack)(s,this.errorStack.stack,__dirname)):
+    n(s)}});this.promise=(0,Bc.default)(e,this.callback)}_iterateKeys(e=t=>t){if(typeof this.keys>"u"&&(this.keys=[],(0,ti.exists)(this.name,{caseInsensitive:!0}))){
+    let t=(0,ti.getKeyIndexes)(this.name,this.args,{nameCaseInsensitive:!0});for(let n of t)this.args[n]=e(this.args[n]),this.keys.push(this.args[n])}return this.keys}_convertValue(e){
+    return t=>{try{this._clearTimers(),e(this.transformReply(t)),this.isResolved=!0,this.isSettled=!0}catch(n){this.reject(n)}return this.promise}}};j.FLAGS={VALID_IN_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","unsubscribe","punsubscribe","ssubscribe","sunsubscribe","ping","quit"],VALID_IN_MONITOR_MODE:["monitor","auth"],ENTER_SUBSCRIBER_MODE:[
     "subscribe","psubscribe","ssubscribe"],EXIT_SUBSCRIBER_MODE:["unsubscribe","punsubscribe","sunsubscribe"],WILL_DISCONNECT:["quit"],HANDSHAKE_COMMANDS:["auth","h\
     ello","select","client","readonly","info"],IGNORE_RECONNECT_ON_ERROR:["client"],BLOCKING_COMMANDS:["blpop","brpop","brpoplpush","blmove","blmovem","bzpopmin","b\
     zpopmax","bzmpop","blmpop","xread","xreadgroup"],LAST_ARG_TIMEOUT_COMMANDS:["blpop","brpop","brpoplpush","blmove","bzpopmin","bzpopmax"],FIRST_ARG_TIMEOUT_COMMANDS:[
-    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};U._transformer={argument:{},reply:{}};dr.default=U;var Ks=function(r){if(r.length===1){if(r[0]instanceof
-    Map)return(0,be.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,be.convertObjectToArray)(r[0])}return r},Qs=function(r){if(r.length===2){
-    if(r[1]instanceof Map)return[r[0]].concat((0,be.convertMapToArray)(r[1]));if(typeof r[1]=="object"&&r[1]!==null)return[r[0]].concat((0,be.convertObjectToArray)(
-    r[1]))}return r};U.setArgumentTransformer("mset",Ks);U.setArgumentTransformer("msetnx",Ks);U.setArgumentTransformer("hset",Qs);U.setArgumentTransformer("hmset",
-    Qs);U.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
-    {value:s,configurable:!0,enumerable:!0,writable:!0}):e[n]=s}return e}return r});U.setReplyTransformer("vsim",Ce.transformVsimReply);U.setReplyTransformer("hrand\
-    field",Ce.transformPairReply);U.setReplyTransformer("xread",Ce.transformStreamReadReply);U.setReplyTransformer("xreadgroup",Ce.transformStreamReadReply);for(let r of Ce.
-    sortedSetWithScorePairCommands)U.setReplyTransformer(r,Ce.transformPairReply);var cr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
+    "bzmpop","blmpop"],BLOCK_OPTION_COMMANDS:["xread","xreadgroup"]};j._transformer={argument:{},reply:{}};yr.default=j;var ri=function(r){if(r.length===1){if(r[0]instanceof
+    Map)return(0,Ee.convertMapToArray)(r[0]);if(typeof r[0]=="object"&&r[0]!==null)return(0,Ee.convertObjectToArray)(r[0])}return r},ni=function(r){if(r.length===2){
+    if(r[1]instanceof Map)return[r[0]].concat((0,Ee.convertMapToArray)(r[1]));if(typeof r[1]=="object"&&r[1]!==null)return[r[0]].concat((0,Ee.convertObjectToArray)(
+    r[1]))}return r};j.setArgumentTransformer("mset",ri);j.setArgumentTransformer("msetnx",ri);j.setArgumentTransformer("hset",ni);j.setArgumentTransformer("hmset",
+    ni);j.setReplyTransformer("hgetall",function(r){if(Array.isArray(r)){let e={};for(let t=0;t<r.length;t+=2){let n=r[t],s=r[t+1];n in e?Object.defineProperty(e,n,
+    {value:s,configurable:!0,enumerable:!0,writable:!0}):e[n]=s}return e}return r});j.setReplyTransformer("vsim",Oe.transformVsimReply);j.setReplyTransformer("hrand\
+    field",Oe.transformPairReply);j.setReplyTransformer("xread",Oe.transformStreamReadReply);j.setReplyTransformer("xreadgroup",Oe.transformStreamReadReply);for(let r of Oe.
+    sortedSetWithScorePairCommands)j.setReplyTransformer(r,Oe.transformPairReply);var pr=class{constructor(){this.length=0,this.items=[]}push(e){this.length+=Buffer.
     byteLength(e),this.items.push(e)}toBuffer(){let e=Buffer.allocUnsafe(this.length),t=0;for(let n of this.items){let s=Buffer.byteLength(n);Buffer.isBuffer(n)?n.copy(
-    e,t):e.write(n,t,s),t+=s}return e}}});var kt=g(fr=>{"use strict";Object.defineProperty(fr,"__esModule",{value:!0});var Lc=Y(),Nc=(0,Lc.Debug)("AbstractConnector"),ur=class{constructor(e){this.connecting=
-    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{Nc("stream %s:%s still open, d\
-    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};fr.default=ur});var Xs=g(yr=>{"use strict";Object.defineProperty(yr,"__esModule",{value:!0});var Bc=require("net"),$c=require("tls"),qc=Y(),jc=kt(),pr=class extends jc.default{constructor(e){
+    e,t):e.write(n,t,s),t+=s}return e}}});var bt=g(mr=>{"use strict";Object.defineProperty(mr,"__esModule",{value:!0});var qc=Y(),jc=(0,qc.Debug)("AbstractConnector"),hr=class{constructor(e){this.connecting=
+    !1,this.disconnectTimeout=e}check(e){return!0}disconnect(){if(this.connecting=!1,this.stream){let e=this.stream,t=setTimeout(()=>{jc("stream %s:%s still open, d\
+    estroying it",e.remoteAddress,e.remotePort),e.destroy()},this.disconnectTimeout);e.on("close",()=>clearTimeout(t)),e.end()}}};mr.default=hr});var si=g(Sr=>{"use strict";Object.defineProperty(Sr,"__esModule",{value:!0});var Uc=require("net"),Fc=require("tls"),Hc=Y(),Vc=bt(),gr=class extends Vc.default{constructor(e){
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let n;return"path"in t&&t.path?n={path:t.path}:(n={},"port"in t&&t.port!=
     null&&(n.port=t.port),"host"in t&&t.host!=null&&(n.host=t.host),"family"in t&&t.family!=null&&(n.family=t.family)),t.tls&&Object.assign(n,t.tls),new Promise((s,i)=>{
-    process.nextTick(()=>{if(!this.connecting){i(new Error(qc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,$c.connect)(n):this.stream=(0,Bc.createConnection)(
-    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};yr.default=pr});var Js=g(mr=>{"use strict";Object.defineProperty(mr,"__esModule",{value:!0});function Uc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
-    (e.port||26379)}var hr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
+    process.nextTick(()=>{if(!this.connecting){i(new Error(Hc.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,Fc.connect)(n):this.stream=(0,Uc.createConnection)(
+    n)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),s(this.stream)})})}};Sr.default=gr});var ii=g(_r=>{"use strict";Object.defineProperty(_r,"__esModule",{value:!0});function Gc(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    (e.port||26379)}var kr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
-    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(Uc(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};mr.default=hr});var ei=g(_t=>{"use strict";Object.defineProperty(_t,"__esModule",{value:!0});_t.FailoverDetector=void 0;var Fc=Y(),gr=(0,Fc.Debug)("FailoverDetector"),Zs="+swit\
-    ch-master",Sr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
-    disconnect()}async subscribe(){gr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(Zs).catch(s=>{gr("Failed to subscr\
+    0}add(e){for(let t=0;t<this.sentinels.length;t++)if(Gc(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
+     @${this.cursor}`}};_r.default=kr});var ai=g(wt=>{"use strict";Object.defineProperty(wt,"__esModule",{value:!0});wt.FailoverDetector=void 0;var Yc=Y(),br=(0,Yc.Debug)("FailoverDetector"),oi="+swit\
+    ch-master",wr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
+    disconnect()}async subscribe(){br("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let n=t.client.subscribe(oi).catch(s=>{br("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,s.message)});e.push(n),t.client.on("message",s=>{!this.isDisconnected&&
-    s===Zs&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,gr("Failover detected, disconnecting"),this.connector.disconnect()}};_t.FailoverDetector=
-    Sr});var bt=g(Ke=>{"use strict";Object.defineProperty(Ke,"__esModule",{value:!0});Ke.SentinelIterator=void 0;var Hc=require("net"),We=Y(),Gc=require("tls"),ti=Js();Ke.
-    SentinelIterator=ti.default;var Vc=kt(),Yc=Qe(),zc=ei(),Oe=(0,We.Debug)("SentinelConnector"),kr=class extends Vc.default{constructor(e){if(super(e.disconnectTimeout),
+    s===oi&&this.disconnect()})}await Promise.all(e)}disconnect(){this.isDisconnected=!0,br("Failover detected, disconnecting"),this.connector.disconnect()}};wt.FailoverDetector=
+    wr});var Et=g(ze=>{"use strict";Object.defineProperty(ze,"__esModule",{value:!0});ze.SentinelIterator=void 0;var Wc=require("net"),We=Y(),zc=require("tls"),li=ii();ze.
+    SentinelIterator=li.default;var Kc=bt(),Qc=Ke(),Xc=ai(),Me=(0,We.Debug)("SentinelConnector"),Er=class extends Kc.default{constructor(e){if(super(e.disconnectTimeout),
     this.options=e,this.emitter=null,this.failoverDetector=null,!this.options.sentinels.length)throw new Error("Requires at least one sentinel to connect to.");if(!this.
-    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new ti.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
-    e.role;return t||(Oe("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
+    options.name)throw new Error("Requires the name of master.");this.sentinelIterator=new li.default(this.options.sentinels)}check(e){let t=!e.role||this.options.role===
+    e.role;return t||(Me("role invalid, expected %s, but got %s",this.options.role,e.role),this.sentinelIterator.next(),this.sentinelIterator.next(),this.sentinelIterator.
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,n=async()=>{
     let s=this.sentinelIterator.next();if(s.done){this.sentinelIterator.reset(!1);let l=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
-    ++this.retryAttempts):null,d=typeof l!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
-    er ${l}ms.`;t&&(d+=` Last error: ${t.message}`),Oe(d);let f=new Error(d);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
+    ++this.retryAttempts):null,u=typeof l!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
+    er ${l}ms.`;t&&(u+=` Last error: ${t.message}`),Me(u);let f=new Error(u);if(typeof l=="number")return e("error",f),await new Promise(y=>setTimeout(y,l)),n();throw f}
     let i=null,o=null;try{i=await this.resolve(s.value)}catch(l){o=l}if(!this.connecting)throw new Error(We.CONNECTION_CLOSED_ERROR_MSG);let a=s.value.host+":"+s.value.
-    port;if(i)return Oe("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
-    this.stream=(0,Gc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,Hc.createConnection)(i),this.stream.once("\
+    port;if(i)return Me("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
+    this.stream=(0,zc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,Wc.createConnection)(i),this.stream.once("\
     connect",this.initFailoverDetector.bind(this))),this.stream.once("error",l=>{this.firstError=l}),this.stream;{let l=o?"failed to connect to sentinel "+a+" becau\
-    se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Oe(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
+    se "+o.message:"connected to sentinel "+a+" successfully, but got an invalid reply: "+i;return Me(l),e("sentinelError",new Error(l)),o&&(t=o),n()}};return n()}async updateSentinels(e){
     if(!this.options.updateSentinels)return;let t=await e.sentinel("sentinels",this.options.name);Array.isArray(t)&&(t.map(We.packObject).forEach(n=>{if((n.flags?n.
-    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(ri(n));this.sentinelIterator.add(i)&&Oe("adding sentinel %s:%s",i.
-    host,i.port)}}),Oe("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
+    flags.split(","):[]).indexOf("disconnected")===-1&&n.ip&&n.port){let i=this.sentinelNatResolve(ci(n));this.sentinelIterator.add(i)&&Me("adding sentinel %s:%s",i.
+    host,i.port)}}),Me("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let n=t.map(We.packObject).filter(s=>s.flags&&!s.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(Wc(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
-    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Yc.
+    sentinelNatResolve(Jc(n,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,n=e;return typeof this.
+    options.natMap=="function"?n=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(n=this.options.natMap[t]||e),n}connectToSentinel(e,t){return new Qc.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",Kc);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",Zc);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:n}=this.sentinelIterator.
     next();if(t)break;let s=this.connectToSentinel(n,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});s.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:n,client:s})}this.sentinelIterator.reset(!1),this.failoverDetector&&
-    this.failoverDetector.cleanup(),this.failoverDetector=new zc.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};Ke.default=kr;function Wc(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
+    this.failoverDetector.cleanup(),this.failoverDetector=new Xc.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
+    ibed")}};ze.default=Er;function Jc(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let n=Array.isArray(
     e)?[...e]:[e];n.sort((s,i)=>{let o=s.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let s=0;s<n.length;s++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===n[s].
-    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,We.sample)(r)),ri(t)}function ri(r){return{host:r.ip,port:Number(r.port)}}function Kc(){}});var ni=g(Me=>{"use strict";Object.defineProperty(Me,"__esModule",{value:!0});Me.SentinelConnector=Me.StandaloneConnector=void 0;var Qc=Xs();Me.StandaloneConnector=
-    Qc.default;var Xc=bt();Me.SentinelConnector=Xc.default});var oi=g((cp,ii)=>{"use strict";var si=require("assert"),Xe=require("util");function De(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
-    Error.captureStackTrace(this,this.constructor)}Xe.inherits(De,Error);Object.defineProperty(De.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
-    function _r(r,e,t){si(e),si.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
-    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Xe.inherits(_r,De);Object.defineProperty(
-    _r.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function br(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
-    let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}Xe.inherits(br,De);Object.defineProperty(
-    br.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function wt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
-    Error.captureStackTrace(this,this.constructor)}Xe.inherits(wt,De);Object.defineProperty(wt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function wr(r){
-    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Xe.inherits(wr,wt);Object.defineProperty(
-    wr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});ii.exports={RedisError:De,ParserError:_r,ReplyError:br,AbortError:wt,InterruptError:wr}});var ci=g((dp,li)=>{"use strict";var ai=require("assert"),Ie=class extends Error{get name(){return this.constructor.name}},Er=class extends Ie{constructor(e,t,n){
-    ai(t),ai.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
-    return this.constructor.name}},Pr=class extends Ie{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
-    return this.constructor.name}},Et=class extends Ie{get name(){return this.constructor.name}},Rr=class extends Et{get name(){return this.constructor.name}};li.exports=
-    {RedisError:Ie,ParserError:Er,ReplyError:Pr,AbortError:Et,InterruptError:Rr}});var Je=g((up,di)=>{"use strict";var Jc=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?oi():ci();di.exports=Jc});var ui=g(xr=>{"use strict";Object.defineProperty(xr,"__esModule",{value:!0});var Zc=Je(),vr=class extends Zc.AbortError{constructor(e){let t=`Reached the max re\
+    ip&&o.port===n[s].port){t=o;break}}if(t)break}}return t||(t=(0,We.sample)(r)),ci(t)}function ci(r){return{host:r.ip,port:Number(r.port)}}function Zc(){}});var di=g(De=>{"use strict";Object.defineProperty(De,"__esModule",{value:!0});De.SentinelConnector=De.StandaloneConnector=void 0;var ed=si();De.StandaloneConnector=
+    ed.default;var td=Et();De.SentinelConnector=td.default});var pi=g((yp,fi)=>{"use strict";var ui=require("assert"),Qe=require("util");function Ie(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    Error.captureStackTrace(this,this.constructor)}Qe.inherits(Ie,Error);Object.defineProperty(Ie.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
+    function Pr(r,e,t){ui(e),ui.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let n=Error.stackTraceLimit;
+    Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=n,this.offset=t,this.buffer=e}Qe.inherits(Pr,Ie);Object.defineProperty(
+    Pr.prototype,"name",{value:"ParserError",configurable:!0,writable:!0});function xr(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});
+    let e=Error.stackTraceLimit;Error.stackTraceLimit=2,Error.captureStackTrace(this,this.constructor),Error.stackTraceLimit=e}Qe.inherits(xr,Ie);Object.defineProperty(
+    xr.prototype,"name",{value:"ReplyError",configurable:!0,writable:!0});function Pt(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
+    Error.captureStackTrace(this,this.constructor)}Qe.inherits(Pt,Ie);Object.defineProperty(Pt.prototype,"name",{value:"AbortError",configurable:!0,writable:!0});function Rr(r){
+    Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),Error.captureStackTrace(this,this.constructor)}Qe.inherits(Rr,Pt);Object.defineProperty(
+    Rr.prototype,"name",{value:"InterruptError",configurable:!0,writable:!0});fi.exports={RedisError:Ie,ParserError:Pr,ReplyError:xr,AbortError:Pt,InterruptError:Rr}});var mi=g((hp,hi)=>{"use strict";var yi=require("assert"),Le=class extends Error{get name(){return this.constructor.name}},vr=class extends Le{constructor(e,t,n){
+    yi(t),yi.strictEqual(typeof n,"number");let s=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=s,this.offset=n,this.buffer=t}get name(){
+    return this.constructor.name}},Tr=class extends Le{constructor(e){let t=Error.stackTraceLimit;Error.stackTraceLimit=2,super(e),Error.stackTraceLimit=t}get name(){
+    return this.constructor.name}},xt=class extends Le{get name(){return this.constructor.name}},Cr=class extends xt{get name(){return this.constructor.name}};hi.exports=
+    {RedisError:Le,ParserError:vr,ReplyError:Tr,AbortError:xt,InterruptError:Cr}});var Xe=g((mp,gi)=>{"use strict";var rd=process.version.charCodeAt(1)<55&&process.version.charCodeAt(2)===46?pi():mi();gi.exports=rd});var Si=g(Or=>{"use strict";Object.defineProperty(Or,"__esModule",{value:!0});var nd=Xe(),Ar=class extends nd.AbortError{constructor(e){let t=`Reached the max re\
     tries per request limit (which is ${e}). Refer to "maxRetriesPerRequest" option for details.`;super(t),Error.captureStackTrace(this,this.constructor)}get name(){
-    return this.constructor.name}};xr.default=vr});var fi=g(Pt=>{"use strict";Object.defineProperty(Pt,"__esModule",{value:!0});Pt.MaxRetriesPerRequestError=void 0;var ed=ui();Pt.MaxRetriesPerRequestError=ed.default});var pi=g(Rt=>{"use strict";Object.defineProperty(Rt,"__esModule",{value:!0});Rt.PACKAGE_VERSION=void 0;Rt.PACKAGE_VERSION="6.0.0"});var yi=g(Cr=>{"use strict";Object.defineProperty(Cr,"__esModule",{value:!0});var Ar=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
-    this.set[Tr(e)][t]=!0}del(e,t){delete this.set[Tr(e)][t]}channels(e){return Object.keys(this.set[Tr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
-    this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Cr.default=Ar;function Tr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
-    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var hi=g(vt=>{"use strict";Object.defineProperty(vt,"__esModule",{value:!0});vt.VerbatimString=void 0;var Or=class extends String{constructor(e,t){super(t),this.
-    format=e}};vt.VerbatimString=Or});var gi=g(Le=>{"use strict";Object.defineProperty(Le,"__esModule",{value:!0});Le.BlobError=Le.SimpleError=void 0;var mi=Je(),Mr=class extends mi.ReplyError{get name(){
-    return"ReplyError"}};Le.SimpleError=Mr;var Dr=class extends mi.ReplyError{get name(){return"ReplyError"}};Le.BlobError=Dr});var qi=g(m=>{"use strict";var S=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
+    return this.constructor.name}};Or.default=Ar});var ki=g(Rt=>{"use strict";Object.defineProperty(Rt,"__esModule",{value:!0});Rt.MaxRetriesPerRequestError=void 0;var sd=Si();Rt.MaxRetriesPerRequestError=sd.default});var _i=g(vt=>{"use strict";Object.defineProperty(vt,"__esModule",{value:!0});vt.PACKAGE_VERSION=void 0;vt.PACKAGE_VERSION="6.0.0"});var bi=g(Ir=>{"use strict";Object.defineProperty(Ir,"__esModule",{value:!0});var Dr=class{constructor(){this.set={subscribe:{},psubscribe:{},ssubscribe:{}}}add(e,t){
+    this.set[Mr(e)][t]=!0}del(e,t){delete this.set[Mr(e)][t]}channels(e){return Object.keys(this.set[Mr(e)])}isEmpty(){return this.channels("subscribe").length===0&&
+    this.channels("psubscribe").length===0&&this.channels("ssubscribe").length===0}};Ir.default=Dr;function Mr(r){return r==="unsubscribe"?"subscribe":r==="punsubsc\
+    ribe"?"psubscribe":r==="sunsubscribe"?"ssubscribe":r}});var wi=g(Tt=>{"use strict";Object.defineProperty(Tt,"__esModule",{value:!0});Tt.VerbatimString=void 0;var Lr=class extends String{constructor(e,t){super(t),this.
+    format=e}};Tt.VerbatimString=Lr});var Pi=g(Ne=>{"use strict";Object.defineProperty(Ne,"__esModule",{value:!0});Ne.BlobError=Ne.SimpleError=void 0;var Ei=Xe(),Nr=class extends Ei.ReplyError{get name(){
+    return"ReplyError"}};Ne.SimpleError=Nr;var $r=class extends Ei.ReplyError{get name(){return"ReplyError"}};Ne.BlobError=$r});var Yi=g(m=>{"use strict";var k=m&&m.__classPrivateFieldSet||function(r,e,t,n,s){if(n==="m")throw new TypeError("Private method is not writable");if(n==="a"&&!s)
     throw new TypeError("Private accessor was defined without a setter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot write private membe\
     r to an object whose class did not declare it");return n==="a"?s.call(r,t):s?s.value=t:e.set(r,t),t},c=m&&m.__classPrivateFieldGet||function(r,e,t,n){if(t==="a"&&
     !n)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!n:!e.has(r))throw new TypeError("Cannot read private mem\
-    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},u,Ze,p,re,Lt,$i,sn,F,Si,Ir,Lr,Nr,Br,xt,le,$r,qr,Tt,jr,
-    Ur,Fr,At,ki,on,Hr,et,Ne,Gr,ce,_i,tt,bi,Vr,wi,de,Yr,Ei,Pi,Ri,zr,vi,xi,Wr,Ti,Kr,Ai,W,Ct,Ot,Qr,Ci,rt,Oi,Xr,Mi,Jr,Zr,Di,en,Ii,tn,Mt,rn,nn,Li,nt,Dt,Ni,st;Object.defineProperty(
-    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Bi=hi(),It=gi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
-    SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var P={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
-    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Nt=class{constructor(e){u.add(this),p.set(this,0),re.set(this,void 0),Lt.set(
-    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,S(this,Lt,{...e.getTypeMapping(),
-    ...m.PUSH_TYPE_MAPPING},"f")}reset(){S(this,p,0,"f"),S(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){S(this,p,c(this,p,"f")-e.length,"f");return}
-    if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){S(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(S(this,p,(t=
-    c(this,p,"f"),++t),"f")===e.length){S(this,re,c(this,u,"m",$i).bind(this,n),"f");break}if(c(this,u,"m",sn).call(this,n,e))break}while(c(this,p,"f")<e.length);S(
-    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Nt;Ze=Nt,p=new WeakMap,re=new WeakMap,Lt=new WeakMap,u=new WeakSet,$i=function(e,t){return S(this,re,void 0,"f"),
-    c(this,u,"m",sn).call(this,e,t)},sn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,u,"m",Ir).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
-    return c(this,u,"m",F).call(this,this.onReply,c(this,u,"m",Lr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
-    u,"m",F).call(this,this.onReply,c(this,u,"m",Nr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",F).call(
-    this,this.onReply,c(this,u,"m",$r).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,u,"m",F).call(this,this.onReply,
-    c(this,u,"m",Ur).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,u,"m",F).call(this,this.onReply,c(this,u,
-    "m",ce).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",F).call(this,this.onReply,c(this,u,"m",
-    tt).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,u,"m",F).call(this,this.onReply,c(this,u,"m",Yr).
-    call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",F).call(this,this.onErrorReply,c(this,u,"m",
-    Wr).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",F).call(this,this.onErrorReply,c(this,u,"m",Kr).call(this,t));case m.RESP_TYPES.ARRAY:return c(
-    this,u,"m",F).call(this,this.onReply,c(this,u,"m",Ot).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,u,"m",F).call(this,this.onReply,c(
-    this,u,"m",Xr).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,u,"m",F).call(this,this.onReply,c(this,u,"m",en).call(this,this.getTypeMapping(),
-    t));case m.RESP_TYPES.PUSH:return c(this,u,"m",F).call(this,this.onPush,c(this,u,"m",Ot).call(this,c(this,Lt,"f"),t));default:throw new Error(`Unknown RESP type\
-     ${e} "${String.fromCharCode(e)}"`)}},F=function(e,t){return typeof t=="function"?(S(this,re,c(this,u,"m",Si).bind(this,e,t),"f"),!0):(e(t),!1)},Si=function(e,t,n){
-    return S(this,re,void 0,"f"),c(this,u,"m",F).call(this,e,t(n))},Ir=function(){return S(this,p,c(this,p,"f")+2,"f"),null},Lr=function(e,t){let n=t[c(this,p,"f")]===
-    P.t;return S(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},Nr=function(e,t){if(e===String)return c(this,u,"m",ce).call(this,String,t);switch(t[c(this,p,"f")]){case P["\
-    +"]:return c(this,u,"m",Br).call(this,!1,t);case P["-"]:return c(this,u,"m",Br).call(this,!0,t);default:return c(this,u,"m",xt).call(this,!1,c(this,u,"m",le).bind(
-    this,0),t)}},Br=function(e,t){var n;let s=c(this,u,"m",le).bind(this,0);return S(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",xt).bind(this,e,s):c(
-    this,u,"m",xt).call(this,e,s,t)},xt=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):e?-s:s},le=function r(e,t){let n=c(this,
-    p,"f");do{let s=t[n];if(s===P["\r"])return S(this,p,n+2,"f"),e;e=e*10+s-P[0]}while(++n<t.length);return S(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},$r=function(e,t){
-    if(e===String)return c(this,u,"m",ce).call(this,String,t);switch(t[c(this,p,"f")]){case P["+"]:return c(this,u,"m",qr).call(this,!1,t);case P["-"]:return c(this,
-    u,"m",qr).call(this,!0,t);default:return c(this,u,"m",Tt).call(this,!1,c(this,u,"m",jr).bind(this,0n),t)}},qr=function(e,t){var n;let s=c(this,u,"m",jr).bind(this,
-    0n);return S(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",Tt).bind(this,e,s):c(this,u,"m",Tt).call(this,e,s,t)},Tt=function r(e,t,n){let s=t(n);return typeof s==
-    "function"?c(this,u,"m",r).bind(this,e,s):e?-s:s},jr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===P["\r"])return S(this,p,n+2,"f"),e;e=e*10n+BigInt(
-    s-P[0])}while(++n<t.length);return S(this,p,n,"f"),c(this,u,"m",r).bind(this,e)},Ur=function(e,t){if(e===String||e===Buffer)return c(this,u,"m",ce).call(this,e,
-    t);switch(t[c(this,p,"f")]){case P.n:return S(this,p,c(this,p,"f")+5,"f"),NaN;case P["+"]:return c(this,u,"m",Fr).call(this,!1,t);case P["-"]:return c(this,u,"m",
-    Fr).call(this,!0,t);default:return c(this,u,"m",At).call(this,!1,0,t)}},Fr=function(e,t){var n;return S(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",
-    At).bind(this,e,0):c(this,u,"m",At).call(this,e,0,t)},At=function(e,t,n){return n[c(this,p,"f")]===P.i?(S(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,u,"m",ki).
-    call(this,e,t,n)},ki=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case P["."]:return S(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,u,"m",Hr).
-    call(this,e,0,t,n):c(this,u,"m",Hr).bind(this,e,0,t);case P.E:case P.e:{S(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,u,"m",et).call(this,
-    o,n):c(this,u,"m",et).bind(this,o)}case P["\r"]:return S(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-P[0]}}while(++s<n.length);return S(this,p,s,"f"),c(this,u,"m",r).
-    bind(this,e,t)},Hr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case P.E:case P.e:{S(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
-    c(this,u,"m",et).bind(this,a):c(this,u,"m",et).call(this,a,s)}case P["\r"]:return S(this,p,i+2,"f"),e?-n:n}t<c(Ze,Ze,"f",on).length&&(n+=(o-P[0])*c(Ze,Ze,"f",on)[t++])}while(++i<
-    s.length);return S(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},et=function(e,t){var n,s;switch(t[c(this,p,"f")]){case P["+"]:return S(this,p,(n=c(this,p,"f"),
-    ++n),"f")===t.length?c(this,u,"m",Ne).bind(this,!1,e,0):c(this,u,"m",Ne).call(this,!1,e,0,t);case P["-"]:return S(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
-    this,u,"m",Ne).bind(this,!0,e,0):c(this,u,"m",Ne).call(this,!0,e,0,t)}return c(this,u,"m",Ne).call(this,!1,e,0,t)},Ne=function r(e,t,n,s){let i=c(this,p,"f");do{
-    let o=s[i];if(o===P["\r"])return S(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-P[0]}while(++i<s.length);return S(this,p,i,"f"),c(this,u,"m",r).bind(this,e,t,n)},Gr=
-    function(e,t){for(;e[t]!==P["\r"];)if(++t===e.length)return S(this,p,e.length,"f"),-1;return S(this,p,t+2,"f"),t},ce=function(e,t){let n=c(this,p,"f"),s=c(this,
-    u,"m",Gr).call(this,t,n);if(s===-1)return c(this,u,"m",_i).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},_i=function r(e,t,n){
-    let s=c(this,p,"f"),i=c(this,u,"m",Gr).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,u,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
-    concat(e);return t===Buffer?o:o.toString()},tt=function(e,t){if(t[c(this,p,"f")]===P["-"])return S(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,u,"m",le).call(
-    this,0,t);return typeof n=="function"?c(this,u,"m",bi).bind(this,n,e):c(this,p,"f")>=t.length?c(this,u,"m",de).bind(this,n,e):c(this,u,"m",de).call(this,n,e,t)},
-    bi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,u,"m",de).bind(this,s,t):c(this,u,"m",
-    de).call(this,s,t,n)},Vr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return S(this,p,s.length,"f"),c(this,u,"m",wi).
-    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return S(this,p,i+t,"f"),n===Buffer?o:o.toString()},wi=function r(e,t,n,s,i){let o=c(this,p,"f")+
-    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),S(this,p,i.length,"f"),c(this,u,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
-    "f"),o)),S(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},de=function(e,t,n){return c(this,u,"m",Vr).call(this,e,2,t,n)},Yr=function(e,t){
-    return c(this,u,"m",Ei).call(this,c(this,u,"m",le).bind(this,0),e,t)},Ei=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):
-    c(this,u,"m",Pi).call(this,s,t,n)},Pi=function(e,t,n){let s=e-4;return t===Bi.VerbatimString?c(this,u,"m",Ri).call(this,s,n):(S(this,p,c(this,p,"f")+4,"f"),c(this,
-    p,"f")>=n.length?c(this,u,"m",de).bind(this,s,t):c(this,u,"m",de).call(this,s,t,n))},Ri=function(e,t){let n=c(this,u,"m",Vr).bind(this,3,1,String);return c(this,
-    p,"f")>=t.length?c(this,u,"m",zr).bind(this,e,n):c(this,u,"m",zr).call(this,e,n,t)},zr=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,u,"m",r).
-    bind(this,e,s):c(this,u,"m",vi).call(this,e,s,n)},vi=function(e,t,n){return c(this,u,"m",xi).call(this,t,c(this,u,"m",de).bind(this,e,String),n)},xi=function r(e,t,n){
-    let s=t(n);return typeof s=="function"?c(this,u,"m",r).bind(this,e,s):new Bi.VerbatimString(e,s)},Wr=function(e){let t=c(this,u,"m",ce).call(this,String,e);return typeof t==
-    "function"?c(this,u,"m",Ti).bind(this,t):new It.SimpleError(t)},Ti=function r(e,t){let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new It.SimpleError(
-    n)},Kr=function(e){let t=c(this,u,"m",tt).call(this,String,e);return typeof t=="function"?c(this,u,"m",Ai).bind(this,t):new It.BlobError(t)},Ai=function r(e,t){
-    let n=e(t);return typeof n=="function"?c(this,u,"m",r).bind(this,n):new It.BlobError(n)},W=function(e,t){var n;let s=t[c(this,p,"f")];return S(this,p,(n=c(this,
-    p,"f"),++n),"f")===t.length?c(this,u,"m",Ct).bind(this,s,e):c(this,u,"m",Ct).call(this,s,e,t)},Ct=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
-    u,"m",Ir).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,u,"m",Lr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,u,"m",Nr).call(
-    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,u,"m",$r).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
-    u,"m",Ur).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,u,"m",ce).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
-    BLOB_STRING:return c(this,u,"m",tt).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,u,"m",Yr).call(this,t[m.RESP_TYPES.
-    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,u,"m",Wr).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,u,"m",Kr).call(this,n);case m.
-    RESP_TYPES.ARRAY:return c(this,u,"m",Ot).call(this,t,n);case m.RESP_TYPES.SET:return c(this,u,"m",Xr).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,u,"m",en).
-    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},Ot=function(e,t){return t[c(this,p,"f")]===P["-"]?(S(this,p,c(this,
-    p,"f")+4,"f"),null):c(this,u,"m",Qr).call(this,c(this,u,"m",le).call(this,0,t),e,t)},Qr=function(e,t,n){return typeof e=="function"?c(this,u,"m",Ci).bind(this,e,
-    t):c(this,u,"m",rt).call(this,new Array(e),0,t,n)},Ci=function(e,t,n){return c(this,u,"m",Qr).call(this,e(n),t,n)},rt=function r(e,t,n,s){for(let i=t;i<e.length;i++){
-    if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,i,n);let o=c(this,u,"m",W).call(this,n,s);if(typeof o=="function")return c(this,u,"m",Oi).bind(this,
-    e,i,o,n);e[i]=o}return e},Oi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,u,"m",rt).call(this,
-    e,t,s,i))},Xr=function(e,t){let n=c(this,u,"m",le).call(this,0,t);return typeof n=="function"?c(this,u,"m",Mi).bind(this,n,e):c(this,u,"m",Jr).call(this,n,e,t)},
-    Mi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",Jr).call(this,s,t,n)},Jr=function(e,t,n){return t[m.RESP_TYPES.
-    SET]===Set?c(this,u,"m",Zr).call(this,new Set,e,t,n):c(this,u,"m",rt).call(this,new Array(e),0,t,n)},Zr=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
-    return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",W).call(this,n,s);if(typeof i=="function")return c(this,u,"m",Di).bind(this,e,t,i,n);e.add(i),--t}return e},
-    Di=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,u,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,u,"m",Zr).call(this,e,t-1,s,i))},en=function(e,t){
-    let n=c(this,u,"m",le).call(this,0,t);return typeof n=="function"?c(this,u,"m",Ii).bind(this,n,e):c(this,u,"m",tn).call(this,n,e,t)},Ii=function r(e,t,n){let s=e(
-    n);return typeof s=="function"?c(this,u,"m",r).bind(this,s,t):c(this,u,"m",tn).call(this,s,t,n)},tn=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
-    this,u,"m",Mt).call(this,new Map,e,t,n);case Array:return c(this,u,"m",rt).call(this,new Array(e*2),0,t,n);default:return c(this,u,"m",Dt).call(this,{},e,t,n)}},
-    Mt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(this,u,"m",rn).call(this,n,s);if(typeof i=="functio\
-    n")return c(this,u,"m",Li).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",nt).bind(this,e,t,i,c(this,u,"m",W).bind(this,n),n);let o=c(this,u,
-    "m",W).call(this,n,s);if(typeof o=="function")return c(this,u,"m",nt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},rn=function(e,t){var n;let s=t[c(this,p,"f")];
-    return S(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,u,"m",nn).bind(this,s,e):c(this,u,"m",nn).call(this,s,e,t)},nn=function(e,t,n){switch(e){case m.RESP_TYPES.
-    SIMPLE_STRING:return c(this,u,"m",ce).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,u,"m",tt).call(this,String,n);default:return c(this,u,"m",
-    Ct).call(this,e,t,n)}},Li=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
-    this,u,"m",nt).bind(this,e,t,o,c(this,u,"m",W).bind(this,s),s);let a=c(this,u,"m",W).call(this,s,i);return typeof a=="function"?c(this,u,"m",nt).bind(this,e,t,o,
-    a,s):(e.set(o,a),c(this,u,"m",Mt).call(this,e,t-1,s,i))},nt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,u,"m",r).bind(this,e,t,n,a,i):
-    (e.set(n,a),c(this,u,"m",Mt).call(this,e,t-1,i,o))},Dt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,u,"m",r).bind(this,e,t,n);let i=c(
-    this,u,"m",rn).call(this,n,s);if(typeof i=="function")return c(this,u,"m",Ni).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,u,"m",st).bind(this,e,
-    t,i,c(this,u,"m",W).bind(this,n),n);let o=c(this,u,"m",W).call(this,n,s);if(typeof o=="function")return c(this,u,"m",st).bind(this,e,t,i,o,n);i==="__proto__"||i===
-    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},Ni=function r(e,t,n,s,i){let o=n(i);if(typeof o==
-    "function")return c(this,u,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,u,"m",st).bind(this,e,t,o,c(this,u,"m",W).bind(this,s),s);let a=c(
-    this,u,"m",W).call(this,s,i);return typeof a=="function"?c(this,u,"m",st).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
-    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,u,"m",Dt).call(this,e,t-1,s,i))},st=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
-    u,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,u,
-    "m",Dt).call(this,e,t-1,i,o))};on={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Hi=g(dn=>{"use strict";Object.defineProperty(dn,"__esModule",{value:!0});var ji=te(),td=Y(),Ui=yi(),$=qi(),Fi=(0,td.Debug)("dataHandler"),cn=class{constructor(e,t){
-    this.redis=e;let n=sd(t),s=new $.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
+    ber from an object whose class did not declare it");return t==="m"?n:t==="a"?n.call(r):n?n.value:e.get(r)},d,Je,p,re,$t,Gi,cn,U,xi,Br,qr,jr,Ur,Ct,ce,Fr,Hr,At,Vr,
+    Gr,Yr,Ot,Ri,dn,Wr,Ze,$e,zr,de,vi,et,Ti,Kr,Ci,ue,Qr,Ai,Oi,Mi,Xr,Di,Ii,Jr,Li,Zr,Ni,z,Mt,Dt,en,$i,tt,Bi,tn,qi,rn,nn,ji,sn,Ui,on,It,an,ln,Fi,rt,Lt,Hi,nt;Object.defineProperty(
+    m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Vi=wi(),Nt=Pi();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
+    SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var E={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
+    i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Bt=class{constructor(e){d.add(this),p.set(this,0),re.set(this,void 0),$t.set(
+    this,void 0),this.onReply=e.onReply,this.onErrorReply=e.onErrorReply,this.onPush=e.onPush,this.getTypeMapping=e.getTypeMapping,k(this,$t,{...e.getTypeMapping(),
+    ...m.PUSH_TYPE_MAPPING},"f")}reset(){k(this,p,0,"f"),k(this,re,void 0,"f")}write(e){var t;if(c(this,p,"f")>=e.length){k(this,p,c(this,p,"f")-e.length,"f");return}
+    if(c(this,re,"f")&&(c(this,re,"f").call(this,e)||c(this,p,"f")>=e.length)){k(this,p,c(this,p,"f")-e.length,"f");return}do{let n=e[c(this,p,"f")];if(k(this,p,(t=
+    c(this,p,"f"),++t),"f")===e.length){k(this,re,c(this,d,"m",Gi).bind(this,n),"f");break}if(c(this,d,"m",cn).call(this,n,e))break}while(c(this,p,"f")<e.length);k(
+    this,p,c(this,p,"f")-e.length,"f")}};m.Decoder=Bt;Je=Bt,p=new WeakMap,re=new WeakMap,$t=new WeakMap,d=new WeakSet,Gi=function(e,t){return k(this,re,void 0,"f"),
+    c(this,d,"m",cn).call(this,e,t)},cn=function(e,t){switch(e){case m.RESP_TYPES.NULL:return this.onReply(c(this,d,"m",Br).call(this)),!1;case m.RESP_TYPES.BOOLEAN:
+    return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",qr).call(this,this.getTypeMapping()[m.RESP_TYPES.BOOLEAN],t));case m.RESP_TYPES.NUMBER:return c(this,
+    d,"m",U).call(this,this.onReply,c(this,d,"m",jr).call(this,this.getTypeMapping()[m.RESP_TYPES.NUMBER],t));case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",U).call(
+    this,this.onReply,c(this,d,"m",Fr).call(this,this.getTypeMapping()[m.RESP_TYPES.BIG_NUMBER],t));case m.RESP_TYPES.DOUBLE:return c(this,d,"m",U).call(this,this.onReply,
+    c(this,d,"m",Gr).call(this,this.getTypeMapping()[m.RESP_TYPES.DOUBLE],t));case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,
+    "m",de).call(this,this.getTypeMapping()[m.RESP_TYPES.SIMPLE_STRING],t));case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",
+    et).call(this,this.getTypeMapping()[m.RESP_TYPES.BLOB_STRING],t));case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",Qr).
+    call(this,this.getTypeMapping()[m.RESP_TYPES.VERBATIM_STRING],t));case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",U).call(this,this.onErrorReply,c(this,d,"m",
+    Jr).call(this,t));case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",U).call(this,this.onErrorReply,c(this,d,"m",Zr).call(this,t));case m.RESP_TYPES.ARRAY:return c(
+    this,d,"m",U).call(this,this.onReply,c(this,d,"m",Dt).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.SET:return c(this,d,"m",U).call(this,this.onReply,c(
+    this,d,"m",tn).call(this,this.getTypeMapping(),t));case m.RESP_TYPES.MAP:return c(this,d,"m",U).call(this,this.onReply,c(this,d,"m",sn).call(this,this.getTypeMapping(),
+    t));case m.RESP_TYPES.PUSH:return c(this,d,"m",U).call(this,this.onPush,c(this,d,"m",Dt).call(this,c(this,$t,"f"),t));default:throw new Error(`Unknown RESP type\
+     ${e} "${String.fromCharCode(e)}"`)}},U=function(e,t){return typeof t=="function"?(k(this,re,c(this,d,"m",xi).bind(this,e,t),"f"),!0):(e(t),!1)},xi=function(e,t,n){
+    return k(this,re,void 0,"f"),c(this,d,"m",U).call(this,e,t(n))},Br=function(){return k(this,p,c(this,p,"f")+2,"f"),null},qr=function(e,t){let n=t[c(this,p,"f")]===
+    E.t;return k(this,p,c(this,p,"f")+3,"f"),e===Number?n?1:0:n},jr=function(e,t){if(e===String)return c(this,d,"m",de).call(this,String,t);switch(t[c(this,p,"f")]){case E["\
+    +"]:return c(this,d,"m",Ur).call(this,!1,t);case E["-"]:return c(this,d,"m",Ur).call(this,!0,t);default:return c(this,d,"m",Ct).call(this,!1,c(this,d,"m",ce).bind(
+    this,0),t)}},Ur=function(e,t){var n;let s=c(this,d,"m",ce).bind(this,0);return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",Ct).bind(this,e,s):c(
+    this,d,"m",Ct).call(this,e,s,t)},Ct=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},ce=function r(e,t){let n=c(this,
+    p,"f");do{let s=t[n];if(s===E["\r"])return k(this,p,n+2,"f"),e;e=e*10+s-E[0]}while(++n<t.length);return k(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Fr=function(e,t){
+    if(e===String)return c(this,d,"m",de).call(this,String,t);switch(t[c(this,p,"f")]){case E["+"]:return c(this,d,"m",Hr).call(this,!1,t);case E["-"]:return c(this,
+    d,"m",Hr).call(this,!0,t);default:return c(this,d,"m",At).call(this,!1,c(this,d,"m",Vr).bind(this,0n),t)}},Hr=function(e,t){var n;let s=c(this,d,"m",Vr).bind(this,
+    0n);return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",At).bind(this,e,s):c(this,d,"m",At).call(this,e,s,t)},At=function r(e,t,n){let s=t(n);return typeof s==
+    "function"?c(this,d,"m",r).bind(this,e,s):e?-s:s},Vr=function r(e,t){let n=c(this,p,"f");do{let s=t[n];if(s===E["\r"])return k(this,p,n+2,"f"),e;e=e*10n+BigInt(
+    s-E[0])}while(++n<t.length);return k(this,p,n,"f"),c(this,d,"m",r).bind(this,e)},Gr=function(e,t){if(e===String||e===Buffer)return c(this,d,"m",de).call(this,e,
+    t);switch(t[c(this,p,"f")]){case E.n:return k(this,p,c(this,p,"f")+5,"f"),NaN;case E["+"]:return c(this,d,"m",Yr).call(this,!1,t);case E["-"]:return c(this,d,"m",
+    Yr).call(this,!0,t);default:return c(this,d,"m",Ot).call(this,!1,0,t)}},Yr=function(e,t){var n;return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",
+    Ot).bind(this,e,0):c(this,d,"m",Ot).call(this,e,0,t)},Ot=function(e,t,n){return n[c(this,p,"f")]===E.i?(k(this,p,c(this,p,"f")+5,"f"),e?-1/0:1/0):c(this,d,"m",Ri).
+    call(this,e,t,n)},Ri=function r(e,t,n){let s=c(this,p,"f");do{let i=n[s];switch(i){case E["."]:return k(this,p,s+1,"f"),c(this,p,"f")<n.length?c(this,d,"m",Wr).
+    call(this,e,0,t,n):c(this,d,"m",Wr).bind(this,e,0,t);case E.E:case E.e:{k(this,p,s+1,"f");let o=e?-t:t;return c(this,p,"f")<n.length?c(this,d,"m",Ze).call(this,
+    o,n):c(this,d,"m",Ze).bind(this,o)}case E["\r"]:return k(this,p,s+2,"f"),e?-t:t;default:t=t*10+i-E[0]}}while(++s<n.length);return k(this,p,s,"f"),c(this,d,"m",r).
+    bind(this,e,t)},Wr=function r(e,t,n,s){let i=c(this,p,"f");do{let o=s[i];switch(o){case E.E:case E.e:{k(this,p,i+1,"f");let a=e?-n:n;return c(this,p,"f")===s.length?
+    c(this,d,"m",Ze).bind(this,a):c(this,d,"m",Ze).call(this,a,s)}case E["\r"]:return k(this,p,i+2,"f"),e?-n:n}t<c(Je,Je,"f",dn).length&&(n+=(o-E[0])*c(Je,Je,"f",dn)[t++])}while(++i<
+    s.length);return k(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},Ze=function(e,t){var n,s;switch(t[c(this,p,"f")]){case E["+"]:return k(this,p,(n=c(this,p,"f"),
+    ++n),"f")===t.length?c(this,d,"m",$e).bind(this,!1,e,0):c(this,d,"m",$e).call(this,!1,e,0,t);case E["-"]:return k(this,p,(s=c(this,p,"f"),++s),"f")===t.length?c(
+    this,d,"m",$e).bind(this,!0,e,0):c(this,d,"m",$e).call(this,!0,e,0,t)}return c(this,d,"m",$e).call(this,!1,e,0,t)},$e=function r(e,t,n,s){let i=c(this,p,"f");do{
+    let o=s[i];if(o===E["\r"])return k(this,p,i+2,"f"),t*10**(e?-n:n);n=n*10+o-E[0]}while(++i<s.length);return k(this,p,i,"f"),c(this,d,"m",r).bind(this,e,t,n)},zr=
+    function(e,t){for(;e[t]!==E["\r"];)if(++t===e.length)return k(this,p,e.length,"f"),-1;return k(this,p,t+2,"f"),t},de=function(e,t){let n=c(this,p,"f"),s=c(this,
+    d,"m",zr).call(this,t,n);if(s===-1)return c(this,d,"m",vi).bind(this,[t.subarray(n)],e);let i=t.subarray(n,s);return e===Buffer?i:i.toString()},vi=function r(e,t,n){
+    let s=c(this,p,"f"),i=c(this,d,"m",zr).call(this,n,s);if(i===-1)return e.push(n.subarray(s)),c(this,d,"m",r).bind(this,e,t);e.push(n.subarray(s,i));let o=Buffer.
+    concat(e);return t===Buffer?o:o.toString()},et=function(e,t){if(t[c(this,p,"f")]===E["-"])return k(this,p,c(this,p,"f")+4,"f"),null;let n=c(this,d,"m",ce).call(
+    this,0,t);return typeof n=="function"?c(this,d,"m",Ti).bind(this,n,e):c(this,p,"f")>=t.length?c(this,d,"m",ue).bind(this,n,e):c(this,d,"m",ue).call(this,n,e,t)},
+    Ti=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,p,"f")>=n.length?c(this,d,"m",ue).bind(this,s,t):c(this,d,"m",
+    ue).call(this,s,t,n)},Kr=function(e,t,n,s){let i=c(this,p,"f")+e;if(i>=s.length){let a=s.subarray(c(this,p,"f"));return k(this,p,s.length,"f"),c(this,d,"m",Ci).
+    bind(this,e-a.length,[a],t,n)}let o=s.subarray(c(this,p,"f"),i);return k(this,p,i+t,"f"),n===Buffer?o:o.toString()},Ci=function r(e,t,n,s,i){let o=c(this,p,"f")+
+    e;if(o>=i.length){let l=i.subarray(c(this,p,"f"));return t.push(l),k(this,p,i.length,"f"),c(this,d,"m",r).bind(this,e-l.length,t,n,s)}t.push(i.subarray(c(this,p,
+    "f"),o)),k(this,p,o+n,"f");let a=Buffer.concat(t);return s===Buffer?a:a.toString()},ue=function(e,t,n){return c(this,d,"m",Kr).call(this,e,2,t,n)},Qr=function(e,t){
+    return c(this,d,"m",Ai).call(this,c(this,d,"m",ce).bind(this,0),e,t)},Ai=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):
+    c(this,d,"m",Oi).call(this,s,t,n)},Oi=function(e,t,n){let s=e-4;return t===Vi.VerbatimString?c(this,d,"m",Mi).call(this,s,n):(k(this,p,c(this,p,"f")+4,"f"),c(this,
+    p,"f")>=n.length?c(this,d,"m",ue).bind(this,s,t):c(this,d,"m",ue).call(this,s,t,n))},Mi=function(e,t){let n=c(this,d,"m",Kr).bind(this,3,1,String);return c(this,
+    p,"f")>=t.length?c(this,d,"m",Xr).bind(this,e,n):c(this,d,"m",Xr).call(this,e,n,t)},Xr=function r(e,t,n){let s=t(n);return typeof s=="function"?c(this,d,"m",r).
+    bind(this,e,s):c(this,d,"m",Di).call(this,e,s,n)},Di=function(e,t,n){return c(this,d,"m",Ii).call(this,t,c(this,d,"m",ue).bind(this,e,String),n)},Ii=function r(e,t,n){
+    let s=t(n);return typeof s=="function"?c(this,d,"m",r).bind(this,e,s):new Vi.VerbatimString(e,s)},Jr=function(e){let t=c(this,d,"m",de).call(this,String,e);return typeof t==
+    "function"?c(this,d,"m",Li).bind(this,t):new Nt.SimpleError(t)},Li=function r(e,t){let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Nt.SimpleError(
+    n)},Zr=function(e){let t=c(this,d,"m",et).call(this,String,e);return typeof t=="function"?c(this,d,"m",Ni).bind(this,t):new Nt.BlobError(t)},Ni=function r(e,t){
+    let n=e(t);return typeof n=="function"?c(this,d,"m",r).bind(this,n):new Nt.BlobError(n)},z=function(e,t){var n;let s=t[c(this,p,"f")];return k(this,p,(n=c(this,
+    p,"f"),++n),"f")===t.length?c(this,d,"m",Mt).bind(this,s,e):c(this,d,"m",Mt).call(this,s,e,t)},Mt=function(e,t,n){switch(e){case m.RESP_TYPES.NULL:return c(this,
+    d,"m",Br).call(this);case m.RESP_TYPES.BOOLEAN:return c(this,d,"m",qr).call(this,t[m.RESP_TYPES.BOOLEAN],n);case m.RESP_TYPES.NUMBER:return c(this,d,"m",jr).call(
+    this,t[m.RESP_TYPES.NUMBER],n);case m.RESP_TYPES.BIG_NUMBER:return c(this,d,"m",Fr).call(this,t[m.RESP_TYPES.BIG_NUMBER],n);case m.RESP_TYPES.DOUBLE:return c(this,
+    d,"m",Gr).call(this,t[m.RESP_TYPES.DOUBLE],n);case m.RESP_TYPES.SIMPLE_STRING:return c(this,d,"m",de).call(this,t[m.RESP_TYPES.SIMPLE_STRING],n);case m.RESP_TYPES.
+    BLOB_STRING:return c(this,d,"m",et).call(this,t[m.RESP_TYPES.BLOB_STRING],n);case m.RESP_TYPES.VERBATIM_STRING:return c(this,d,"m",Qr).call(this,t[m.RESP_TYPES.
+    VERBATIM_STRING],n);case m.RESP_TYPES.SIMPLE_ERROR:return c(this,d,"m",Jr).call(this,n);case m.RESP_TYPES.BLOB_ERROR:return c(this,d,"m",Zr).call(this,n);case m.
+    RESP_TYPES.ARRAY:return c(this,d,"m",Dt).call(this,t,n);case m.RESP_TYPES.SET:return c(this,d,"m",tn).call(this,t,n);case m.RESP_TYPES.MAP:return c(this,d,"m",sn).
+    call(this,t,n);default:throw new Error(`Unknown RESP type ${e} "${String.fromCharCode(e)}"`)}},Dt=function(e,t){return t[c(this,p,"f")]===E["-"]?(k(this,p,c(this,
+    p,"f")+4,"f"),null):c(this,d,"m",en).call(this,c(this,d,"m",ce).call(this,0,t),e,t)},en=function(e,t,n){return typeof e=="function"?c(this,d,"m",$i).bind(this,e,
+    t):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},$i=function(e,t,n){return c(this,d,"m",en).call(this,e(n),t,n)},tt=function r(e,t,n,s){for(let i=t;i<e.length;i++){
+    if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,i,n);let o=c(this,d,"m",z).call(this,n,s);if(typeof o=="function")return c(this,d,"m",Bi).bind(this,
+    e,i,o,n);e[i]=o}return e},Bi=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e[t++]=o,c(this,d,"m",tt).call(this,
+    e,t,s,i))},tn=function(e,t){let n=c(this,d,"m",ce).call(this,0,t);return typeof n=="function"?c(this,d,"m",qi).bind(this,n,e):c(this,d,"m",rn).call(this,n,e,t)},
+    qi=function r(e,t,n){let s=e(n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",rn).call(this,s,t,n)},rn=function(e,t,n){return t[m.RESP_TYPES.
+    SET]===Set?c(this,d,"m",nn).call(this,new Set,e,t,n):c(this,d,"m",tt).call(this,new Array(e),0,t,n)},nn=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)
+    return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",z).call(this,n,s);if(typeof i=="function")return c(this,d,"m",ji).bind(this,e,t,i,n);e.add(i),--t}return e},
+    ji=function r(e,t,n,s,i){let o=n(i);return typeof o=="function"?c(this,d,"m",r).bind(this,e,t,o,s):(e.add(o),c(this,d,"m",nn).call(this,e,t-1,s,i))},sn=function(e,t){
+    let n=c(this,d,"m",ce).call(this,0,t);return typeof n=="function"?c(this,d,"m",Ui).bind(this,n,e):c(this,d,"m",on).call(this,n,e,t)},Ui=function r(e,t,n){let s=e(
+    n);return typeof s=="function"?c(this,d,"m",r).bind(this,s,t):c(this,d,"m",on).call(this,s,t,n)},on=function(e,t,n){switch(t[m.RESP_TYPES.MAP]){case Map:return c(
+    this,d,"m",It).call(this,new Map,e,t,n);case Array:return c(this,d,"m",tt).call(this,new Array(e*2),0,t,n);default:return c(this,d,"m",Lt).call(this,{},e,t,n)}},
+    It=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(this,d,"m",an).call(this,n,s);if(typeof i=="functio\
+    n")return c(this,d,"m",Fi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",rt).bind(this,e,t,i,c(this,d,"m",z).bind(this,n),n);let o=c(this,d,
+    "m",z).call(this,n,s);if(typeof o=="function")return c(this,d,"m",rt).bind(this,e,t,i,o,n);e.set(i,o),--t}return e},an=function(e,t){var n;let s=t[c(this,p,"f")];
+    return k(this,p,(n=c(this,p,"f"),++n),"f")===t.length?c(this,d,"m",ln).bind(this,s,e):c(this,d,"m",ln).call(this,s,e,t)},ln=function(e,t,n){switch(e){case m.RESP_TYPES.
+    SIMPLE_STRING:return c(this,d,"m",de).call(this,String,n);case m.RESP_TYPES.BLOB_STRING:return c(this,d,"m",et).call(this,String,n);default:return c(this,d,"m",
+    Mt).call(this,e,t,n)}},Fi=function r(e,t,n,s,i){let o=n(i);if(typeof o=="function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(
+    this,d,"m",rt).bind(this,e,t,o,c(this,d,"m",z).bind(this,s),s);let a=c(this,d,"m",z).call(this,s,i);return typeof a=="function"?c(this,d,"m",rt).bind(this,e,t,o,
+    a,s):(e.set(o,a),c(this,d,"m",It).call(this,e,t-1,s,i))},rt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,d,"m",r).bind(this,e,t,n,a,i):
+    (e.set(n,a),c(this,d,"m",It).call(this,e,t-1,i,o))},Lt=function r(e,t,n,s){for(;t>0;){if(c(this,p,"f")>=s.length)return c(this,d,"m",r).bind(this,e,t,n);let i=c(
+    this,d,"m",an).call(this,n,s);if(typeof i=="function")return c(this,d,"m",Hi).bind(this,e,t,i,n);if(c(this,p,"f")>=s.length)return c(this,d,"m",nt).bind(this,e,
+    t,i,c(this,d,"m",z).bind(this,n),n);let o=c(this,d,"m",z).call(this,n,s);if(typeof o=="function")return c(this,d,"m",nt).bind(this,e,t,i,o,n);i==="__proto__"||i===
+    "constructor"?Object.defineProperty(e,i,{value:o,configurable:!0,enumerable:!0,writable:!0}):e[i]=o,--t}return e},Hi=function r(e,t,n,s,i){let o=n(i);if(typeof o==
+    "function")return c(this,d,"m",r).bind(this,e,t,o,s);if(c(this,p,"f")>=i.length)return c(this,d,"m",nt).bind(this,e,t,o,c(this,d,"m",z).bind(this,s),s);let a=c(
+    this,d,"m",z).call(this,s,i);return typeof a=="function"?c(this,d,"m",nt).bind(this,e,t,o,a,s):(o==="__proto__"||o==="constructor"?Object.defineProperty(e,o,{value:a,
+    configurable:!0,enumerable:!0,writable:!0}):e[o]=a,c(this,d,"m",Lt).call(this,e,t-1,s,i))},nt=function r(e,t,n,s,i,o){let a=s(o);return typeof a=="function"?c(this,
+    d,"m",r).bind(this,e,t,n,a,i):(n==="__proto__"||n==="constructor"?Object.defineProperty(e,n,{value:a,configurable:!0,enumerable:!0,writable:!0}):e[n]=a,c(this,d,
+    "m",Lt).call(this,e,t-1,i,o))};dn={value:[.1,.01,.001,1e-4,1e-5,1e-6,1e-7,1e-8,1e-9,1e-10,1e-11,1e-12,1e-13,1e-14,1e-15,1e-16,1e-17]}});var Qi=g(yn=>{"use strict";Object.defineProperty(yn,"__esModule",{value:!0});var Wi=te(),id=Y(),zi=bi(),q=Yi(),Ki=(0,id.Debug)("dataHandler"),pn=class{constructor(e,t){
+    this.redis=e;let n=ld(t),s=new q.Decoder({getTypeMapping:()=>n,onReply:i=>{this.dispatch(()=>this.returnReply(i))},onErrorReply:i=>{this.dispatch(()=>this.returnError(
     i))},onPush:i=>{this.dispatch(()=>this.returnPush(i))}});e.stream.prependListener("data",i=>{try{s.write(i)}catch(o){this.returnFatalError(o)}}),e.stream.resume()}dispatch(e){
     try{e()}catch(t){process.nextTick(()=>{throw t})}}returnFatalError(e){e.message+=". Please report this.",this.redis.recoverFromFatalError(e,e,{offlineQueue:!1})}returnError(e){
     let t=this.shiftCommand(e);if(!t)return;e.command={name:t.command.name,args:t.command.args},t.command.name==="ssubscribe"&&e.message.startsWith("MOVED ")&&this.
     redis.emit("moved"),this.redis.handleReconnection(e,t)}returnReply(e){if(this.handleMonitorReply(e)||this.redis.condition.protocol!==3&&this.handleSubscriberReply(
-    e))return;let t=this.shiftCommand(e);t&&(ji.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new Ui.default,this.redis.
-    condition.subscriber.add(t.command.name,e[1].toString()),an(t.command,e[2])||this.redis.commandQueue.unshift(t)):ji.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
-    name)?ln(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
-    switch(Fi('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
-    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new Ui.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
-    shiftCommand(e);if(!s)return;an(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
+    e))return;let t=this.shiftCommand(e);t&&(Wi.default.checkFlag("ENTER_SUBSCRIBER_MODE",t.command.name)?(this.redis.condition.subscriber=new zi.default,this.redis.
+    condition.subscriber.add(t.command.name,e[1].toString()),un(t.command,e[2])||this.redis.commandQueue.unshift(t)):Wi.default.checkFlag("EXIT_SUBSCRIBER_MODE",t.command.
+    name)?fn(t.command,e[2])||this.redis.commandQueue.unshift(t):t.command.resolve(e))}returnPush(e){if(!Array.isArray(e)||e.length===0)return;let t=e[0].toString();
+    switch(Ki('receive push "%s"',t),t){case"message":case"pmessage":case"smessage":this.handleSubscriberReply(e);break;case"ssubscribe":case"subscribe":case"psubsc\
+    ribe":{this.redis.condition.subscriber||(this.redis.condition.subscriber=new zi.default);let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
+    shiftCommand(e);if(!s)return;un(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{if(this.redis.
     condition.subscriber){let i=e[1]?e[1].toString():null;i&&this.redis.condition.subscriber.del(t,i)}let n=e[2];if(Number(n)===0&&(this.redis.condition.subscriber=
-    !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;ln(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
+    !1),this.handleUnsolicitedUnsubscribe(t))return;let s=this.shiftCommand(e);if(!s)return;fn(s.command,n)||this.redis.commandQueue.unshift(s);break}}}handleUnsolicitedUnsubscribe(e){
     let t=this.redis.commandQueue.peekFront();return t&&t.command.name.toLowerCase()===e?!1:(e==="sunsubscribe"&&this.redis.emit("moved"),!0)}handleSubscriberReply(e){
-    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(Fi('receive reply "%s" in subscriber mode',t),t){case"message":this.
+    if(!this.redis.condition.subscriber)return!1;let t=Array.isArray(e)?e[0].toString():null;switch(Ki('receive reply "%s" in subscriber mode',t),t){case"message":this.
     redis.listeners("message").length>0&&this.redis.emit("message",e[1].toString(),e[2]?e[2].toString():""),this.redis.emit("messageBuffer",e[1],e[2]);break;case"pm\
     essage":{let n=e[1].toString();this.redis.listeners("pmessage").length>0&&this.redis.emit("pmessage",n,e[2].toString(),e[3].toString()),this.redis.emit("pmessag\
     eBuffer",n,e[2],e[3]);break}case"smessage":{this.redis.listeners("smessage").length>0&&this.redis.emit("smessage",e[1].toString(),e[2]?e[2].toString():""),this.
     redis.emit("smessageBuffer",e[1],e[2]);break}case"ssubscribe":case"subscribe":case"psubscribe":{let n=e[1].toString();this.redis.condition.subscriber.add(t,n);let s=this.
-    shiftCommand(e);if(!s)return;an(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{let n=e[1]?e[1].
+    shiftCommand(e);if(!s)return;un(s.command,e[2])||this.redis.commandQueue.unshift(s);break}case"sunsubscribe":case"unsubscribe":case"punsubscribe":{let n=e[1]?e[1].
     toString():null;n&&this.redis.condition.subscriber.del(t,n);let s=e[2];if(Number(s)===0&&(this.redis.condition.subscriber=!1),this.handleUnsolicitedUnsubscribe(
-    t))break;let i=this.shiftCommand(e);if(!i)return;ln(i.command,s)||this.redis.commandQueue.unshift(i);break}default:{let n=this.shiftCommand(e);if(!n)return;n.command.
+    t))break;let i=this.shiftCommand(e);if(!i)return;fn(i.command,s)||this.redis.commandQueue.unshift(i);break}default:{let n=this.shiftCommand(e);if(!n)return;n.command.
     resolve(e)}}return!0}handleMonitorReply(e){if(this.redis.status!=="monitoring")return!1;let t=e.toString();if(t==="OK")return!1;let n=t.indexOf(" "),s=t.slice(0,
     n),i=t.indexOf('"'),o=t.slice(i+1,-1).split('" "').map(l=>l.replace(/\\"/g,'"')),a=t.slice(n+2,i-2).split(" ");return this.redis.emit("monitor",s,o,a[1],a[0]),!0}shiftCommand(e){
     let t=this.redis.commandQueue.shift();if(!t){let n="Command queue state error. If you can reproduce this, please report it.",s=new Error(n+(e instanceof Error?`\
-     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};dn.default=cn;var rd={[$.RESP_TYPES.SIMPLE_STRING]:Buffer,
-    [$.RESP_TYPES.BLOB_STRING]:Buffer,[$.RESP_TYPES.VERBATIM_STRING]:Buffer,[$.RESP_TYPES.BIG_NUMBER]:String,[$.RESP_TYPES.DOUBLE]:Buffer,[$.RESP_TYPES.BOOLEAN]:Number,
-    [$.RESP_TYPES.MAP]:Array,[$.RESP_TYPES.SET]:Array},nd={[$.RESP_TYPES.SIMPLE_STRING]:Buffer,[$.RESP_TYPES.BLOB_STRING]:Buffer,[$.RESP_TYPES.VERBATIM_STRING]:Buffer,
-    [$.RESP_TYPES.BIG_NUMBER]:String,[$.RESP_TYPES.SET]:Array};function sd(r){let e=r.replyMapping==="resp3"?nd:rd;return r.stringNumbers?{...e,[$.RESP_TYPES.NUMBER]:String,
-    [$.RESP_TYPES.DOUBLE]:String}:e}var ue=new WeakMap;function an(r,e){let t=ue.has(r)?ue.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),ue.delete(r),!0):(ue.
-    set(r,t),!1)}function ln(r,e){let t=ue.has(r)?ue.get(r):r.args.length;return t===0?Number(e)===0?(ue.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
-    (ue.set(r,t),!1))}});var it=g(x=>{"use strict";Object.defineProperty(x,"__esModule",{value:!0});x.interceptHimportControlCommand=x.isHimportControlCommand=x.isInternalHimportCommand=
-    x.unbindHimportCoordinator=x.setHimportRole=x.interceptHimportPipeline=x.interceptHimportCommand=x.getHimportBinding=x.bindHimportCoordinator=x.cloneHimportFieldsets=
-    x.hasHimportCoordinator=void 0;var Vi=te(),id=Y();x.hasHimportCoordinator=Symbol("hasHimportCoordinator");var we=new WeakMap,Yi=new WeakSet,od=(0,id.Debug)("him\
-    port");function Gi(r){return r instanceof Buffer?Buffer.from(r):r}function un(r){return Buffer.from(r).toString("base64")}function zi(r){return r===void 0?"":Buffer.
-    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function ad(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
+     Last error: ${e.message}`:` Last reply: ${e.toString()}`));return this.redis.emit("error",s),null}return t}};yn.default=pn;var od={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,
+    [q.RESP_TYPES.BLOB_STRING]:Buffer,[q.RESP_TYPES.VERBATIM_STRING]:Buffer,[q.RESP_TYPES.BIG_NUMBER]:String,[q.RESP_TYPES.DOUBLE]:Buffer,[q.RESP_TYPES.BOOLEAN]:Number,
+    [q.RESP_TYPES.MAP]:Array,[q.RESP_TYPES.SET]:Array},ad={[q.RESP_TYPES.SIMPLE_STRING]:Buffer,[q.RESP_TYPES.BLOB_STRING]:Buffer,[q.RESP_TYPES.VERBATIM_STRING]:Buffer,
+    [q.RESP_TYPES.BIG_NUMBER]:String,[q.RESP_TYPES.SET]:Array};function ld(r){let e=r.replyMapping==="resp3"?ad:od;return r.stringNumbers?{...e,[q.RESP_TYPES.NUMBER]:String,
+    [q.RESP_TYPES.DOUBLE]:String}:e}var fe=new WeakMap;function un(r,e){let t=fe.has(r)?fe.get(r):r.args.length;return t-=1,t<=0?(r.resolve(e),fe.delete(r),!0):(fe.
+    set(r,t),!1)}function fn(r,e){let t=fe.has(r)?fe.get(r):r.args.length;return t===0?Number(e)===0?(fe.delete(r),r.resolve(e),!0):!1:(t-=1,t<=0?(r.resolve(e),!0):
+    (fe.set(r,t),!1))}});var st=g(R=>{"use strict";Object.defineProperty(R,"__esModule",{value:!0});R.interceptHimportControlCommand=R.isHimportControlCommand=R.isInternalHimportCommand=
+    R.unbindHimportCoordinator=R.setHimportRole=R.interceptHimportPipeline=R.interceptHimportCommand=R.getHimportBinding=R.bindHimportCoordinator=R.cloneHimportFieldsets=
+    R.hasHimportCoordinator=void 0;var Ji=te(),cd=Y();R.hasHimportCoordinator=Symbol("hasHimportCoordinator");var Pe=new WeakMap,Zi=new WeakSet,dd=(0,cd.Debug)("him\
+    port");function Xi(r){return r instanceof Buffer?Buffer.from(r):r}function hn(r){return Buffer.from(r).toString("base64")}function eo(r){return r===void 0?"":Buffer.
+    isBuffer(r)?r.toString("utf8").toUpperCase():String(r).toUpperCase()}function ud(r){if(r===void 0)return;if(!Array.isArray(r))throw new TypeError("himportFields\
     ets must be an array");let e=new Set,t=r.map(n=>{if(!n||typeof n!="object")throw new TypeError("Each HIMPORT fieldset must be an object");if(typeof n.name!="str\
     ing"&&!Buffer.isBuffer(n.name))throw new TypeError("Each HIMPORT fieldset name must be a string or Buffer");if(!Array.isArray(n.fields))throw new TypeError("Eac\
-    h HIMPORT fieldset fields value must be an array");let s=Gi(n.name),i=un(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
-    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return Gi(a)});return Object.freeze(
-    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}x.cloneHimportFieldsets=ad;var fn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
-    new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:un(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
+    h HIMPORT fieldset fields value must be an array");let s=Xi(n.name),i=hn(s);if(e.has(i))throw new TypeError("Duplicate HIMPORT fieldset name");e.add(i);let o=n.
+    fields.map(a=>{if(typeof a!="string"&&!Buffer.isBuffer(a))throw new TypeError("Each HIMPORT field must be a string or Buffer");return Xi(a)});return Object.freeze(
+    {name:s,fields:Object.freeze(o)})});return Object.freeze(t)}R.cloneHimportFieldsets=ud;var mn=class{constructor(e){this.definitionsByName=new Map,this.sessions=
+    new WeakMap,this.managedSets=new WeakMap,this.definitions=e.map(t=>{let n={canonicalName:hn(t.name),name:t.name,fields:t.fields};return this.definitionsByName.set(
     n.canonicalName,n),n})}get size(){return this.definitions.length}beginSession(e){this.sessions.set(e,{fieldsets:new Map})}detach(e){this.sessions.delete(e)}invalidate(e){
     let t=this.sessions.get(e);t&&t.fieldsets.clear()}getDefinitions(){return this.definitions}classify(e){let t=this.managedSets.get(e);if(t)return t;if(e.name.toLowerCase()!==
-    "himport"||zi(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(un(n));if(!s)return;let i={
+    "himport"||eo(e.args[0])!=="SET")return;let n=e.args[2];if(typeof n!="string"&&!Buffer.isBuffer(n))return;let s=this.definitionsByName.get(hn(n));if(!s)return;let i={
     definition:s,recoveryAttempts:0,recoveryInstalled:!1};return this.managedSets.set(e,i),i}prepareCommand(e,t){let n=this.classify(t);if(n)return this.ensurePrepared(
     e,n.definition)}hasManagedSet(e){return e.some(t=>this.classify(t)!==void 0)}prepareCommands(e,t){let n=new Set;for(let s of t){let i=this.prepareCommand(e,s);i&&
     n.add(i)}if(n.size!==0)return Promise.all(n).then(()=>{})}interceptCommand(e,t,n,s){if(t.isSettled)return!0;if(t.name.toLowerCase()==="reset"&&this.invalidate(e),
@@ -2136,112 +2083,112 @@ data:
     if(!t.isSettled)try{this.allowNextSend(e,t),s()}catch(l){t.reject(l)}},l=>{t.isSettled||t.reject(l)}),!0):!1}allowNextSend(e,t){let n=this.classify(t);n&&(n.sendWithoutPreparationOn=
     e)}consumeAllowedSend(e,t){let n=this.managedSets.get(t);return n?.sendWithoutPreparationOn!==e?!1:(n.sendWithoutPreparationOn=void 0,!0)}installRecovery(e,t,n){
     let s=this.classify(t);if(!s||(s.lastConnection=e,s.resumeSend=n,s.recoveryInstalled))return;s.recoveryInstalled=!0;let i=t.reject;t.reject=o=>{if(t.isSettled)return;
-    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!hd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let d=this.
-    ensurePrepared(a,s.definition);Promise.resolve(d).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
-    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new Vi.default("h\
-    import",["PREPARE",t.name,...t.fields]);Yi.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
+    let a=s.lastConnection,l=s.resumeSend;if(s.recoveryAttempts>0||!a||!l||!kd(o)){i.call(t,o);return}s.recoveryAttempts+=1,this.markUnprepared(a,s.definition);let u=this.
+    ensurePrepared(a,s.definition);Promise.resolve(u).then(()=>{if(!t.isSettled)try{this.allowNextSend(a,t),l()}catch(f){i.call(t,f)}},f=>{t.isSettled||i.call(t,f)})}}ensurePrepared(e,t){
+    let n=this.getSession(e),s=n.fieldsets.get(t.canonicalName);if(s?.status==="prepared")return;if(s?.status==="preparing")return s.promise;let i=new Ji.default("h\
+    import",["PREPARE",t.name,...t.fields]);Zi.add(i);let o=Promise.resolve(e.sendCommand(i)).then(()=>{if(this.sessions.get(e)!==n)return this.ensurePrepared(e,t)??
     Promise.resolve();let a=n.fieldsets.get(t.canonicalName);a?.status==="preparing"&&a.promise===o&&n.fieldsets.set(t.canonicalName,{status:"prepared"})},a=>{if(this.
     sessions.get(e)!==n)return this.ensurePrepared(e,t)??Promise.resolve();let l=n.fieldsets.get(t.canonicalName);throw l?.status==="preparing"&&l.promise===o&&n.fieldsets.
     delete(t.canonicalName),a});return n.fieldsets.set(t.canonicalName,{status:"preparing",promise:o}),o}getSession(e){let t=this.sessions.get(e);return t||(t={fieldsets:new Map},
-    this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};x.default=
-    fn;function ld(r,e,t){we.set(r,{coordinator:e,role:t}),r[x.hasHimportCoordinator]=!0}x.bindHimportCoordinator=ld;function cd(r){return we.get(r)}x.getHimportBinding=
-    cd;function dd(r,e,t,n){let s=we.get(r);return!s||s.role==="replica"||Wi(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}x.interceptHimportCommand=dd;function ud({
-    owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=we.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
+    this.sessions.set(e,t)),t}markUnprepared(e,t){let n=this.getSession(e).fieldsets;n.get(t.canonicalName)?.status==="prepared"&&n.delete(t.canonicalName)}};R.default=
+    mn;function fd(r,e,t){Pe.set(r,{coordinator:e,role:t}),r[R.hasHimportCoordinator]=!0}R.bindHimportCoordinator=fd;function pd(r){return Pe.get(r)}R.getHimportBinding=
+    pd;function yd(r,e,t,n){let s=Pe.get(r);return!s||s.role==="replica"||to(e)?!1:s.coordinator.interceptCommand(r,e,t,n)}R.interceptHimportCommand=yd;function hd({
+    owner:r,commands:e,slot:t,preferredNodeKey:n,setDestination:s,resume:i,reject:o}){let a=Pe.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let l=r;if(a.role===
     "cluster"){let f=n??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
-     available for the pipeline")),!0;l=h,s(l)}let d=a.coordinator.prepareCommands(l,e);return d?(d.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}x.interceptHimportPipeline=
-    ud;function fd(r,e){let t=we.get(r);t&&(t.role=e)}x.setHimportRole=fd;function pd(r){let e=we.get(r);e&&(e.coordinator.detach(r),we.delete(r)),r[x.hasHimportCoordinator]=
-    !1}x.unbindHimportCoordinator=pd;function Wi(r){return Yi.has(r)}x.isInternalHimportCommand=Wi;function Ki(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
-    RE","DISCARD","DISCARDALL"].includes(zi(r.args[0]))}x.isHimportControlCommand=Ki;function yd(r,e){if(!Ki(e)||r.length===0)return!1;let t=r.map(n=>{let s=new Vi.
+     available for the pipeline")),!0;l=h,s(l)}let u=a.coordinator.prepareCommands(l,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}R.interceptHimportPipeline=
+    hd;function md(r,e){let t=Pe.get(r);t&&(t.role=e)}R.setHimportRole=md;function gd(r){let e=Pe.get(r);e&&(e.coordinator.detach(r),Pe.delete(r)),r[R.hasHimportCoordinator]=
+    !1}R.unbindHimportCoordinator=gd;function to(r){return Zi.has(r)}R.isInternalHimportCommand=to;function ro(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
+    RE","DISCARD","DISCARDALL"].includes(eo(r.args[0]))}R.isHimportControlCommand=ro;function Sd(r,e){if(!ro(e)||r.length===0)return!1;let t=r.map(n=>{let s=new Ji.
     default(e.name,e.args);return n.sendCommand(s),s.promise});return Promise.allSettled(t).then(n=>{let s,i=!1;for(let o of n){if(o.status==="rejected"){e.reject(o.
-    reason);return}i?String(o.value)!==String(s)&&od("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}x.interceptHimportControlCommand=
-    yd;function hd(r){return r.message.toLowerCase().includes("no such fieldset")}});var to=g(z=>{"use strict";Object.defineProperty(z,"__esModule",{value:!0});z.readyHandler=z.errorHandler=z.closeHandler=z.connectHandler=void 0;var md=Je(),gd=te(),
-    Sd=fi(),Ee=Y(),kd=pi(),_d=Hi(),Zi=it(),L=(0,Ee.Debug)("connection");function Qi(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
+    reason);return}i?String(o.value)!==String(s)&&dd("divergent HIMPORT reply across masters (%s != %s)",o.value,s):(s=o.value,i=!0)}e.resolve(s)}),!0}R.interceptHimportControlCommand=
+    Sd;function kd(r){return r.message.toLowerCase().includes("no such fieldset")}});var lo=g(W=>{"use strict";Object.defineProperty(W,"__esModule",{value:!0});W.readyHandler=W.errorHandler=W.closeHandler=W.connectHandler=void 0;var _d=Xe(),bd=te(),
+    wd=ki(),xe=Y(),Ed=_i(),Pd=Qi(),oo=st(),I=(0,xe.Debug)("connection");function no(r){let e=[];if(r.condition.protocol===3){let n=[r.condition.protocol];r.condition.
     auth&&(n.push("AUTH"),Array.isArray(r.condition.auth)?n.push(r.condition.auth[0],r.condition.auth[1]):n.push("default",r.condition.auth)),e.push({kind:"hello",send:()=>r.
-    hello(n),errorHandler:Ji})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:Ji});r.condition.select&&e.push({kind:"sele\
-    ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(L("set the connection name [%s]",r.options.connectionName),
-    e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:Ee.noop})),r.options.readOnly&&(L("set the connection to readonly mode"),
-    e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:Ee.noop})),r.options.disableClientInfo||(L("set the client info"),e.push({kind:"client",send:()=>r.client(
-    "SETINFO","LIB-VER",kd.PACKAGE_VERSION),errorHandler:Ee.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
-    options.clientInfoTag})`:"ioredis"),errorHandler:Ee.noop}));let t=(0,Zi.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
-    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function Xi(r,e){if(e!==
+    hello(n),errorHandler:io})}else r.condition.auth&&e.push({kind:"auth",send:()=>r.auth(r.condition.auth),errorHandler:io});r.condition.select&&e.push({kind:"sele\
+    ct",send:()=>r.select(r.condition.select),errorHandler:n=>r.silentEmit("error",n)}),r.options.connectionName&&(I("set the connection name [%s]",r.options.connectionName),
+    e.push({kind:"client",send:()=>r.client("setname",r.options.connectionName),errorHandler:xe.noop})),r.options.readOnly&&(I("set the connection to readonly mode"),
+    e.push({kind:"readonly",send:()=>r.readonly(),errorHandler:xe.noop})),r.options.disableClientInfo||(I("set the client info"),e.push({kind:"client",send:()=>r.client(
+    "SETINFO","LIB-VER",Ed.PACKAGE_VERSION),errorHandler:xe.noop}),e.push({kind:"client",send:()=>r.client("SETINFO","LIB-NAME",r.options?.clientInfoTag?`ioredis(${r.
+    options.clientInfoTag})`:"ioredis"),errorHandler:xe.noop}));let t=(0,oo.getHimportBinding)(r);if(t&&t.role!=="replica")for(let n of t.coordinator.getDefinitions())
+    e.push({kind:"himport",send:()=>t.coordinator.ensurePrepared(r,n)??Promise.resolve(),errorHandler:s=>r.silentEmit("error",s)});return e}async function so(r,e){if(e!==
     3){await Promise.all(r.map(({send:i,errorHandler:o})=>o?i().catch(o):i()));return}let t=await Promise.allSettled(r.map(({send:i})=>i())),n=r.findIndex(({kind:i})=>i===
-    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&eo(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
-    if(a){a(o.reason);continue}throw o.reason}}}function bd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new _d.
-    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,Zi.getHimportBinding)(r)?.coordinator.beginSession(
-    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await Xi(Qi(r),r.condition.protocol)}catch(i){if(!n())return;
-    if(!eo(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
-     support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),L("server rejected RESP3, downgrading connection to \
-    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await Xi(Qi(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
-    if(!n())return;if(!r.options.enableReadyCheck)return s()?z.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
-    connector.check(o)){if(!s())return;z.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}z.connectHandler=bd;function Ji(r){let e=r.
+    "hello"),s=n===-1?void 0:t[n];if(s?.status==="rejected"&&ao(s.reason))throw s.reason;for(let i=0;i<t.length;i++){let o=t[i];if(o.status==="rejected"){let{errorHandler:a}=r[i];
+    if(a){a(o.reason);continue}throw o.reason}}}function xd(r){return async function(){try{r.resetCommandQueue(),r.condition.handshake=!0,r.setStatus("connect"),new Pd.
+    default(r,{stringNumbers:r.options.stringNumbers,replyMapping:r.condition.replyMapping});let{connectionEpoch:e}=r;(0,oo.getHimportBinding)(r)?.coordinator.beginSession(
+    r);let n=()=>e===r.connectionEpoch&&r.status==="connect",s=()=>n()?(r.condition.handshake=!1,!0):!1;try{await so(no(r),r.condition.protocol)}catch(i){if(!n())return;
+    if(!ao(i))return r.recoverFromFatalError(i,i);r.options.replyMapping==="resp3"&&console.warn('[WARN] replyMapping "resp3" was requested, but the server does not\
+     support RESP3. Replies will use RESP2-compatible shapes until connected to a server that supports RESP3.'),I("server rejected RESP3, downgrading connection to \
+    RESP2"),r.condition.protocol=2,r.condition.replyMapping="legacy";try{await so(no(r),r.condition.protocol)}catch(o){return n()?r.recoverFromFatalError(o,o):void 0}}
+    if(!n())return;if(!r.options.enableReadyCheck)return s()?W.readyHandler(r)():void 0;r._readyCheck(function(i,o){if(n())if(i)r.recoverFromFatalError(i,i);else if(r.
+    connector.check(o)){if(!s())return;W.readyHandler(r)()}else r.disconnect(!0)})}catch(e){r.recoverFromFatalError(e,e)}}}W.connectHandler=xd;function io(r){let e=r.
     message||"";if(e.indexOf("no password is set")!==-1){console.warn("[WARN] Redis server does not require a password, but a password was supplied.");return}if(e.indexOf(
     "without any password configured for the default user")!==-1){console.warn("[WARN] This Redis server's `default` user does not require a password, but a passwor\
     d was supplied");return}if(e.indexOf("wrong number of arguments for 'auth' command")!==-1){console.warn(`[ERROR] The server returned "wrong number of arguments \
     for 'auth' command". You are probably passing both username and password to Redis version 5 or below. You should only pass the 'password' option for Redis versi\
-    on 5 and under.`);return}throw r}function eo(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
-    LO")}function pn(r){let e=new md.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function wd(r){let e=0;for(let t=0;t<
-    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(pn(n));continue}t++}}function Ed(r){
-    for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(pn(t));break}t.inTransaction?(r.remove(
-    e,1),t.reject(pn(t))):e++}}function Pd(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
-    r.socketTimeoutTimer=void 0),r.commandQueue.length&&wd(r.commandQueue),r.offlineQueue.length&&Ed(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
-    r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,L("skip reconnecting since the connection\
-     is manually closed."),e();if(typeof r.options.retryStrategy!="function")return L("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
-    retryStrategy(++r.retryAttempts);if(typeof n!="number")return L("skip reconnecting because `retryStrategy` doesn't return a number"),e();L("reconnect in %sms",n),
-    r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(Ee.noop)},n);let{maxRetriesPerRequest:s}=r.options;
-    typeof s=="number"&&(s<0?L("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(L("reach maxRetriesPerRequest limitation, flushing comma\
-    nd queue..."),r.flushQueue(new Sd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(Ee.CONNECTION_CLOSED_ERROR_MSG))}}z.closeHandler=
-    Pd;function Rd(r){return function(e){L("error: %s",e),r.silentEmit("error",e)}}z.errorHandler=Rd;function vd(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
-    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return gd.default.
+    on 5 and under.`);return}throw r}function ao(r){let e=(r.message||"").toUpperCase();return e.includes("NOPROTO")||e.includes("UNKNOWN COMMAND")&&e.includes("HEL\
+    LO")}function gn(r){let e=new _d.AbortError("Command aborted due to connection close");return e.command={name:r.name,args:r.args},e}function Rd(r){let e=0;for(let t=0;t<
+    r.length;){let n=r.peekAt(t)?.command,s=n.pipelineIndex;if((s===void 0||s===0)&&(e=0),s!==void 0&&s!==e++){r.remove(t,1),n.reject(gn(n));continue}t++}}function vd(r){
+    for(let e=0;e<r.length;){let t=r.peekAt(e)?.command;if(t.name==="multi")break;if(t.name==="exec"){r.remove(e,1),t.reject(gn(t));break}t.inTransaction?(r.remove(
+    e,1),t.reject(gn(t))):e++}}function Td(r){return function(){let t=r.status;if(r.setStatus("close"),r.socketTimeoutTimer!==void 0&&(clearTimeout(r.socketTimeoutTimer),
+    r.socketTimeoutTimer=void 0),r.commandQueue.length&&Rd(r.commandQueue),r.offlineQueue.length&&vd(r.offlineQueue),t==="ready"&&(r.prevCondition||(r.prevCondition=
+    r.condition),r.commandQueue.length&&(r.prevCommandQueue=r.commandQueue)),r.manuallyClosing)return r.manuallyClosing=!1,I("skip reconnecting since the connection\
+     is manually closed."),e();if(typeof r.options.retryStrategy!="function")return I("skip reconnecting because `retryStrategy` is not a function"),e();let n=r.options.
+    retryStrategy(++r.retryAttempts);if(typeof n!="number")return I("skip reconnecting because `retryStrategy` doesn't return a number"),e();I("reconnect in %sms",n),
+    r.setStatus("reconnecting",n),r.reconnectTimeout=setTimeout(function(){r.reconnectTimeout=null,r.connect().catch(xe.noop)},n);let{maxRetriesPerRequest:s}=r.options;
+    typeof s=="number"&&(s<0?I("maxRetriesPerRequest is negative, ignoring..."):r.retryAttempts%(s+1)===0&&(I("reach maxRetriesPerRequest limitation, flushing comma\
+    nd queue..."),r.flushQueue(new wd.MaxRetriesPerRequestError(s))))};function e(){r.setStatus("end"),r.flushQueue(new Error(xe.CONNECTION_CLOSED_ERROR_MSG))}}W.closeHandler=
+    Td;function Cd(r){return function(e){I("error: %s",e),r.silentEmit("error",e)}}W.errorHandler=Cd;function Ad(r){return function(){if(r.setStatus("ready"),r.retryAttempts=
+    0,r.options.monitor){r.call("monitor").then(()=>r.setStatus("monitoring"),n=>r.emit("error",n));let{sendCommand:t}=r;r.sendCommand=function(n){return bd.default.
     checkFlag("VALID_IN_MONITOR_MODE",n.name)?t.call(r,n):(n.reject(new Error("Connection is in monitoring mode, can't process commands.")),n.promise)},r.once("clos\
     e",function(){delete r.sendCommand});return}let e=r.prevCondition?r.prevCondition.select:r.condition.select;if(r.prevCondition){let t=r.prevCondition;if(r.prevCondition=
-    null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(L("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
-    (L("subscribe %d channels",n.length),r.subscribe(n));let s=t.subscriber.channels("psubscribe");s.length&&(L("psubscribe %d channels",s.length),r.psubscribe(s));
-    let i=t.subscriber.channels("ssubscribe");if(i.length){L("ssubscribe %s",i.length);for(let o of i)r.ssubscribe(o)}}}if(r.prevCommandQueue)if(r.options.autoResendUnfulfilledCommands)
-    for(L("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
-    t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){L("send %d commands in of\
+    null,t.subscriber&&r.options.autoResubscribe){r.condition.select!==e&&(I("connect to db [%d]",e),r.select(e));let n=t.subscriber.channels("subscribe");n.length&&
+    (I("subscribe %d channels",n.length),r.subscribe(n));let s=t.subscriber.channels("psubscribe");s.length&&(I("psubscribe %d channels",s.length),r.psubscribe(s));
+    let i=t.subscriber.channels("ssubscribe");if(i.length){I("ssubscribe %s",i.length);for(let o of i)r.ssubscribe(o)}}}if(r.prevCommandQueue)if(r.options.autoResendUnfulfilledCommands)
+    for(I("resend %d unfulfilled commands",r.prevCommandQueue.length);r.prevCommandQueue.length>0;){let t=r.prevCommandQueue.shift();t.select!==r.condition.select&&
+    t.command.name!=="select"&&r.select(t.select),r.sendCommand(t.command,t.stream)}else r.prevCommandQueue=null;if(r.offlineQueue.length){I("send %d commands in of\
     fline queue",r.offlineQueue.length);let t=r.offlineQueue;for(r.resetOfflineQueue();t.length>0;){let n=t.shift();n.select!==r.condition.select&&n.command.name!==
-    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(L("connect to db [%d]",e),r.select(e))}}z.readyHandler=vd});var ro=g(Bt=>{"use strict";Object.defineProperty(Bt,"__esModule",{value:!0});Bt.DEFAULT_REDIS_OPTIONS=void 0;Bt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
+    "select"&&r.select(n.select),r.sendCommand(n.command,n.stream)}}r.condition.select!==e&&(I("connect to db [%d]",e),r.select(e))}}W.readyHandler=Ad});var co=g(qt=>{"use strict";Object.defineProperty(qt,"__esModule",{value:!0});qt.DEFAULT_REDIS_OPTIONS=void 0;qt.DEFAULT_REDIS_OPTIONS={port:6379,host:"localhost",
     family:0,connectTimeout:1e4,disconnectTimeout:2e3,retryStrategy:function(r){let e=Math.floor(Math.random()*200);return Math.min(Math.pow(2,r-1)*50,5e3)+e},keepAlive:3e4,
     noDelay:!0,connectionName:null,disableClientInfo:!1,clientInfoTag:void 0,sentinels:null,name:null,role:"master",sentinelRetryStrategy:function(r){return Math.min(
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var mn=g(hn=>{"use strict";Object.defineProperty(hn,"__esModule",{value:!0});var xd=require("stream"),yn=class extends xd.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var _n=g(kn=>{"use strict";Object.defineProperty(kn,"__esModule",{value:!0});var Od=require("stream"),Sn=class extends Od.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,n)=>{if(t){this.emit("error",t);return}this._redisCursor=n[0]instanceof Buffer?n[0].toString():
-    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};hn.default=yn});var lo=g(C=>{"use strict";Object.defineProperty(C,"__esModule",{value:!0});C.executeWithAutoPipelining=C.getFirstValueInFlattenedArray=C.shouldUseAutoPipelining=
-    C.notAllowedAutoPipelineCommands=C.kCallbacks=C.kExec=void 0;var so=gt(),Td=yt(),no=_e(),$t=xe();C.kExec=Symbol("exec");C.kCallbacks=Symbol("callbacks");C.notAllowedAutoPipelineCommands=
+    n[0],this._redisCursor==="0"&&(this._redisDrained=!0),this.push(n[1])})}close(){this._redisDrained=!0}};kn.default=Sn});var mo=g(A=>{"use strict";Object.defineProperty(A,"__esModule",{value:!0});A.executeWithAutoPipelining=A.getFirstValueInFlattenedArray=A.shouldUseAutoPipelining=
+    A.notAllowedAutoPipelineCommands=A.kCallbacks=A.kExec=void 0;var fo=kt(),Md=mt(),uo=we(),jt=Te();A.kExec=Symbol("exec");A.kCallbacks=Symbol("callbacks");A.notAllowedAutoPipelineCommands=
     ["auth","info","script","quit","cluster","pipeline","multi","subscribe","psubscribe","unsubscribe","unpsubscribe","select","client","hello","readonly","himport"];
-    function io(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
-    delete(e);let n=t[C.kCallbacks];t[C.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
-    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&io(r,e)})}function Ad(r,e,t){return e&&r.options.enableAutoPipelining&&
-    !r.isPipeline&&!C.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}C.shouldUseAutoPipelining=Ad;function oo(r){for(let e=0;e<
-    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,so.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
-    0)return n[0]}}C.getFirstValueInFlattenedArray=oo;function Cd(r,e){if((0,$t.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,$t.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
-    if(n.length)return t[n[0]]}return oo(e)}function ao(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(so.noop),(0,no.default)(
-    new Promise(function(d,f){r.delayUntilReady(y=>{if(y){f(y);return}ao(r,e,t,n,null).then(d,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Td(`${i}${Cd(
-    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let d=(0,$t.exists)(t)&&(0,$t.hasFlag)(t,"readonly");o+=d?":read":":write"}if(!r._autoPipelines.
-    has(o)){let d=r.pipeline();d[C.kExec]=!1,d[C.kCallbacks]=[],r._autoPipelines.set(o,d)}let a=r._autoPipelines.get(o);a[C.kExec]||(a[C.kExec]=!0,setImmediate(io,r,
-    o));let l=new Promise(function(d,f){a[C.kCallbacks].push(function(y,h){if(y){f(y);return}d(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,no.default)(l,s)}
-    C.executeWithAutoPipelining=ao});var co=g(Sn=>{"use strict";Object.defineProperty(Sn,"__esModule",{value:!0});var Od=require("crypto"),Md=te(),Dd=_e(),gn=class{constructor(e,t=null,n="",s=!1){this.
-    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,Od.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
-    class extends Md.default{toWritable(l){let d=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),d.call(this,f)},o.has(l)?this.name===
+    function po(r,e){if(r._runningAutoPipelines.has(e)||!r._autoPipelines.has(e))return;r._runningAutoPipelines.add(e);let t=r._autoPipelines.get(e);r._autoPipelines.
+    delete(e);let n=t[A.kCallbacks];t[A.kCallbacks]=null,t.exec(function(s,i){if(r._runningAutoPipelines.delete(e),s)for(let o=0;o<n.length;o++)process.nextTick(n[o],
+    s);else for(let o=0;o<n.length;o++)process.nextTick(n[o],...i[o]);r._autoPipelines.has(e)&&po(r,e)})}function Dd(r,e,t){return e&&r.options.enableAutoPipelining&&
+    !r.isPipeline&&!A.notAllowedAutoPipelineCommands.includes(t)&&!r.options.autoPipeliningIgnoredCommands.includes(t)}A.shouldUseAutoPipelining=Dd;function yo(r){for(let e=0;e<
+    r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,fo.isArguments)(t)){if(t.length===0)continue;return t[0]}let n=[t].flat();if(n.length>
+    0)return n[0]}}A.getFirstValueInFlattenedArray=yo;function Id(r,e){if((0,jt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),n=(0,jt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
+    if(n.length)return t[n[0]]}return yo(e)}function ho(r,e,t,n,s){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(fo.noop),(0,uo.default)(
+    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}ho(r,e,t,n,null).then(u,f)})}),s);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Md(`${i}${Id(
+    t,n)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,jt.exists)(t)&&(0,jt.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
+    has(o)){let u=r.pipeline();u[A.kExec]=!1,u[A.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[A.kExec]||(a[A.kExec]=!0,setImmediate(po,r,
+    o));let l=new Promise(function(u,f){a[A.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&n.unshift(t),a[e](...n)});return(0,uo.default)(l,s)}
+    A.executeWithAutoPipelining=ho});var go=g(wn=>{"use strict";Object.defineProperty(wn,"__esModule",{value:!0});var Ld=require("crypto"),Nd=te(),$d=we(),bn=class{constructor(e,t=null,n="",s=!1){this.
+    lua=e,this.numberOfKeys=t,this.keyPrefix=n,this.readOnly=s,this.sha=(0,Ld.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
+    class extends Nd.default{toWritable(l){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(l),u.call(this,f)},o.has(l)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(l),this.name="eval",this.args[0]=e),super.toWritable(l)}}}execute(e,t,n,s){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(n.keyPrefix=this.keyPrefix),this.readOnly&&(n.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],n);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],n);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,Dd.default)(i.promise,s),e.sendCommand(i)}};Sn.default=gn});var bn=g(_n=>{"use strict";Object.defineProperty(_n,"__esModule",{value:!0});var Id=xe(),qt=lo(),Ld=te(),Nd=co(),ne=class{constructor(){this.options={},this.scriptsSet=
-    {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return kn.slice(0)}createBuiltinCommand(e){return{string:fe(null,e,"utf8"),buffer:fe(null,e,null)}}addBuiltinCommand(e){
-    this.addedBuiltinSet.add(e),this[e]=fe(e,e,"utf8"),this[e+"Buffer"]=fe(e+"Buffer",e,null)}defineCommand(e,t){let n=new Nd.default(t.lua,t.numberOfKeys,this.options.
-    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=uo(e,e,n,"utf8"),this[e+"Buffer"]=uo(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
-    s not implemented')}},kn=Id.list.filter(r=>r!=="monitor");kn.push("sentinel");kn.forEach(function(r){ne.prototype[r]=fe(r,r,"utf8"),ne.prototype[r+"Buffer"]=fe(
-    r+"Buffer",r,null)});ne.prototype.call=fe("call","utf8");ne.prototype.callBuffer=fe("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function fe(r,e,t){
+    a)}),(0,$d.default)(i.promise,s),e.sendCommand(i)}};wn.default=bn});var xn=g(Pn=>{"use strict";Object.defineProperty(Pn,"__esModule",{value:!0});var Bd=Te(),Ut=mo(),qd=te(),jd=go(),ne=class{constructor(){this.options={},this.scriptsSet=
+    {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return En.slice(0)}createBuiltinCommand(e){return{string:pe(null,e,"utf8"),buffer:pe(null,e,null)}}addBuiltinCommand(e){
+    this.addedBuiltinSet.add(e),this[e]=pe(e,e,"utf8"),this[e+"Buffer"]=pe(e+"Buffer",e,null)}defineCommand(e,t){let n=new jd.default(t.lua,t.numberOfKeys,this.options.
+    keyPrefix,t.readOnly);this.scriptsSet[e]=n,this[e]=So(e,e,n,"utf8"),this[e+"Buffer"]=So(e+"Buffer",e,n,null)}sendCommand(e,t,n){throw new Error('"sendCommand" i\
+    s not implemented')}},En=Bd.list.filter(r=>r!=="monitor");En.push("sentinel");En.forEach(function(r){ne.prototype[r]=pe(r,r,"utf8"),ne.prototype[r+"Buffer"]=pe(
+    r+"Buffer",r,null)});ne.prototype.call=pe("call","utf8");ne.prototype.callBuffer=pe("callBuffer",null);ne.prototype.send_command=ne.prototype.call;function pe(r,e,t){
     return typeof t>"u"&&(t=e,e=null),function(...n){let s=e||n.shift(),i=n[n.length-1];typeof i=="function"?n.pop():i=void 0;let o={errorStack:this.options.showFriendlyErrorStack?
-    new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,qt.shouldUseAutoPipelining)(this,r,s)?(0,qt.executeWithAutoPipelining)(this,r,s,n,i):
-    this.sendCommand(new Ld.default(s,n,o,i))}}function uo(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
-    return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,qt.shouldUseAutoPipelining)(this,r,e)?(0,qt.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
-    this,s,o,i)}}_n.default=ne});var Pn=g(En=>{"use strict";Object.defineProperty(En,"__esModule",{value:!0});var wn=yt(),fo=xe(),po=_e(),Bd=require("util"),$d=te(),qd=require("buffer"),jd=Y(),
-    Ud=bn(),Fd=it();function Hd(r,e){let t=wn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[wn(e[s])]!==n)return-1;return t}var pe=class extends Ud.
+    new Error:void 0,keyPrefix:this.options.keyPrefix,replyEncoding:t};return(0,Ut.shouldUseAutoPipelining)(this,r,s)?(0,Ut.executeWithAutoPipelining)(this,r,s,n,i):
+    this.sendCommand(new qd.default(s,n,o,i))}}function So(r,e,t,n){return function(...s){let i=typeof s[s.length-1]=="function"?s.pop():void 0,o={replyEncoding:n};
+    return this.options.showFriendlyErrorStack&&(o.errorStack=new Error),(0,Ut.shouldUseAutoPipelining)(this,r,e)?(0,Ut.executeWithAutoPipelining)(this,r,e,s,i):t.execute(
+    this,s,o,i)}}Pn.default=ne});var Tn=g(vn=>{"use strict";Object.defineProperty(vn,"__esModule",{value:!0});var Rn=mt(),ko=Te(),_o=we(),Ud=require("util"),Fd=te(),Hd=require("buffer"),Vd=Y(),
+    Gd=xn(),Yd=st();function Wd(r,e){let t=Rn(e[0]),n=r._groupsBySlot[t];for(let s=1;s<e.length;s++)if(r._groupsBySlot[Rn(e[s])]!==n)return-1;return t}var ye=class extends Gd.
     default{constructor(e){super(),this.redis=e,this.isPipeline=!0,this.replyPending=0,this._queue=[],this._result=[],this._transactions=0,this._shaToScript={},this.
     isCluster=this.redis.constructor.name==="Cluster"||this.redis.isCluster,this.options=e.options,Object.keys(e.scriptsSet).forEach(n=>{let s=e.scriptsSet[n];this.
     _shaToScript[s.sha]=s,this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),e.addedBuiltinSet.forEach(n=>{this[n]=e[n],this[n+"Buffer"]=e[n+"Buffer"]}),this.promise=new Promise(
@@ -2249,120 +2196,120 @@ data:
     name==="exec"&&Array.isArray(e[1])){let s=e[1].length;for(let i=0;i<s;i++){if(e[1][i]instanceof Error)continue;let o=this._queue[t-(s-i)];try{e[1][i]=o.transformReply(
     e[1][i])}catch(a){e[1][i]=a}}}if(this._result[t]=e,--this.replyPending)return;if(this.isCluster){let s=!0,i;for(let o=0;o<this._result.length;++o){let a=this._result[o][0],
     l=this._queue[o];if(a){if(l.name==="exec"&&a.message==="EXECABORT Transaction discarded because of previous errors.")continue;if(!i)i={name:a.name,message:a.message};else if(i.
-    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,fo.exists)(l.name,{caseInsensitive:!0})&&(0,fo.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
-    s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,d=!1;this._queue=[];for(let _=0;_<l.length;++_){if(a[0]==="ASK"&&!d&&l[_].name!=="asking"&&
-    (!l[_-1]||l[_-1].name!=="asking")){let N=new $d.default("asking");N.ignore=!0,this.sendCommand(N)}l[_].initPromise(),this.sendCommand(l[_]),d=l[_].inTransaction}
-    let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(_,N){
-    o.preferKey=N,h.slots[_]?h.slots[_][0]!==N&&(h.slots[_]=[N]):h.slots[_]=[N],h._groupsBySlot[_]=h._groupsIds[h.slots[_].join(";")],h.refreshSlotsCache(),o.exec()},
-    ask:function(_,N){o.preferKey=N,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
+    name!==a.name||i.message!==a.message){s=!1;break}}else if(!l.inTransaction&&!((0,ko.exists)(l.name,{caseInsensitive:!0})&&(0,ko.hasFlag)(l.name,"readonly",{nameCaseInsensitive:!0}))){
+    s=!1;break}}if(i&&s){let o=this,a=i.message.split(" "),l=this._queue,u=!1;this._queue=[];for(let S=0;S<l.length;++S){if(a[0]==="ASK"&&!u&&l[S].name!=="asking"&&
+    (!l[S-1]||l[S-1].name!=="asking")){let L=new Fd.default("asking");L.ignore=!0,this.sendCommand(L)}l[S].initPromise(),this.sendCommand(l[S]),u=l[S].inTransaction}
+    let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(S,L){
+    o.preferKey=L,h.slots[S]?h.slots[S][0]!==L&&(h.slots[S]=[L]):h.slots[S]=[L],h._groupsBySlot[S]=h._groupsIds[h.slots[S].join(";")],h.refreshSlotsCache(),o.exec()},
+    ask:function(S,L){o.preferKey=L,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let n=0;for(let s=0;s<
     this._queue.length-n;++s)this._queue[s+n].ignore&&(n+=1),this._result[s]=this._result[s+n];this.resolve(this._result.slice(0,this._result.length-n))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(n=>{this.fillResult([null,n],t)}).catch(n=>{this.fillResult(
-    [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};En.default=pe;
-    var Gd=pe.prototype.multi;pe.prototype.multi=function(){return this._transactions+=1,Gd.apply(this,arguments)};var yo=pe.prototype.execBuffer;pe.prototype.execBuffer=
-    (0,Bd.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),yo.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");pe.
-    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(jd.noop),r&&!this.nodeifiedPromise&&
-    (this.nodeifiedPromise=!0,(0,po.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
-    0)return this._transactions-=1,yo.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,po.default)(this.promise,r)),this._queue.length||this.
-    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&wn.generateMulti(
-    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=Hd(this.redis,o),e<0)return this.
-    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,Fd.
+    [n],t)}),this._queue.push(e),this}addBatch(e){let t,n,s;for(let i=0;i<e.length;++i)t=e[i],n=t[0],s=t.slice(1),this[n].apply(this,s);return this}};vn.default=ye;
+    var zd=ye.prototype.multi;ye.prototype.multi=function(){return this._transactions+=1,zd.apply(this,arguments)};var bo=ye.prototype.execBuffer;ye.prototype.execBuffer=
+    (0,Ud.deprecate)(function(){return this._transactions>0&&(this._transactions-=1),bo.apply(this,arguments)},"Pipeline#execBuffer: Use Pipeline#exec instead");ye.
+    prototype.exec=function(r){if(this.isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Vd.noop),r&&!this.nodeifiedPromise&&
+    (this.nodeifiedPromise=!0,(0,_o.default)(this.promise,r)),this.redis.delayUntilReady(o=>{if(o){this.reject(o);return}this.exec(r)}),this.promise;if(this._transactions>
+    0)return this._transactions-=1,bo.apply(this,arguments);this.nodeifiedPromise||(this.nodeifiedPromise=!0,(0,_o.default)(this.promise,r)),this._queue.length||this.
+    resolve([]);let e;if(this.isCluster){let o=[];for(let a=0;a<this._queue.length;a++){let l=this._queue[a].getKeys();if(l.length&&o.push(l[0]),l.length&&Rn.generateMulti(
+    l)<0)return this.reject(new Error("All the keys in a pipeline command should belong to the same slot")),this.promise}if(o.length){if(e=Wd(this.redis,o),e<0)return this.
+    reject(new Error("All keys in the pipeline should belong to the same slots allocation group")),this.promise}else e=Math.random()*16384|0}let t=this,n;return(0,Yd.
     interceptHimportPipeline)({owner:t.redis,commands:t._queue,slot:e,preferredNodeKey:t.preferKey,setDestination(o){n={slot:e,redis:o}},resume:i,reject(o){t.reject(
     o)}})||i(),this.promise;function i(){let o=t.replyPending=t._queue.length;t.isCluster&&!n&&(n={slot:e,redis:t.redis.connectionPool.nodes.all[t.preferKey]});let a="",
-    l,d={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
-    f.length>=qd.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),d.destination.redis.
-    stream.write(Buffer.concat(l))):d.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
-    d,n);return t.promise}}});var xn=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Vd=[{regex:/^ECHO/i,
+    l,u={isPipeline:!0,destination:t.isCluster?n:{redis:t.redis},write(f){typeof f!="string"?(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a=""),l.push(f)):(a.length+
+    f.length>=Hd.constants.MAX_STRING_LENGTH&&(l||(l=[]),a&&(l.push(Buffer.from(a,"utf8")),a="")),a+=f),--o||(l?(a&&l.push(Buffer.from(a,"utf8")),u.destination.redis.
+    stream.write(Buffer.concat(l))):u.destination.redis.stream.write(a),o=t._queue.length,a="",l=void 0)}};for(let f=0;f<t._queue.length;++f)t.redis.sendCommand(t._queue[f],
+    u,n);return t.promise}}});var On=g(X=>{"use strict";Object.defineProperty(X,"__esModule",{value:!0});X.traceConnect=X.traceBatch=X.traceCommand=X.sanitizeArgs=void 0;var Kd=[{regex:/^ECHO/i,
     args:0},{regex:/^(GETSET|LPUSH|MSET|PFA|PSETEX|PUBLISH|RPUSH|SADD|SET|SPUBLISH|XADD|ZADD)/i,args:1},{regex:/^(HSET|HMSET|LSET|LINSERT)/i,args:2},{regex:/^(ACL|BIT|B[LRZ]|CLIENT|CLUSTER|CONFIG|COMMAND|DECR|DEL|EVAL|EX|FUNCTION|GEO|GET|HINCR|HMGET|HSCAN|INCR|L[TRLM]|MEMORY|P[EFISTU]|RPOP|S[CDIMORSU]|XACK|X[CDGILPRT]|Z[CDILMPRS])/i,
-    args:-1}];function Yd(r,e){let t=0;for(let s of Vd)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
-    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Yd;var ot=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
-    nnel"):require("node:diagnostics_channel")}catch{return}})(),Rn=ot&&typeof ot.tracingChannel=="function",ho=Rn?ot.tracingChannel("ioredis:command"):void 0,mo=Rn?
-    ot.tracingChannel("ioredis:batch"):void 0,go=Rn?ot.tracingChannel("ioredis:connect"):void 0;function vn(r){return!!r&&r.hasSubscribers!==!1}var So=()=>{};function zd(r,e){
-    if(!vn(ho))return r();let t=ho.tracePromise(r,e());return t.catch(So),t}X.traceCommand=zd;function Wd(r,e){if(!vn(mo))return r();let t=mo.tracePromise(r,e());return t.
-    catch(So),t}X.traceBatch=Wd;function Kd(r,e){return vn(go)?go.tracePromise(r,e()):r()}X.traceConnect=Kd});var _o=g(jt=>{"use strict";Object.defineProperty(jt,"__esModule",{value:!0});jt.addTransactionSupport=void 0;var Tn=Y(),An=_e(),ko=Pn(),Qd=xn();function Xd(r){r.
-    pipeline=function(n){let s=new ko.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
-    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new ko.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
-    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Tn.noop),(0,An.default)(new Promise((h,_)=>{this.redis.delayUntilReady(
-    N=>{if(N){_(N);return}this.exec(i).then(h,_)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let d=Math.max(i.length-2,0),f=()=>o.
-    call(i).then(function(h){let _=h[h.length-1];if(typeof _>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
-    it.");if(_[0]){_[0].previousErrors=[];for(let N=0;N<h.length-1;++N)h[N][0]&&_[0].previousErrors.push(h[N][0]);throw _[0]}return(0,Tn.wrapMultiResult)(_[1])}),y="\
-    _buildBatchContext"in this.redis?(0,Qd.traceBatch)(f,()=>this.redis._buildBatchContext(d)):f();return(0,An.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
-    function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,An.default)(t.call(this).then(function(s){return Array.
-    isArray(s)&&(s=(0,Tn.wrapMultiResult)(s)),s}),n)}}jt.addTransactionSupport=Xd});var bo=g(Cn=>{"use strict";Object.defineProperty(Cn,"__esModule",{value:!0});function Jd(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
-    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Cn.default=Jd});var Eo=g((Mp,wo)=>{"use strict";function A(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
-    3,this._list=new Array(4))}A.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
-    this._list[t]}};A.prototype.get=function(e){return this.peekAt(e)};A.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};A.prototype.
-    peekFront=function(){return this.peek()};A.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(A.prototype,"length",{get:function(){return this.
-    size()}});A.prototype.size=function(){return this._head===this._tail?0:this._head<this._tail?this._tail-this._head:this._capacityMask+1-(this._head-this._tail)};
-    A.prototype.unshift=function(e){if(arguments.length===0)return this.size();var t=this._list.length;return this._head=this._head-1+t&this._capacityMask,this._list[this.
+    args:-1}];function Qd(r,e){let t=0;for(let s of Kd)if(s.regex.test(r)){t=s.args;break}if(t===-1)return e.map(s=>String(s));let n=[];for(let s=0;s<e.length;s++)s<
+    t?n.push(String(e[s])):n.push("?");return n}X.sanitizeArgs=Qd;var it=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
+    nnel"):require("node:diagnostics_channel")}catch{return}})(),Cn=it&&typeof it.tracingChannel=="function",wo=Cn?it.tracingChannel("ioredis:command"):void 0,Eo=Cn?
+    it.tracingChannel("ioredis:batch"):void 0,Po=Cn?it.tracingChannel("ioredis:connect"):void 0;function An(r){return!!r&&r.hasSubscribers!==!1}var xo=()=>{};function Xd(r,e){
+    if(!An(wo))return r();let t=wo.tracePromise(r,e());return t.catch(xo),t}X.traceCommand=Xd;function Jd(r,e){if(!An(Eo))return r();let t=Eo.tracePromise(r,e());return t.
+    catch(xo),t}X.traceBatch=Jd;function Zd(r,e){return An(Po)?Po.tracePromise(r,e()):r()}X.traceConnect=Zd});var vo=g(Ft=>{"use strict";Object.defineProperty(Ft,"__esModule",{value:!0});Ft.addTransactionSupport=void 0;var Mn=Y(),Dn=we(),Ro=Tn(),eu=On();function tu(r){r.
+    pipeline=function(n){let s=new Ro.default(this);return Array.isArray(n)&&s.addBatch(n),s};let{multi:e}=r;r.multi=function(n,s){if(typeof s>"u"&&!Array.isArray(n)&&
+    (s=n,n=null),s&&s.pipeline===!1)return e.call(this);let i=new Ro.default(this);i.multi(),Array.isArray(n)&&i.addBatch(n);let o=i.exec;i.exec=function(l){if(this.
+    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Mn.noop),(0,Dn.default)(new Promise((h,S)=>{this.redis.delayUntilReady(
+    L=>{if(L){S(L);return}this.exec(i).then(h,S)})}),l);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
+    call(i).then(function(h){let S=h[h.length-1];if(typeof S>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
+    it.");if(S[0]){S[0].previousErrors=[];for(let L=0;L<h.length-1;++L)h[L][0]&&S[0].previousErrors.push(h[L][0]);throw S[0]}return(0,Mn.wrapMultiResult)(S[1])}),y="\
+    _buildBatchContext"in this.redis?(0,eu.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,Dn.default)(y,l)};let{execBuffer:a}=i;return i.execBuffer=
+    function(l){return this._transactions>0&&a.call(i),i.exec(l)},i};let{exec:t}=r;r.exec=function(n){return(0,Dn.default)(t.call(this).then(function(s){return Array.
+    isArray(s)&&(s=(0,Mn.wrapMultiResult)(s)),s}),n)}}Ft.addTransactionSupport=tu});var To=g(In=>{"use strict";Object.defineProperty(In,"__esModule",{value:!0});function ru(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
+    r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}In.default=ru});var Ao=g(($p,Co)=>{"use strict";function C(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
+    3,this._list=new Array(4))}C.prototype.peekAt=function(e){var t=e;if(t===(t|0)){var n=this.size();if(!(t>=n||t<-n))return t<0&&(t+=n),t=this._head+t&this._capacityMask,
+    this._list[t]}};C.prototype.get=function(e){return this.peekAt(e)};C.prototype.peek=function(){if(this._head!==this._tail)return this._list[this._head]};C.prototype.
+    peekFront=function(){return this.peek()};C.prototype.peekBack=function(){return this.peekAt(-1)};Object.defineProperty(C.prototype,"length",{get:function(){return this.
+    size()}});C.prototype.size=function(){return this._head===this._tail?0:this._head<this._tail?this._tail-this._head:this._capacityMask+1-(this._head-this._tail)};
+    C.prototype.unshift=function(e){if(arguments.length===0)return this.size();var t=this._list.length;return this._head=this._head-1+t&this._capacityMask,this._list[this.
     _head]=e,this._tail===this._head&&this._growArray(),this._capacity&&this.size()>this._capacity&&this.pop(),this._head<this._tail?this._tail-this._head:this._capacityMask+
-    1-(this._head-this._tail)};A.prototype.shift=function(){var e=this._head;if(e!==this._tail){var t=this._list[e];return this._list[e]=void 0,this._head=e+1&this.
-    _capacityMask,e<2&&this._tail>1e4&&this._tail<=this._list.length>>>2&&this._shrinkArray(),t}};A.prototype.push=function(e){if(arguments.length===0)return this.size();
+    1-(this._head-this._tail)};C.prototype.shift=function(){var e=this._head;if(e!==this._tail){var t=this._list[e];return this._list[e]=void 0,this._head=e+1&this.
+    _capacityMask,e<2&&this._tail>1e4&&this._tail<=this._list.length>>>2&&this._shrinkArray(),t}};C.prototype.push=function(e){if(arguments.length===0)return this.size();
     var t=this._tail;return this._list[t]=e,this._tail=t+1&this._capacityMask,this._tail===this._head&&this._growArray(),this._capacity&&this.size()>this._capacity&&
-    this.shift(),this._head<this._tail?this._tail-this._head:this._capacityMask+1-(this._head-this._tail)};A.prototype.pop=function(){var e=this._tail;if(e!==this._head){
+    this.shift(),this._head<this._tail?this._tail-this._head:this._capacityMask+1-(this._head-this._tail)};C.prototype.pop=function(){var e=this._tail;if(e!==this._head){
     var t=this._list.length;this._tail=e-1+t&this._capacityMask;var n=this._list[this._tail];return this._list[this._tail]=void 0,this._head<2&&e>1e4&&e<=t>>>2&&this.
-    _shrinkArray(),n}};A.prototype.removeOne=function(e){var t=e;if(t===(t|0)&&this._head!==this._tail){var n=this.size(),s=this._list.length;if(!(t>=n||t<-n)){t<0&&
+    _shrinkArray(),n}};C.prototype.removeOne=function(e){var t=e;if(t===(t|0)&&this._head!==this._tail){var n=this.size(),s=this._list.length;if(!(t>=n||t<-n)){t<0&&
     (t+=n),t=this._head+t&this._capacityMask;var i=this._list[t],o;if(e<n/2){for(o=e;o>0;o--)this._list[t]=this._list[t=t-1+s&this._capacityMask];this._list[t]=void 0,
     this._head=this._head+1+s&this._capacityMask}else{for(o=n-1-e;o>0;o--)this._list[t]=this._list[t=t+1+s&this._capacityMask];this._list[t]=void 0,this._tail=this.
-    _tail-1+s&this._capacityMask}return i}}};A.prototype.remove=function(e,t){var n=e,s,i=t;if(n===(n|0)&&this._head!==this._tail){var o=this.size(),a=this._list.length;
+    _tail-1+s&this._capacityMask}return i}}};C.prototype.remove=function(e,t){var n=e,s,i=t;if(n===(n|0)&&this._head!==this._tail){var o=this.size(),a=this._list.length;
     if(!(n>=o||n<-o||t<1)){if(n<0&&(n+=o),t===1||!t)return s=new Array(1),s[0]=this.removeOne(n),s;if(n===0&&n+t>=o)return s=this.toArray(),this.clear(),s;n+t>o&&(t=
     o-n);var l;for(s=new Array(t),l=0;l<t;l++)s[l]=this._list[this._head+n+l&this._capacityMask];if(n=this._head+n&this._capacityMask,e+t===o){for(this._tail=this._tail-
     t+a&this._capacityMask,l=t;l>0;l--)this._list[n=n+1+a&this._capacityMask]=void 0;return s}if(e===0){for(this._head=this._head+t+a&this._capacityMask,l=t-1;l>0;l--)
     this._list[n=n+1+a&this._capacityMask]=void 0;return s}if(n<o/2){for(this._head=this._head+e+t+a&this._capacityMask,l=e;l>0;l--)this.unshift(this._list[n=n-1+a&
     this._capacityMask]);for(n=this._head-1+a&this._capacityMask;i>0;)this._list[n=n-1+a&this._capacityMask]=void 0,i--;e<0&&(this._tail=n)}else{for(this._tail=n,n=
     n+t+a&this._capacityMask,l=o-(t+e);l>0;l--)this.push(this._list[n++]);for(n=this._tail;i>0;)this._list[n=n+1+a&this._capacityMask]=void 0,i--}return this._head<
-    2&&this._tail>1e4&&this._tail<=a>>>2&&this._shrinkArray(),s}}};A.prototype.splice=function(e,t){var n=e;if(n===(n|0)){var s=this.size();if(n<0&&(n+=s),!(n>s))if(arguments.
-    length>2){var i,o,a,l=arguments.length,d=this._list.length,f=2;if(!s||n<s/2){for(o=new Array(n),i=0;i<n;i++)o[i]=this._list[this._head+i&this._capacityMask];for(t===
-    0?(a=[],n>0&&(this._head=this._head+n+d&this._capacityMask)):(a=this.remove(n,t),this._head=this._head+n+d&this._capacityMask);l>f;)this.unshift(arguments[--l]);
+    2&&this._tail>1e4&&this._tail<=a>>>2&&this._shrinkArray(),s}}};C.prototype.splice=function(e,t){var n=e;if(n===(n|0)){var s=this.size();if(n<0&&(n+=s),!(n>s))if(arguments.
+    length>2){var i,o,a,l=arguments.length,u=this._list.length,f=2;if(!s||n<s/2){for(o=new Array(n),i=0;i<n;i++)o[i]=this._list[this._head+i&this._capacityMask];for(t===
+    0?(a=[],n>0&&(this._head=this._head+n+u&this._capacityMask)):(a=this.remove(n,t),this._head=this._head+n+u&this._capacityMask);l>f;)this.unshift(arguments[--l]);
     for(i=n;i>0;i--)this.unshift(o[i-1])}else{o=new Array(s-(n+t));var y=o.length;for(i=0;i<y;i++)o[i]=this._list[this._head+n+t+i&this._capacityMask];for(t===0?(a=
-    [],n!=s&&(this._tail=this._head+n+d&this._capacityMask)):(a=this.remove(n,t),this._tail=this._tail-y+d&this._capacityMask);f<l;)this.push(arguments[f++]);for(i=
-    0;i<y;i++)this.push(o[i])}return a}else return this.remove(n,t)}};A.prototype.clear=function(){this._list=new Array(this._list.length),this._head=0,this._tail=0};
-    A.prototype.isEmpty=function(){return this._head===this._tail};A.prototype.toArray=function(){return this._copyArray(!1)};A.prototype._fromArray=function(e){var t=e.
-    length,n=this._nextPowerOf2(t);this._list=new Array(n),this._capacityMask=n-1,this._tail=t;for(var s=0;s<t;s++)this._list[s]=e[s]};A.prototype._copyArray=function(e,t){
+    [],n!=s&&(this._tail=this._head+n+u&this._capacityMask)):(a=this.remove(n,t),this._tail=this._tail-y+u&this._capacityMask);f<l;)this.push(arguments[f++]);for(i=
+    0;i<y;i++)this.push(o[i])}return a}else return this.remove(n,t)}};C.prototype.clear=function(){this._list=new Array(this._list.length),this._head=0,this._tail=0};
+    C.prototype.isEmpty=function(){return this._head===this._tail};C.prototype.toArray=function(){return this._copyArray(!1)};C.prototype._fromArray=function(e){var t=e.
+    length,n=this._nextPowerOf2(t);this._list=new Array(n),this._capacityMask=n-1,this._tail=t;for(var s=0;s<t;s++)this._list[s]=e[s]};C.prototype._copyArray=function(e,t){
     var n=this._list,s=n.length,i=this.length;if(t=t|i,t==i&&this._head<this._tail)return this._list.slice(this._head,this._tail);var o=new Array(t),a=0,l;if(e||this.
-    _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};A.prototype.
+    _head>this._tail){for(l=this._head;l<s;l++)o[a++]=n[l];for(l=0;l<this._tail;l++)o[a++]=n[l]}else for(l=this._head;l<this._tail;l++)o[a++]=n[l];return o};C.prototype.
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
-    _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};A.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
-    1};A.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};wo.exports=A});var Qe=g(Dn=>{"use strict";var vo;Object.defineProperty(Dn,"__esModule",{value:!0});var Po=xe(),xo=require("events"),On=_e(),Zd=sr(),ge=te(),eu=ni(),tu=bt(),ye=to(),
-    To=ro(),ru=mn(),nu=_o(),se=Y(),Mn=xn(),su=bo(),iu=bn(),he=gt(),Be=it(),ou=it(),Ro=Eo(),me=(0,se.Debug)("redis"),Se=class r extends iu.default{static createClient(...e){
+    _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};C.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
+    1};C.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),n=1<<t+1;return Math.max(n,4)};Co.exports=C});var Ke=g($n=>{"use strict";var Do;Object.defineProperty($n,"__esModule",{value:!0});var Oo=Te(),Io=require("events"),Ln=we(),nu=lr(),Se=te(),su=di(),iu=Et(),he=lo(),
+    Lo=co(),ou=_n(),au=vo(),se=Y(),Nn=On(),lu=To(),cu=xn(),me=kt(),Be=st(),du=st(),Mo=Ao(),ge=(0,se.Debug)("redis"),ke=class r extends cu.default{static createClient(...e){
     return new r(...e)}constructor(e,t,n){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
-    manuallyClosing=!1,this[vo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),xo.EventEmitter.call(this),this.options.himportFieldsets=
-    (0,ou.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,Be.bindHimportCoordinator)(this,new Be.default(this.options.
+    manuallyClosing=!1,this[Do]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,n),Io.EventEmitter.call(this),this.options.himportFieldsets=
+    (0,du.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,Be.bindHimportCoordinator)(this,new Be.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
-    options.sentinels){let s=new tu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new eu.StandaloneConnector(this.options);this.options.
-    scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(he.
-    noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Mn.traceConnect)(()=>this._connect(),
-    ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,On.default)(t,e)}_connect(){
+    options.sentinels){let s=new iu.default(this.options);s.emitter=this,this.connector=s}else this.connector=new su.StandaloneConnector(this.options);this.options.
+    scripts&&Object.entries(this.options.scripts).forEach(([s,i])=>{this.defineCommand(s,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(me.
+    noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Nn.traceConnect)(()=>this._connect(),
+    ()=>{let{address:n,port:s}=this._getServerAddress();return{serverAddress:n,serverPort:s,connectionEpoch:this.connectionEpoch}});return(0,Ln.default)(t,e)}_connect(){
     return new Promise((e,t)=>{if(this.status==="connecting"||this.status==="connect"||this.status==="ready"){t(new Error("Redis is already connecting/connected"));
     return}this.connectionEpoch+=1,this.setStatus("connecting");let{options:n}=this;this.condition={select:n.db,auth:n.username?[n.username,n.password]:n.password,subscriber:!1,
-    protocol:n.protocol,replyMapping:n.protocol===3&&n.replyMapping==="resp3"?"resp3":"legacy",handshake:!1};let s=this;(0,On.default)(this.connector.connect(function(i,o){
+    protocol:n.protocol,replyMapping:n.protocol===3&&n.replyMapping==="resp3"?"resp3":"legacy",handshake:!1};let s=this;(0,Ln.default)(this.connector.connect(function(i,o){
     s.silentEmit(i,o)}),function(i,o){if(i){s.flushQueue(i),s.silentEmit("error",i),t(i),s.setStatus("end");return}let a=n.tls?"secureConnect":"connect";if("sentine\
     ls"in n&&n.sentinels&&!n.enableTLSForSentinelMode&&(a="connect"),s.stream=o,n.noDelay&&o.setNoDelay(!0),typeof n.keepAlive=="number"&&(o.connecting?o.once(a,()=>{
-    o.setKeepAlive(!0,n.keepAlive)}):o.setKeepAlive(!0,n.keepAlive)),o.connecting){if(o.once(a,ye.connectHandler(s)),n.connectTimeout){let f=!1;o.setTimeout(n.connectTimeout,
-    function(){if(f)return;o.setTimeout(0),o.destroy();let y=new Error("connect ETIMEDOUT");y.errorno="ETIMEDOUT",y.code="ETIMEDOUT",y.syscall="connect",ye.errorHandler(
-    s)(y)}),o.once(a,function(){f=!0,o.setTimeout(0)})}}else if(o.destroyed){let f=s.connector.firstError;f&&process.nextTick(()=>{ye.errorHandler(s)(f)}),process.nextTick(
-    ye.closeHandler(s))}else process.nextTick(ye.connectHandler(s));o.destroyed||(o.once("error",ye.errorHandler(s)),o.once("close",ye.closeHandler(s)));let l=function(){
-    s.removeListener("close",d),e()};var d=function(){s.removeListener("ready",l),t(new Error(se.CONNECTION_CLOSED_ERROR_MSG))};s.once("ready",l),s.once("close",d)})})}disconnect(e=!1){
-    e||(this.manuallyClosing=!0),this.reconnectTimeout&&!e&&(clearTimeout(this.reconnectTimeout),this.reconnectTimeout=null),this.status==="wait"?ye.closeHandler(this)():
+    o.setKeepAlive(!0,n.keepAlive)}):o.setKeepAlive(!0,n.keepAlive)),o.connecting){if(o.once(a,he.connectHandler(s)),n.connectTimeout){let f=!1;o.setTimeout(n.connectTimeout,
+    function(){if(f)return;o.setTimeout(0),o.destroy();let y=new Error("connect ETIMEDOUT");y.errorno="ETIMEDOUT",y.code="ETIMEDOUT",y.syscall="connect",he.errorHandler(
+    s)(y)}),o.once(a,function(){f=!0,o.setTimeout(0)})}}else if(o.destroyed){let f=s.connector.firstError;f&&process.nextTick(()=>{he.errorHandler(s)(f)}),process.nextTick(
+    he.closeHandler(s))}else process.nextTick(he.connectHandler(s));o.destroyed||(o.once("error",he.errorHandler(s)),o.once("close",he.closeHandler(s)));let l=function(){
+    s.removeListener("close",u),e()};var u=function(){s.removeListener("ready",l),t(new Error(se.CONNECTION_CLOSED_ERROR_MSG))};s.once("ready",l),s.once("close",u)})})}disconnect(e=!1){
+    e||(this.manuallyClosing=!0),this.reconnectTimeout&&!e&&(clearTimeout(this.reconnectTimeout),this.reconnectTimeout=null),this.status==="wait"?he.closeHandler(this)():
     this.connector.disconnect()}end(){this.disconnect()}duplicate(e){return new r({...this.options,...e??{}})}get mode(){return this.options.monitor?"monitor":(0,se.
-    isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,On.default)(
+    isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,Ln.default)(
     new Promise(function(n,s){t.once("error",s),t.once("monitoring",function(){n(t)})}),e)}sendCommand(e,t){if(e.setReplyContext(this.condition??this.options),this.
-    status==="wait"&&this.connect().catch(he.noop),this.status==="end")return e.reject(new Error(se.CONNECTION_CLOSED_ERROR_MSG)),e.promise;if((0,se.isResp2SubscriberMode)(
-    this.condition)&&!ge.default.checkFlag("VALID_IN_SUBSCRIBER_MODE",e.name))return e.reject(new Error("Connection in subscriber mode, only subscriber commands may\
+    status==="wait"&&this.connect().catch(me.noop),this.status==="end")return e.reject(new Error(se.CONNECTION_CLOSED_ERROR_MSG)),e.promise;if((0,se.isResp2SubscriberMode)(
+    this.condition)&&!Se.default.checkFlag("VALID_IN_SUBSCRIBER_MODE",e.name))return e.reject(new Error("Connection in subscriber mode, only subscriber commands may\
      be used")),e.promise;if(typeof this.options.commandTimeout=="number"&&e.setTimeout(this.options.commandTimeout),!t&&this[Be.hasHimportCoordinator]&&(0,Be.interceptHimportCommand)(
     this,e,this.status==="ready",()=>{this.sendCommand(e)}))return e.promise;let n=this.getBlockingTimeoutInMs(e),s=this.status==="ready"||!t&&this.status==="connec\
-    t"&&this.condition?.handshake&&(ge.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,Be.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
-    handshake&&(0,Po.exists)(e.name,{caseInsensitive:!0})&&(0,Po.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
-    _writableState&&this.stream._writableState.ended&&(s=!1):s=!1,s)me.enabled&&me("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
+    t"&&this.condition?.handshake&&(Se.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,Be.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
+    handshake&&(0,Oo.exists)(e.name,{caseInsensitive:!0})&&(0,Oo.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
+    _writableState&&this.stream._writableState.ended&&(s=!1):s=!1,s)ge.enabled&&ge("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
     name,e.args),t?"isPipeline"in t&&t.isPipeline?t.write(e.toWritable(t.destination.redis.stream)):t.write(e.toWritable(t)):this.stream.write(e.toWritable(this.stream)),
-    this.commandQueue.push({command:e,stream:t,select:this.condition.select}),n!==void 0&&e.setBlockingTimeout(n),ge.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
+    this.commandQueue.push({command:e,stream:t,select:this.condition.select}),n!==void 0&&e.setBlockingTimeout(n),Se.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
     manuallyClosing=!0),this.options.socketTimeout!==void 0&&this.socketTimeoutTimer===void 0&&this.setSocketTimeout();else{if(!this.options.enableOfflineQueue)return e.
     reject(new Error("Stream isn't writeable and enableOfflineQueue options is false")),e.promise;if(e.name==="quit"&&this.offlineQueue.length===0)return this.disconnect(),
-    e.resolve(Buffer.from("OK")),e.promise;if(me.enabled&&me("queue command[%s]: %d -> %s(%o)",this._getDescription(),this.condition.select,e.name,e.args),this.offlineQueue.
-    push({command:e,stream:t,select:this.condition.select}),ge.default.checkFlag("BLOCKING_COMMANDS",e.name)){let i=this.getConfiguredBlockingTimeout();i!==void 0&&
+    e.resolve(Buffer.from("OK")),e.promise;if(ge.enabled&&ge("queue command[%s]: %d -> %s(%o)",this._getDescription(),this.condition.select,e.name,e.args),this.offlineQueue.
+    push({command:e,stream:t,select:this.condition.select}),Se.default.checkFlag("BLOCKING_COMMANDS",e.name)){let i=this.getConfiguredBlockingTimeout();i!==void 0&&
     e.setBlockingTimeout(i)}}if(e.name==="select"&&(0,se.isInt)(e.args[0])){let i=parseInt(e.args[0],10);this.condition.select!==i&&(this.condition.select=i,this.emit(
-    "select",i),me("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,Mn.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
-    e)))}getBlockingTimeoutInMs(e){if(!ge.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let n=e.
-    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??To.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
+    "select",i),ge("switch to db [%d]",this.condition.select))}return!s||e.isTraced?e.promise:(e.isTraced=!0,(0,Nn.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
+    e)))}getBlockingTimeoutInMs(e){if(!Se.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let n=e.
+    extractBlockingTimeout();if(typeof n=="number")return n>0?n+(this.options.blockingTimeoutGrace??Lo.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(n===null)return t}getConfiguredBlockingTimeout(){
     if(typeof this.options.blockingTimeout=="number"&&this.options.blockingTimeout>0)return this.options.blockingTimeout}setSocketTimeout(){let e=this.stream;this.socketTimeoutTimer=
     setTimeout(()=>{e.destroy(new Error(`Socket timeout. Expecting data, but didn't receive any in ${this.options.socketTimeout}ms.`)),this.socketTimeoutTimer=void 0},
     this.options.socketTimeout),e.once("data",()=>{clearTimeout(this.socketTimeoutTimer),this.socketTimeoutTimer=void 0,this.commandQueue.length!==0&&this.setSocketTimeout()})}scanStream(e){
@@ -2372,258 +2319,258 @@ data:
     an",{key:e,options:t})}zscanBufferStream(e,t){return this.createScanStream("zscanBuffer",{key:e,options:t})}silentEmit(e,t){let n;if(!(e==="error"&&(n=t,this.status===
     "end"||this.manuallyClosing&&n instanceof Error&&(n.message===se.CONNECTION_CLOSED_ERROR_MSG||n.syscall==="connect"||n.syscall==="read"))))return this.listeners(
     e).length>0?this.emit.apply(this,arguments):(n&&n instanceof Error&&console.error("[ioredis] Unhandled error event:",n.stack),!1)}recoverFromFatalError(e,t,n){this.
-    flushQueue(t,n),this.silentEmit("error",t),this.disconnect(!0)}handleReconnection(e,t){let n=!1,s=ge.default.checkFlag("IGNORE_RECONNECT_ON_ERROR",t.command.name)||
-    this.condition?.handshake&&ge.default.checkFlag("HANDSHAKE_COMMANDS",t.command.name);switch(this.options.reconnectOnError&&!s&&(n=this.options.reconnectOnError(
+    flushQueue(t,n),this.silentEmit("error",t),this.disconnect(!0)}handleReconnection(e,t){let n=!1,s=Se.default.checkFlag("IGNORE_RECONNECT_ON_ERROR",t.command.name)||
+    this.condition?.handshake&&Se.default.checkFlag("HANDSHAKE_COMMANDS",t.command.name);switch(this.options.reconnectOnError&&!s&&(n=this.options.reconnectOnError(
     e)),n){case 1:case!0:this.status!=="reconnecting"&&this.disconnect(!0),t.command.reject(e);break;case 2:this.status!=="reconnecting"&&this.disconnect(!0),this.condition?.
     select!==t.select&&t.command.name!=="select"&&this.select(t.select),this.sendCommand(t.command);break;default:t.command.reject(e)}}_getServerAddress(){return"pa\
     th"in this.options&&this.options.path?{address:this.options.path,port:void 0}:{address:"host"in this.options&&this.options.host||"localhost",port:"port"in this.
-    options&&this.options.port||6379}}_buildCommandContext(e){let{address:t,port:n}=this._getServerAddress();return{command:e.name,args:(0,Mn.sanitizeArgs)(e.name,e.
+    options&&this.options.port||6379}}_buildCommandContext(e){let{address:t,port:n}=this._getServerAddress();return{command:e.name,args:(0,Nn.sanitizeArgs)(e.name,e.
     args),database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_buildBatchContext(e){let{address:t,port:n}=this._getServerAddress();return{
     batchMode:"MULTI",batchSize:e,database:this.condition?.select??this.options.db??0,serverAddress:t,serverPort:n}}_getDescription(){let e;return"path"in this.options&&
     this.options.path?e=this.options.path:this.stream&&this.stream.remoteAddress&&this.stream.remotePort?e=this.stream.remoteAddress+":"+this.stream.remotePort:"hos\
     t"in this.options&&this.options.host?e=this.options.host+":"+this.options.port:e="",this.options.connectionName&&(e+=` (${this.options.connectionName})`),e}resetCommandQueue(){
-    this.commandQueue=new Ro}resetOfflineQueue(){this.offlineQueue=new Ro}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
-    "u"))if(typeof i=="object")(0,he.defaults)(t,i);else if(typeof i=="string")(0,he.defaults)(t,(0,se.parseURL)(i)),i.startsWith("rediss://")&&(n=!0);else if(typeof i==
-    "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,he.defaults)(t,{tls:!0}),(0,he.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
+    this.commandQueue=new Mo}resetOfflineQueue(){this.offlineQueue=new Mo}parseOptions(...e){let t={},n=!1;for(let s=0;s<e.length;++s){let i=e[s];if(!(i===null||typeof i>
+    "u"))if(typeof i=="object")(0,me.defaults)(t,i);else if(typeof i=="string")(0,me.defaults)(t,(0,se.parseURL)(i)),i.startsWith("rediss://")&&(n=!0);else if(typeof i==
+    "number")t.port=i;else throw new Error("Invalid argument "+i)}if(n&&(0,me.defaults)(t,{tls:!0}),(0,me.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
-    only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){me.enabled&&me("status[%s]: %s -> %s",this._getDescription(),this.status||
-    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new ru.default({objectMode:!0,key:t,redis:this,
-    command:e,...n})}flushQueue(e,t){t=(0,he.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
+    only supported with protocol 3');this.options=(0,se.resolveTLSProfile)(t)}setStatus(e,t){ge.enabled&&ge("status[%s]: %s -> %s",this._getDescription(),this.status||
+    "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:n={}}){return new ou.default({objectMode:!0,key:t,redis:this,
+    command:e,...n})}flushQueue(e,t){t=(0,me.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let n;if(t.offlineQueue)for(;n=this.offlineQueue.shift();)n.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");n=this.commandQueue.shift();)n.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(n,s){if(n)return n.message&&n.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${n.
     message}". You can disable ready check with "enableReadyCheck". More: https://github.com/luin/ioredis/wiki/Disable-ready-check.`),e(null,{})):e(n);if(typeof s!=
     "string")return e(null,s);let i={},o=s.split(`\r
-    `);for(let a=0;a<o.length;++a){let[l,...d]=o[a].split(":"),f=d.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
-    1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;me("Redis server still loading, trying again in "+l+"ms"),
-    setTimeout(function(){t._readyCheck(e)},l)}}).catch(he.noop)}};vo=Be.hasHimportCoordinator;Se.Cluster=Zd.default;Se.Command=ge.default;Se.defaultOptions=To.DEFAULT_REDIS_OPTIONS;
-    (0,su.default)(Se,xo.EventEmitter);(0,nu.addTransactionSupport)(Se.prototype);Dn.default=Se});var Oo=g((T,Co)=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.print=T.ReplyError=T.SentinelIterator=T.SentinelConnector=T.AbstractConnector=
-    T.Pipeline=T.ScanStream=T.Command=T.Cluster=T.Redis=T.default=void 0;T=Co.exports=Qe().default;var au=Qe();Object.defineProperty(T,"default",{enumerable:!0,get:function(){
-    return au.default}});var lu=Qe();Object.defineProperty(T,"Redis",{enumerable:!0,get:function(){return lu.default}});var cu=sr();Object.defineProperty(T,"Cluster",
-    {enumerable:!0,get:function(){return cu.default}});var du=te();Object.defineProperty(T,"Command",{enumerable:!0,get:function(){return du.default}});var uu=mn();
-    Object.defineProperty(T,"ScanStream",{enumerable:!0,get:function(){return uu.default}});var fu=Pn();Object.defineProperty(T,"Pipeline",{enumerable:!0,get:function(){
-    return fu.default}});var pu=kt();Object.defineProperty(T,"AbstractConnector",{enumerable:!0,get:function(){return pu.default}});var Ao=bt();Object.defineProperty(
-    T,"SentinelConnector",{enumerable:!0,get:function(){return Ao.default}});Object.defineProperty(T,"SentinelIterator",{enumerable:!0,get:function(){return Ao.SentinelIterator}});
-    T.ReplyError=Je().ReplyError;Object.defineProperty(T,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
+    `);for(let a=0;a<o.length;++a){let[l,...u]=o[a].split(":"),f=u.join(":");f&&(i[l]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
+    1)*1e3,l=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;ge("Redis server still loading, trying again in "+l+"ms"),
+    setTimeout(function(){t._readyCheck(e)},l)}}).catch(me.noop)}};Do=Be.hasHimportCoordinator;ke.Cluster=nu.default;ke.Command=Se.default;ke.defaultOptions=Lo.DEFAULT_REDIS_OPTIONS;
+    (0,lu.default)(ke,Io.EventEmitter);(0,au.addTransactionSupport)(ke.prototype);$n.default=ke});var Bo=g((v,$o)=>{"use strict";Object.defineProperty(v,"__esModule",{value:!0});v.print=v.ReplyError=v.SentinelIterator=v.SentinelConnector=v.AbstractConnector=
+    v.Pipeline=v.ScanStream=v.Command=v.Cluster=v.Redis=v.default=void 0;v=$o.exports=Ke().default;var uu=Ke();Object.defineProperty(v,"default",{enumerable:!0,get:function(){
+    return uu.default}});var fu=Ke();Object.defineProperty(v,"Redis",{enumerable:!0,get:function(){return fu.default}});var pu=lr();Object.defineProperty(v,"Cluster",
+    {enumerable:!0,get:function(){return pu.default}});var yu=te();Object.defineProperty(v,"Command",{enumerable:!0,get:function(){return yu.default}});var hu=_n();
+    Object.defineProperty(v,"ScanStream",{enumerable:!0,get:function(){return hu.default}});var mu=Tn();Object.defineProperty(v,"Pipeline",{enumerable:!0,get:function(){
+    return mu.default}});var gu=bt();Object.defineProperty(v,"AbstractConnector",{enumerable:!0,get:function(){return gu.default}});var No=Et();Object.defineProperty(
+    v,"SentinelConnector",{enumerable:!0,get:function(){return No.default}});Object.defineProperty(v,"SentinelIterator",{enumerable:!0,get:function(){return No.SentinelIterator}});
+    v.ReplyError=Xe().ReplyError;Object.defineProperty(v,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
-    be used.")}});function yu(r,e){console.log(r?"Error: "+r:"Reply: "+e)}T.print=yu});function is(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
-    `)}}var cs=require("node:fs"),ds=require("node:net");var Pl={downAfter:ve("DOWN_AFTER_MS",1,100),failoverTimeout:ve("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:as("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ve("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandoned:as("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:ve("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
-    MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},maxLag:ve("MAX_LAG",1e3),strict:os("FENCE"),detectNodeLoss:os("DETECT_NODE_LOSS"),grace:ve("GRAC\
-    E",1e3,1)};function ve(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function os(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(r,["yes","no"])==="yes"}}function as(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var Pf=Object.keys(Pl);function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{
-    host:n,port:s}:void 0}function b({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var Ve=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function us(r,e){let t=new Zt(r),n=e(t);if(t.problems.
-    length>0)throw new Ve(t.problems);return n}function fs(r){return(0,cs.readFileSync)(r,"utf8").replace(/\n+$/,"")}var Zt=class{constructor(e){this.environment=e}environment;problems=[];has(e){
+    be used.")}});function Su(r,e){console.log(r?"Error: "+r:"Reply: "+e)}v.print=Su});function ds(r,e=process.stdout){return t=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:r,...t})}
+    `)}}var fs=require("node:fs"),ps=require("node:net");var Tl={downAfter:ve("DOWN_AFTER_MS",1,100),failoverTimeout:ve("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Cl("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ve("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:ve("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:r=>r,read:r=>r.number("MIN_REPLICAS",0,99)},
+    maxLag:ve("MAX_LAG",1e3),strict:ft("FENCE"),holdsReplies:ft("HOLDS_REPLIES"),syncsWrites:ft("SYNCS_WRITES"),detectNodeLoss:ft("DETECT_NODE_LOSS"),grace:ve("GRAC\
+    E",1e3,1)};function ve(r,e,t=0){return{variable:r,write:n=>n/e,read:n=>n.number(r,t,864e5/e)*e}}function ft(r){return{variable:r,write:e=>e?"yes":"no",read:e=>e.
+    oneOf(r,["yes","no"])==="yes"}}function Cl(r,e){return{variable:r,write:t=>t,read:t=>t.oneOf(r,e)}}var vf=Object.keys(Tl);function K(r,e){let t=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(r),n=t?.[1]??t?.[2],s=Number(t?.[3]??e);return n!==void 0&&s>=1&&s<=65535?{
+    host:n,port:s}:void 0}function b({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var Ve=class extends Error{constructor(t){super(`environment: ${t.join("; ")}`);this.problems=t}problems};function ys(r,e){let t=new tr(r),n=e(t);if(t.problems.
+    length>0)throw new Ve(t.problems);return n}function hs(r){return(0,fs.readFileSync)(r,"utf8").replace(/\n+$/,"")}var tr=class{constructor(e){this.environment=e}environment;problems=[];has(e){
     return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,t=/^[^\r\n]+$/,n="a single non-empty line"){return this.checked(e,s=>t.test(s),
     n)}oneOf(e,t){let n=s=>t.includes(s);return this.checked(e,n,t.map(s=>`'${s}'`).join(" or "))}number(e,t,n=999999999){let s=i=>/^\d{1,9}$/.test(i)&&Number(i)>=t&&
     Number(i)<=n;return Number(this.checked(e,s,`a whole number from ${t} to ${n}`))}port(e){return this.number(e,1,65535)}path(e){return this.text(e,/^\/[^\r\n]*$/,
-    "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>Jt(s).length>
-    0&&Jt(s).every(Rl),n=Jt(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
+    "an absolute path")}passwordFile(e){let t=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return t==="none"?void 0:t}hosts(e){let t=s=>er(s).length>
+    0&&er(s).every(Al),n=er(this.checked(e,t,"host names or addresses, separated by spaces"));return n.length>99&&this.problems.push(`${e} must name at most ${99} h\
     osts, got ${n.length}`),n}addresses(e,t){let n=i=>i.split(",").map(o=>K(o.trim(),t)),s=this.checked(e,i=>n(i).every(Boolean),"addresses 'host:port', separated b\
     y commas");return n(s).filter(i=>i!==void 0)}checked(e,t,n){let s=this.environment[e];return s!==void 0&&t(s)?s:(this.problems.push(`${e} must be ${n}, ${s===void 0?
-    "but is not set":`got '${s}'`}`),"")}};function Jt(r){return r.split(" ").filter(e=>e!=="")}function Rl(r){return(0,ds.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
-    test(r)}var w=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},E=class extends Error{};
-    function I(r){return r.length===0?"none":r.join(", ")}async function B(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
-    value!==void 0?[o.value]:[]);if(s.length>0)throw new w(I(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[R(o.reason)]:[]);if(i.length>0)throw new E(
-    I(i))}function R(r){return r instanceof Error?r.message:String(r)}var ps={switchover:60,observe:300},ys={min:10,max:600},er={default:4,max:8},hs=50,ms=200,gs=6e4,j={promotable:15e3,flowing:1e4,steady:1e3,promoted:15e3,readBack:3e4},
-    Of=j.promotable+j.flowing+j.promoted+2*j.readBack;var xl=["verify","switchover","observe"];function ks(r){let e={MODE:"verify",READY_TIMEOUT:`${300}`};return us({...e,...r},t=>{let n=t.oneOf("MODE",xl),s=Ss(t,"\
-    PASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letter\
-    s, digits, '.', '-', '_'"),sentinels:Tl(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Al(t),servers:t.number("EXPECTED_SERVE\
-    RS",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),user:t.optional("USER_N\
-    AME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?Ss(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?Ml(t):void 0,externalHost:t.optional(
-    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("HEAD_AGENT")?Cl(t):void 0,drill:n==="switchover"||n==="observe"?Ol(t,n):void 0}})}
-    function Tl(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(b)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
-    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Al(r){return["sentinel","master","read"].
-    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function Cl(r){let[e]=r.addresses("HEAD_AGENT");
-    return e&&{agent:e,awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function Ol(r,e){let{min:t,max:n}=ys;return{mode:e,limitSeconds:r.has("DRILL_LI\
-    MIT")?r.number("DRILL_LIMIT",t,n):ps[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,er.max):er.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}
-    function Ml(r){let e=t=>_s(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function Ss(r,e){let t=r.passwordFile(e),
-    n=_s(r,e,t);return n===""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function _s(r,e,t){try{return t?fs(t):void 0}catch(n){
-    r.problems.push(`'${t}' (${e}) cannot be read: ${R(n)}. Mount the Secret at that path`);return}}var bs={healthy:0,unhealthy:1,unknown:2},Dl={healthy:"ok   ",unhealthy:"FAIL ",unknown:"?    "};function ws(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,
-    o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return`${Dl[t]} ${e.padEnd(Rs)} ${t==="unknown"?`unknown: ${o}`:o}`}function Es(r,e="readiness"){return`\
-    wait  ${e.padEnd(Rs)} ${r}`}function Ps(r){let e=t=>r.some(n=>n.verdict===t);return e("unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Rs=14;var Ye=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
+    "but is not set":`got '${s}'`}`),"")}};function er(r){return r.split(" ").filter(e=>e!=="")}function Al(r){return(0,ps.isIP)(r)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.
+    test(r)}var w=class extends Error{constructor(t,n,s){super(`${t}, expected ${n}; ${s}`);this.found=t;this.expected=n;this.fix=s}found;expected;fix},P=class extends Error{};
+    function M(r){return r.length===0?"none":r.join(", ")}async function B(r,e,t){let n=await Promise.allSettled(r.map(e)),s=n.flatMap(o=>o.status==="fulfilled"&&o.
+    value!==void 0?[o.value]:[]);if(s.length>0)throw new w(M(s),t.expected,t.fix);let i=n.flatMap(o=>o.status==="rejected"?[T(o.reason)]:[]);if(i.length>0)throw new P(
+    M(i))}function T(r){return r instanceof Error?r.message:String(r)}var ms="/switchover";var D=3e3,rr=2e3,be=500,gs=2e3,Ss=15e3,yt=6e4,ks=300,nr=7,_s={switchover:60,observe:300},bs={min:10,max:600},sr={default:4,max:8},ws=50,Es=200,Ps=6e4,G={promotable:15e3,
+    flowing:1e4,steady:1e3,readBack:3e4},Nf=G.promotable+G.flowing+4e4+2*G.readBack;var Ol=["verify","switchover","observe"];function Rs(r){let e={MODE:"verify",READY_TIMEOUT:`${ks}`};return ys({...e,...r},t=>{let n=t.oneOf("MODE",Ol),s=xs(t,"P\
+    ASSWORD_FILE");return{mode:n,topology:t.text("TOPOLOGY",/^[a-z]([-a-z0-9]*[a-z0-9])?$/,"a topology's name"),masterName:t.text("MASTER_NAME",/^[\w.-]+$/,"letters\
+    , digits, '.', '-', '_'"),sentinels:Ml(t),fronts:t.has("FRONT_ADDRESSES")?t.addresses("FRONT_ADDRESSES"):void 0,services:Dl(t),servers:t.number("EXPECTED_SERVER\
+    S",1),quorum:t.number("EXPECTED_QUORUM",1),minReplicas:t.number("EXPECTED_MIN_REPLICAS",0),maxLagSeconds:t.number("EXPECTED_MAX_LAG",0),user:t.optional("USER_NA\
+    ME"),password:s,sentinelPassword:t.has("SENTINEL_PASSWORD_FILE")?xs(t,"SENTINEL_PASSWORD_FILE"):s,tls:t.has("TLS_CA_FILE")?Nl(t):void 0,externalHost:t.optional(
+    "EXTERNAL_HOST"),readyTimeoutSeconds:t.number("READY_TIMEOUT",1),receiving:t.has("AGENTS")?Il(t):void 0,drill:n==="switchover"||n==="observe"?Ll(t,n):void 0}})}
+    function Ml(r){let e=r.addresses("SENTINEL_ADDRESSES"),t=r.number("EXPECTED_SENTINELS",1),n=new Set(e.map(b)).size;return n>0&&t>0&&(n!==t||e.length!==t)&&r.problems.
+    push(`SENTINEL_ADDRESSES must name each of the ${t} Sentinels once, because the Job checks every Sentinel`),e}function Dl(r){return["sentinel","master","read"].
+    flatMap(e=>{let t=`${e.toUpperCase()}_SERVICE`;return r.has(t)?r.addresses(t).map(n=>({address:n,target:e})):[]})}function Il(r){return{agents:r.addresses("AGEN\
+    TS"),awaitsCutover:r.oneOf("AWAITS_CUTOVER",["yes","no"])==="yes"}}function Ll(r,e){let{min:t,max:n}=bs;return{mode:e,limitSeconds:r.has("DRILL_LIMIT")?r.number(
+    "DRILL_LIMIT",t,n):_s[e],writers:r.has("DRILL_WRITERS")?r.number("DRILL_WRITERS",1,sr.max):sr.default,...r.has("FRONT_ADDRESSES")&&{isLossless:!0}}}function Nl(r){
+    let e=t=>vs(r,t,r.optional(t));return{ca:e("TLS_CA_FILE"),cert:e("TLS_CERT_FILE"),key:e("TLS_KEY_FILE")}}function xs(r,e){let t=r.passwordFile(e),n=vs(r,e,t);return n===
+    ""&&r.problems.push(`password file '${t}' is empty. Set the password in the mounted Secret`),n}function vs(r,e,t){try{return t?hs(t):void 0}catch(n){r.problems.
+    push(`'${t}' (${e}) cannot be read: ${T(n)}. Mount the Secret at that path`);return}}var Ts={healthy:0,unhealthy:1,unknown:2},$l={healthy:"ok   ",unhealthy:"FAIL ",unknown:"?    "};function Cs(r){let{name:e,verdict:t,found:n,expected:s,fix:i}=r,
+    o=t==="unhealthy"?`found ${n}; expected ${s}; to fix: ${i}`:n;return`${$l[t]} ${e.padEnd(Ms)} ${t==="unknown"?`unknown: ${o}`:o}`}function As(r,e="readiness"){return`\
+    wait  ${e.padEnd(Ms)} ${r}`}function Os(r){let e=t=>r.some(n=>n.verdict===t);return e("unhealthy")?"unhealthy":e("unknown")?"unknown":"healthy"}var Ms=14;var Ge=class{constructor(e,t){this.ms=e;this.onTimeout=t;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,t=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){t();return}this.
     timeout=setTimeout(t,Math.min(e,this.ms))}};function Z(r,e,t){let n;return new Promise((s,i)=>{let o=setTimeout(()=>s(void 0),Math.max(0,r)),a=()=>i(t?.reason);
-    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var ut=El(Oo(),1);var Mo=require("node:net"),Do=require("node:tls");function Io({user:r,password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Lo(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(r)}var hu=1e4;function Ut({host:r,port:e,tls:t}){let n={host:r,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:hu};return t?(0,Do.connect)({...n,...t}):
-    (0,Mo.connect)(n)}var mu=["ECONNRESET","ECONNABORTED","EPIPE"],gu=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Su=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function No(r,e){if(r instanceof AggregateError)return ku(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
-    mu.includes(t)?{kind:"refused",message:n}:Su.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function ku(r,e){let t=r.map(i=>i.message).
-    join("; "),n=r.filter(({code:i=""})=>!gu.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:t}}function V(r){return Array.isArray(r)}function Bo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function $e(r){return r.kind!=="silent"?r.message:r.message??`n\
-    o reply within ${Math.round(r.afterMs)} ms`}var In={replyBytes:67108864,lineBytes:65536,depth:16},H=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},$o=32,_u=64*1024,bu={"+":r=>r,"-":r=>({
-    error:r}),":":Pu,"(":r=>r,",":Ru,"#":r=>r==="t"?1:0,_:()=>null},wu=["$","!","="],Eu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},qo=13,jo=10,Ft=class{constructor(e,t=In,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    n=()=>{clearTimeout(o),t?.removeEventListener("abort",a)},t?.aborted&&a(),t?.addEventListener("abort",a),e.then(s,i)}).finally(()=>n())}var ct=vl(Bo(),1);var qo=require("node:net"),jo=require("node:tls");function Uo({user:r,password:e}){if(e!==void 0)return r===void 0?["AUTH",e]:["AUTH",r,e]}function Fo(r){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(r)}var ku=1e4;function Ht({host:r,port:e,tls:t}){let n={host:r,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:ku};return t?(0,jo.connect)({...n,...t}):
+    (0,qo.connect)(n)}var _u=["ECONNRESET","ECONNABORTED","EPIPE"],bu=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],wu=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Ho(r,e){if(r instanceof AggregateError)return Eu(r.errors,e);let{code:t="",message:n}=r;return t==="ECONNREFUSED"?{kind:"refused",message:n,isNotListening:!0}:
+    _u.includes(t)?{kind:"refused",message:n}:wu.test(t)?{kind:"untrusted",message:n}:{kind:"silent",afterMs:e,message:n}}function Eu(r,e){let t=r.map(i=>i.message).
+    join("; "),n=r.filter(({code:i=""})=>!bu.includes(i));return n.length>0&&n.every(({code:i})=>i==="ECONNREFUSED")?{kind:"refused",message:t,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:t}}function V(r){return Array.isArray(r)}function Vo(r){let e=r.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||r.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function qe(r){return r.kind!=="silent"?r.message:r.message??`n\
+    o reply within ${Math.round(r.afterMs)} ms`}var Bn={replyBytes:67108864,lineBytes:65536,depth:16},F=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Go=32,Pu=64*1024,xu={"+":r=>r,"-":r=>({
+    error:r}),":":Tu,"(":r=>r,",":Cu,"#":r=>r==="t"?1:0,_:()=>null},Ru=["$","!","="],vu={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Yo=13,Wo=10,Vt=class{constructor(e,t=Bn,n="utf8"){this.emit=e;this.limits=t;this.encoding=n}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let t=0;for(;t<e.length;)t=this.bulk?this.takeBulk(e,t,this.bulk):this.takeLine(e,t)}takeLine(e,t){let n=e.indexOf(
-    jo,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new H(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
-    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==qo)throw new H("a line does not end in CR LF");let l=String.
-    fromCharCode(i[o]),d=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,d),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
-    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==qo||a[l+s+1]!==jo)throw new H("a bulk \
-    string is longer than its declared length");let d=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:d}:n==="="?d.slice(
-    4):d),i}parseLine(e,t){let n=bu[e]?.(t),s=Eu[e];if(n!==void 0)this.add(n);else if(wu.includes(e))this.startBulk(e,Uo(t));else if(s)this.startList(s.kind,s.per*Uo(
-    t));else throw new H(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
-    if(3*t>this.limits.replyBytes)throw new H(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new H(`lists nested more than ${this.limits.depth}\
-     deep`);if(e==="push"&&this.open.length>0)throw new H("a push message inside a reply");t<0?this.add(null):(this.count($o),this.open.push({kind:e,items:[],left:t}),
-    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count($o),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
+    Wo,t),s=n<0?e.length:n+1;if(this.held+s-t>this.limits.lineBytes)throw new F(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-t),(n<0||this.held>
+    0)&&this.hold(e,t,s),n<0)return s;let[i,o,a]=this.held>0?[this.buffer,0,this.held]:[e,t,s];if(a-o<3||i[a-2]!==Yo)throw new F("a line does not end in CR LF");let l=String.
+    fromCharCode(i[o]),u=i.toString("utf8",o+1,a-2);return this.release(),this.parseLine(l,u),s}takeBulk(e,t,{type:n,length:s}){let i=Math.min(e.length,t+s+2-this.held),
+    o=this.held===0&&i-t===s+2;if(o||this.hold(e,t,i),!o&&this.held<s+2)return i;let[a,l]=o?[e,t]:[this.buffer,0];if(a[l+s]!==Yo||a[l+s+1]!==Wo)throw new F("a bulk \
+    string is longer than its declared length");let u=a.toString(this.encoding,l,l+s);return this.release(),this.bulk=void 0,this.add(n==="!"?{error:u}:n==="="?u.slice(
+    4):u),i}parseLine(e,t){let n=xu[e]?.(t),s=vu[e];if(n!==void 0)this.add(n);else if(Ru.includes(e))this.startBulk(e,zo(t));else if(s)this.startList(s.kind,s.per*zo(
+    t));else throw new F(`${JSON.stringify((e+t).slice(0,40))} is not a Redis reply`)}startBulk(e,t){t<0?this.add(null):(this.count(t+2),this.bulk={type:e,length:t})}startList(e,t){
+    if(3*t>this.limits.replyBytes)throw new F(`a list of ${t} elements`);if(this.open.length>=this.limits.depth)throw new F(`lists nested more than ${this.limits.depth}\
+     deep`);if(e==="push"&&this.open.length>0)throw new F("a push message inside a reply");t<0?this.add(null):(this.count(Go),this.open.push({kind:e,items:[],left:t}),
+    this.closeLists())}add(e){let t=this.open.at(-1);t?(this.count(Go),t.items.push(e),t.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let t=this.open.at(-1);t?(t.items.push(e.items),t.left--):this.finish(e.
-    items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new H(`a reply \
+    items,e.kind==="push")}}finish(e,t){this.replyBytes=0,this.emit(e,t)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new F(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,t,n){let s=this.held+n-t;if(s>this.buffer.length){let i=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>_u&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Pu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new H(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Ru(r){
-    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function Uo(r){if(!/^(-1|\d{1,15})$/.test(r))throw new H(
-    `'${r.slice(0,40)}' is not a length`);return Number(r)}var Fo=["subscribe","psubscribe","ssubscribe"],vu=["message","pmessage","smessage"],xu=["CLIENT","REPLY","SKIP"],Tu=1e3,Au=1e4,ie=class r{constructor(e,t){this.
-    endpoint=e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Ft((n,s)=>this.receive(
-    n,s),t.limits??In),this.socket=Ut(e),this.socket.on("data",n=>this.take(n)),this.socket.on("error",n=>this.end(No(n,this.waitedMs()))),this.socket.on("close",()=>this.
+    buffer.copy(i,0,0,this.held),this.buffer=i}e.copy(this.buffer,this.held,t,n),this.held=s}release(){this.held=0,this.buffer.length>Pu&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Tu(r){if(!/^[+-]?\d{1,20}$/.test(r))throw new F(`'${r.slice(0,40)}' is not an integer`);let e=Number(r);return Number.isSafeInteger(e)?e:r}function Cu(r){
+    return/^[+-]?inf$/.test(r)?r.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(r)}function zo(r){if(!/^(-1|\d{1,15})$/.test(r))throw new F(
+    `'${r.slice(0,40)}' is not a length`);return Number(r)}var Ko=["subscribe","psubscribe","ssubscribe"],Au=["message","pmessage","smessage"],Ou=["CLIENT","REPLY","SKIP"],Mu=1e3,Du=1e4,ie=class r{constructor(e,t){this.
+    endpoint=e;this.options=t;this.ready=new Promise(n=>{this.settleReady=n}),this.closed=new Promise(n=>{this.settleClosed=n}),this.parser=new Vt((n,s)=>this.receive(
+    n,s),t.limits??Bn),this.socket=Ht(e),this.socket.on("data",n=>this.take(n)),this.socket.on("error",n=>this.end(Ho(n,this.waitedMs()))),this.socket.on("close",()=>this.
     end({kind:"refused",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,t={}){
     return new r(e,t)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,t,n){if(this.ended)return Promise.resolve(this.ended);
-    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Au)){let i=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:i,message:`${this.
-    pending.length} commands without a reply`})}return n&&(this.outbox+=Nn(xu)+Nn(n)),new Promise(i=>this.enqueue(e,i,t))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:t=Tu}=this.endpoint,n=Io(this.endpoint);this.connectTimer=new Ye(t,()=>{this.readyAt===
-    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Lo(s.message);s.kind==="reply"||i?
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Du)){let i=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:i,message:`${this.
+    pending.length} commands without a reply`})}return n&&(this.outbox+=jn(Ou)+jn(n)),new Promise(i=>this.enqueue(e,i,t))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:t=Mu}=this.endpoint,n=Uo(this.endpoint);this.connectTimer=new Ge(t,()=>{this.readyAt===
+    void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),n?(this.enqueue(n,s=>{if(this.ended)return;let i=s.kind==="error"&&Fo(s.message);s.kind==="reply"||i?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,t,n){
-    let s=performance.now(),i=Fo.includes((e[0]??"").toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>Ln(o,{kind:"silent",
-    afterMs:performance.now()-s});o.timer=new Ye(n,a)}this.pending.push(o),this.outbox+=Nn(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    let s=performance.now(),i=Ko.includes((e[0]??"").toLowerCase())?e.length-1:0,o={settle:t,sentAt:s,confirmations:i};if(n!==void 0){let a=()=>qn(o,{kind:"silent",
+    afterMs:performance.now()-s});o.timer=new Ge(n,a)}this.pending.push(o),this.outbox+=jn(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
-    e)}catch(t){if(!(t instanceof H))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.ended)return;let n=V(e)?e[0]:void 0,[s]=this.pending;
-    if(s&&s.confirmations>0&&Fo.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(V(e)&&(t||this.subscribed&&vu.includes(
-    String(n)))){this.options.onPush?.(e);return}let i=Cu(e),o=this.pending.shift();o?Ln(o,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malform\
+    e)}catch(t){if(!(t instanceof F))throw t;this.end({kind:"refused",message:t.message})}}receive(e,t){if(this.ended)return;let n=V(e)?e[0]:void 0,[s]=this.pending;
+    if(s&&s.confirmations>0&&Ko.includes(String(n))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(V(e)&&(t||this.subscribed&&Au.includes(
+    String(n)))){this.options.onPush?.(e);return}let i=Iu(e),o=this.pending.shift();o?qn(o,i):i.kind!=="reply"?this.end(i):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let t of this.pending.splice(
-    0))Ln(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Ho(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=ie.open({...r,connectTimeoutMs:s},
-    {limits:n}),o=await i.send(e,t);return i.close(),o}function Ln(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Cu(r){return typeof r!=
-    "object"||r===null||V(r)?{kind:"reply",reply:r}:{kind:Bo(r.error),message:r.error}}function Nn(r){return`*${r.length}\r
+    0))qn(t,e);this.settleReady(e),this.settleClosed(e)}}};async function Qo(r,e,t=1e3,n){let s=Math.min(r.connectTimeoutMs??t,t),i=ie.open({...r,connectTimeoutMs:s},
+    {limits:n}),o=await i.send(e,t);return i.close(),o}function qn(r,e){let{settle:t,timer:n}=r;r.settle=void 0,r.timer=void 0,n?.stop(),t?.(e)}function Iu(r){return typeof r!=
+    "object"||r===null||V(r)?{kind:"reply",reply:r}:{kind:Vo(r.error),message:r.error}}function jn(r){return`*${r.length}\r
     ${r.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var ke=class extends Error{},qe=class extends Error{},M=class r{constructor(e,t){this.client=e;this.address=t}client;address;static to(e,{user:t,password:n,tls:s}={}){
-    let i=ie.open({...e,user:t,password:n,tls:s,connectTimeoutMs:3e3});return new r(i,b(e))}send(e){return this.client.send(e,3e3)}async call(e,...t){return at(await this.
-    send([e,...t.map(String)]),this.address)}async errorOf(...e){let t=await this.send(e);if(t.kind==="reply")return;let n=je(t,this.address);if(ct(n))return n.message;
-    throw n}close(){this.client.close()}};function at(r,e){if(r.kind==="reply")return r.reply;throw je(r,e)}function je(r,e){switch(r.kind){case"silent":return new ke(
-    `${e}: ${lt(r.message)}`);case"refused":case"untrusted":return new ke(`${e}: ${r.message}`);default:return new qe(r.message)}}function lt(r){return r??`no reply\
-     within ${3e3/1e3} s`}async function D(r,e){try{return await e(r)}finally{r.close()}}function ct(r){return r instanceof qe}var Bn=50,$n=1e3;function Go(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:d})=>({
-    host:l,port:d})),name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},
-    failoverDetector:!0}}var dt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new ut.Redis({...Go(e),lazyConnect:!0,
-    retryStrategy:null,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:3e3,commandTimeout:3e3,sentinelCommandTimeout:3e3,sentinelRetryStrategy:()=>null,
+    `).join("")}`}var _e=class extends Error{},je=class extends Error{},N=class r{constructor(e,t){this.client=e;this.address=t}client;address;static to(e,{user:t,password:n,tls:s}={}){
+    let i=ie.open({...e,user:t,password:n,tls:s,connectTimeoutMs:D});return new r(i,b(e))}send(e){return this.client.send(e,D)}async call(e,...t){return ot(await this.
+    send([e,...t.map(String)]),this.address)}async errorOf(...e){let t=await this.send(e);if(t.kind==="reply")return;let n=Ue(t,this.address);if(Un(n))return n.message;
+    throw n}close(){this.client.close()}};function ot(r,e){if(r.kind==="reply")return r.reply;throw Ue(r,e)}function Ue(r,e){switch(r.kind){case"silent":return new _e(
+    `${e}: ${at(r.message)}`);case"refused":case"untrusted":return new _e(`${e}: ${r.message}`);default:return new je(r.message)}}function at(r){return r??`no reply\
+     within ${D/1e3} s`}async function $(r,e){try{return await e(r)}finally{r.close()}}function Un(r){return r instanceof je}var Fn=50,Hn=1e3;function Xo(r){let{sentinels:e,fronts:t=e,masterName:n,user:s,password:i,sentinelPassword:o,tls:a}=r;return{sentinels:t.map(({host:l,port:u})=>({
+    host:l,port:u})),name:n,role:"master",username:s,password:i,sentinelUsername:s,sentinelPassword:o,...a&&{tls:{...a},sentinelTLS:{...a},enableTLSForSentinelMode:!0},
+    failoverDetector:!0}}var lt=class{redis;address;lastError;constructor(e){this.address=`master '${e.masterName}'`,this.redis=new ct.Redis({...Xo(e),lazyConnect:!0,
+    retryStrategy:null,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,connectTimeout:D,commandTimeout:D,sentinelCommandTimeout:D,sentinelRetryStrategy:()=>null,
     sentinelReconnectStrategy:()=>null}),this.redis.on("error",t=>{this.lastError=t})}async call(e,...t){try{return this.redis.status==="wait"&&await this.connect(),
     await this.redis.call(e,...t)}catch(n){throw this.explained(n)}}close(){this.redis.disconnect()}async connect(){let e=this.redis.connect().then(()=>!0);if(!await Z(
-    2*3e3,e))throw new Error("connecting timed out")}explained(e){let n=!Gt(e)&&/Connection is closed|max retries per request/.test(R(e))?this.lastError??e:e;if(Gt(
-    n))return new qe(n.message);let s=/timed? ?out/i.test(R(n))?lt():R(n);return new ke(`${this.address}: ${s}`)}},Ht=class{redis;lastError="none";closed=!1;constructor(e){
-    this.redis=new ut.Redis({...Go(e),connectTimeout:$n,sentinelCommandTimeout:$n,commandTimeout:$n,disconnectTimeout:200,retryStrategy:()=>Bn,sentinelRetryStrategy:()=>Bn,
+    2*D,e))throw new Error("connecting timed out")}explained(e){let n=!Yt(e)&&/Connection is closed|max retries per request/.test(T(e))?this.lastError??e:e;if(Yt(n))
+    return new je(n.message);let s=/timed? ?out/i.test(T(n))?at():T(n);return new _e(`${this.address}: ${s}`)}},Gt=class{redis;lastError="none";closed=!1;constructor(e){
+    this.redis=new ct.Redis({...Xo(e),connectTimeout:Hn,sentinelCommandTimeout:Hn,commandTimeout:Hn,disconnectTimeout:200,retryStrategy:()=>Fn,sentinelRetryStrategy:()=>Fn,
     sentinelReconnectStrategy:()=>1e3,maxRetriesPerRequest:0,autoResendUnfulfilledCommands:!1,enableOfflineQueue:!1,reconnectOnError:t=>t.message.startsWith("READON\
-    LY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=R(n)});this.redis.on("end",()=>setTimeout(()=>this.reopen(),Bn))}get open(){return this.
-    redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.closed||this.redis.connect().catch(()=>{})}};function Gt(r){return r instanceof
-    ut.ReplyError}var Vo=require("node:timers/promises");async function Yo(r,e,t){let n=async s=>{for(;;){let i=await Ou(s,r).catch(R);if(i===void 0||Date.now()>=e)return i;await(0,Vo.setTimeout)(500,void 0,{signal:t})}};
+    LY")});for(let t of["error","sentinelError"])this.redis.on(t,n=>{this.lastError=T(n)});this.redis.on("end",()=>setTimeout(()=>this.reopen(),Fn))}get open(){return this.
+    redis.status==="ready"}close(){this.closed=!0,this.redis.disconnect()}reopen(){this.closed||this.redis.connect().catch(()=>{})}};function Yt(r){return r instanceof
+    ct.ReplyError}var Jo=require("node:timers/promises");async function Zo(r,e,t){let n=async s=>{for(;;){let i=await Lu(s,r).catch(T);if(i===void 0||Date.now()>=e)return i;await(0,Jo.setTimeout)(be,void 0,{signal:t})}};
     return await B(r.services,n,{expected:"a reply through every Service",fix:`run cdk8s-redis-sentinel status ${r.topology} to find the broken Service, proxy or Ne\
-    tworkPolicy`}),`replies through ${I(r.services.map(({address:s})=>b(s)))}`}function Ou({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
-    t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return D(M.to(r,o),async a=>{let[l]=await a.call("ROLE");return(e==="read"?l==="slave"||
-    l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var Zo=require("node:tls");var Ko=require("node:dns/promises");function Fe(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function Vt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=new Map(n.split(",").map(i=>i.split("=",2)));e.push({host:s.get("ip")??"",port:qn(
-    s,"port",0),state:s.get("state")??"",offset:qn(s,"offset",0),lagMs:Mu(s,"lag")})}return e}function qn(r,e,t){let n=Number(r.get(e)??Number.NaN);return Number.isNaN(
-    n)?t:n}function Mu(r,e){let t=qn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function jn(r){let e=Un(r),t=n=>Number(e.get(n)??-1);return{master:Fn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
+    tworkPolicy`}),`replies through ${M(r.services.map(({address:s})=>b(s)))}`}function Lu({address:r,target:e},t){let{user:n,tls:s}=t,i=e==="sentinel"?t.sentinelPassword:
+    t.password,o={user:n,password:i,tls:s&&{...s,checkServerIdentity:()=>{}}};return $(N.to(r,o),async a=>{let[l]=await a.call("ROLE");return(e==="read"?l==="slave"||
+    l==="master":l===e)?void 0:`${a.address} routes to a ${l}`})}var ia=require("node:tls");var ra=require("node:dns/promises");function Wt(r){let e=new Map;for(let t of r.split(/\r?\n/)){let n=t.indexOf(":");n>0&&!t.startsWith("#")&&e.set(t.slice(0,n),t.slice(n+1))}return e}function zt(r){let e=[];for(let[t,n]of r){if(!/^slave\d+$/.test(t))continue;let s=new Map(n.split(",").map(i=>i.split("=",2)));e.push({host:s.get("ip")??"",port:Vn(
+    s,"port",0),state:s.get("state")??"",offset:Vn(s,"offset",0),lagMs:Nu(s,"lag")})}return e}function Vn(r,e,t){let n=Number(r.get(e)??Number.NaN);return Number.isNaN(
+    n)?t:n}function Nu(r,e){let t=Vn(r,e,-1);return t<0?Number.POSITIVE_INFINITY:t*1e3}function $u(r){let e=Gn(r),t=n=>Number(e.get(n)??-1);return{master:Yn(e),configEpoch:t("config-epoch"),quorum:t("quorum"),downAfterMs:t("down-after-milliseconds"),
     replicaCount:t("num-slaves"),otherSentinelCount:t("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:t("last-ok-ping-reply"),pingPendingMs:t(
-    "last-ping-sent")}}function Du(r){return V(r)?r.map(e=>Fn(Un(e))):[]}function Iu(r){return(V(r)?r.map(Un):[]).map(t=>({...Fn(t),priority:Number(t.get("slave-pri\
+    "last-ping-sent")}}function Bu(r){return V(r)?r.map(e=>Yn(Gn(e))):[]}function qu(r){return(V(r)?r.map(Gn):[]).map(t=>({...Yn(t),priority:Number(t.get("slave-pri\
     ority")??-1),linkUp:t.get("master-link-status")==="ok",master:(t.get("master-host")??"").replace("?",""),...t.get("role-reported")==="master"&&{reportedMaster:!0}}))}
-    function Yt(r){if(!V(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function zt(r,e,t){let n=d=>r.send(
-    ["SENTINEL",d,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let d of s){if(d.kind!=="reply")return d;i.push(d.reply)}let[o=[],a=[],
-    l=[]]=i;return{...jn(o),replicas:Iu(a),otherSentinels:Du(l)}}function Un(r){let e=new Map;if(V(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));
-    return e}function Fn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}async function Pe(r){let e=await Promise.all(r.sentinels.map(n=>Wo(n,{...r,password:r.sentinelPassword},s=>Nu(s,r.masterName)))),t=await Promise.all(Qo({sentinels:e}).
-    map(n=>Wo(n,r,Bu)));return{sentinels:e,servers:await Lu(t)}}async function Lu(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
-    if(!r.some(t))return[...r];let n=await Promise.all(e.map(zo));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await zo(s.view.follows));
-    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function zo(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,Ko.lookup)(e).catch(()=>({address:e}));
-    return b({host:n,port:t})}function O({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=Qo(r);if(e.length===0)throw new E(
-    "the Sentinels no longer report any server addresses");return e}function Qo(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(b)??[]);return[...new Set([
-    ...O(r),...e])].map(K).filter(n=>n!==void 0)}async function Wo(r,e,t){let n=b(r);try{return{address:n,view:await D(M.to(r,e),t)}}catch(s){return{address:n,failure:R(
-    s).replace(`${n}: `,"")}}}async function Nu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),zt(
-    r,e,3e3),t("CKQUORUM",e)]),a=Yt(at(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw je(i,r.address);return{...i,
-    id:String(at(n,r.address)),named:b(a),ckquorumReply:o.kind==="error"?o.message:String(at(o,r.address))}}async function Bu(r){let[e,t]=await Promise.all([r.call(
-    "ROLE"),r.call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Fe(String(t)),d=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?b({host:s,
-    port:i}):"",link:a?o:"",online:Vt(l).filter(({state:f})=>n==="master"&&f==="online").map(b),goodReplicas:d===void 0?void 0:Number(d)}}function oe({flags:r}){let e=[
-    "s_down","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var $u=864e5;async function ea({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await B(t,async a=>{let l=await qu(
-    a,e);n.push(l);let d=Date.parse(l.valid_to);s=Math.min(s,d);let f=(d-Date.now())/$u;return f<7?`the certificate of ${b(a)} expires in ${f.toFixed(1)} days, on ${Jo(
-    d)}`:void 0},{expected:`certificates that are valid for at least ${7} more days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certifica\
-    te"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,Zo.checkServerIdentity)(o,a)))throw new w(`a certificate does not include ${o}`,"the host of 'access.ext\
-    ernal' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.length} servers and Sentinels; the earliest expiry is on ${Jo(
-    s)}`}function qu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ut({host:r,port:e,tls:t}),o=a=>s(new ke(`${b({host:r,port:e})}: ${a}`));i.setTimeout(
-    3e3,()=>i.destroy(new Error(lt()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),
-    i.destroy()})})}function Jo(r){return new Date(r).toISOString().slice(0,10)}var ra="contract",ta="written by the verification";async function na({client:r}){let e=Date.now();await r.call("PING");let t=Date.now(),n=await r.call("PING");return Re(
-    "PING",n,"PONG"),`PONG in ${Date.now()-t} ms (found and connected in ${t-e} ms)`}async function sa({client:r,keys:e}){return Re("GET of a key that was never set",
-    await r.call("GET",e.name("missing")),null),"a missing key returns null"}async function ia({client:r,keys:e}){let t=e.toWrite(ra);return Re("SET",await r.call("\
-    SET",t,ta),"OK"),Re("GET of the key just set",await r.call("GET",t),ta),Re("TTL of a key set without expiry",await r.call("TTL",t),-1),"GET returns the value, a\
-    nd the key has no TTL"}async function oa({client:r,keys:e}){let t=e.toWrite(ra);return Re("DEL of the test key",await r.call("DEL",t),1),Re("GET of the key just\
+    function Kt(r){if(!V(r)||typeof r[0]!="string")return;let e=Number(r[1]);return e>0&&e<65536?{host:r[0],port:e}:void 0}async function Qt(r,e,t){let n=u=>r.send(
+    ["SENTINEL",u,e],t),s=await Promise.all(["MASTER","REPLICAS","SENTINELS"].map(n)),i=[];for(let u of s){if(u.kind!=="reply")return u;i.push(u.reply)}let[o=[],a=[],
+    l=[]]=i;return{...$u(o),replicas:qu(a),otherSentinels:Bu(l)}}function Gn(r){let e=new Map;if(V(r))for(let t=0;t+1<r.length;t+=2)e.set(String(r[t]),String(r[t+1]));
+    return e}function Yn(r){return{id:r.get("runid")??"",host:r.get("ip")??"",port:Number(r.get("port")??0),flags:(r.get("flags")??"").split(",").filter(e=>e!=="")}}async function oe(r){let e=await Promise.all(r.sentinels.map(n=>ta(n,{...r,password:r.sentinelPassword},s=>Uu(s,r.masterName)))),t=await Promise.all(na({sentinels:e}).
+    map(n=>ta(n,r,Fu)));return{sentinels:e,servers:await ju(t)}}async function ju(r){let e=r.map(({address:s})=>s),t=({view:s})=>s&&s.follows!==""&&!e.includes(s.follows);
+    if(!r.some(t))return[...r];let n=await Promise.all(e.map(ea));return Promise.all(r.map(async s=>{if(!s.view||!t(s))return s;let i=n.indexOf(await ea(s.view.follows));
+    return i<0?s:{...s,view:{...s.view,follows:e[i]}}}))}async function ea(r){let{host:e="",port:t=0}=K(r)??{},{address:n}=await(0,ra.lookup)(e).catch(()=>({address:e}));
+    return b({host:n,port:t})}function O({sentinels:r}){return[...new Set(r.flatMap(({view:e})=>e?[e.named]:[]))]}function J(r){let e=na(r);if(e.length===0)throw new P(
+    "the Sentinels no longer report any server addresses");return e}function na(r){let e=r.sentinels.flatMap(({view:n})=>n?.replicas.map(b)??[]);return[...new Set([
+    ...O(r),...e])].map(K).filter(n=>n!==void 0)}async function ta(r,e,t){let n=b(r);try{return{address:n,view:await $(N.to(r,e),t)}}catch(s){return{address:n,failure:T(
+    s).replace(`${n}: `,"")}}}async function Uu(r,e){let t=(...l)=>r.send(["SENTINEL",...l]),[n,s,i,o]=await Promise.all([t("MYID"),t("GET-MASTER-ADDR-BY-NAME",e),Qt(
+    r,e,D),t("CKQUORUM",e)]),a=Kt(ot(s,r.address));if(a===void 0)throw new Error(`does not monitor a master '${e}'`);if("kind"in i)throw Ue(i,r.address);return{...i,
+    id:String(ot(n,r.address)),named:b(a),ckquorumReply:o.kind==="error"?o.message:String(ot(o,r.address))}}async function Fu(r){let[e,t]=await Promise.all([r.call(
+    "ROLE"),r.call("INFO","replication")]),[n,s,i,o]=e,a=n==="slave",l=Wt(String(t)),u=l.get("min_slaves_good_slaves");return{role:a?"replica":n,follows:a?b({host:s,
+    port:i}):"",link:a?o:"",online:zt(l).filter(({state:f})=>n==="master"&&f==="online").map(b),goodReplicas:u===void 0?void 0:Number(u)}}function ae({flags:r}){let e=[
+    "s_down","o_down","disconnected","failover_in_progress"];return r.filter(t=>e.includes(t)).join(",")}var Hu=864e5;async function oa({survey:r,settings:e}){let t=[...J(await r()),...e.sentinels],n=[],s=Number.POSITIVE_INFINITY;await B(t,async a=>{let l=await Vu(
+    a,e);n.push(l);let u=Date.parse(l.valid_to);s=Math.min(s,u);let f=(u-Date.now())/Hu;return f<nr?`the certificate of ${b(a)} expires in ${f.toFixed(1)} days, on ${sa(
+    u)}`:void 0},{expected:`certificates that are valid for at least ${nr} more days`,fix:"renew the certificate in its Secret; see docs/day-2.md#renew-the-certific\
+    ate"});let{externalHost:o}=e;if(o!==void 0&&n.some(a=>(0,ia.checkServerIdentity)(o,a)))throw new w(`a certificate does not include ${o}`,"the host of 'access.ex\
+    ternal' in every certificate","add the host to the certificate in its Secret");return`verified on ${t.length} servers and Sentinels; the earliest expiry is on ${sa(
+    s)}`}function Vu({host:r,port:e},{tls:t}){return new Promise((n,s)=>{let i=Ht({host:r,port:e,tls:t}),o=a=>s(new _e(`${b({host:r,port:e})}: ${a}`));i.setTimeout(
+    D,()=>i.destroy(new Error(at()))),i.once("error",({message:a})=>o(a)),i.once("close",()=>o("the connection was closed")),i.once("secureConnect",()=>{n(i.getPeerCertificate()),
+    i.destroy()})})}function sa(r){return new Date(r).toISOString().slice(0,10)}var la="contract",aa="written by the verification";async function ca({client:r}){let e=Date.now();await r.call("PING");let t=Date.now(),n=await r.call("PING");return Re(
+    "PING",n,"PONG"),`PONG in ${Date.now()-t} ms (found and connected in ${t-e} ms)`}async function da({client:r,keys:e}){return Re("GET of a key that was never set",
+    await r.call("GET",e.name("missing")),null),"a missing key returns null"}async function ua({client:r,keys:e}){let t=e.toWrite(la);return Re("SET",await r.call("\
+    SET",t,aa),"OK"),Re("GET of the key just set",await r.call("GET",t),aa),Re("TTL of a key set without expiry",await r.call("TTL",t),-1),"GET returns the value, a\
+    nd the key has no TTL"}async function fa({client:r,keys:e}){let t=e.toWrite(la);return Re("DEL of the test key",await r.call("DEL",t),1),Re("GET of the key just\
      deleted",await r.call("GET",t),null),"a deleted key returns null"}function Re(r,e,t){if(e!==t)throw new w(`${r} returned ${JSON.stringify(e)}`,JSON.stringify(t),
-    "check for a renamed command, or for another client that writes the same keys")}var Hn=6380,Gn=6381;var aa=8385;var Vn="/drain",la="relay-confirm-",ju="127.0.2.";function ca(r){return r.replace(/^::ffff:/,"").startsWith(ju)}var da="backup";var ua=20;async function pa({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r;return await B(t,n=>D(M.to(n,e),async s=>{let i=await zt(s,r.
-    masterName,3e3);if("kind"in i)throw je(i,s.address);let o=[...i.master.port===Hn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==Gn)];return o.length===0?void 0:
-    `${s.address} returns ${I(o.map(b))}`}),{expected:`port ${Hn} for the master and ${Gn} for replicas`,fix:"wait until the rolling update to the durable profile h\
-    as replaced every pod"}),`all ${t.length} Sentinels send clients to the relay`}async function ya({client:r,survey:e,settings:t}){let n=K(O(await e())[0]??"");if(!n)
-    throw new E("no Sentinel returns a master");return await D(M.to(n,t),async s=>{for(let i=0;i<ua;i++){let o=Number((await fa(r)).get("master_repl_offset")),a=Vt(
-    await fa(s)).filter(l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new w(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,
-    "check that the master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ua} test reads returned only after ${t.minReplicas}\
-     of the replicas had confirmed the data`}async function ha({survey:r,settings:e}){return await B(J(await r()),t=>D(M.to(t,e),async n=>{let s=Uu(String(await n.call(
-    "CLIENT","LIST")));return s.length===0?void 0:`${I(s)} connected directly to ${n.address}`}),{expected:"every application to connect through the relay",fix:"if \
+    "check for a renamed command, or for another client that writes the same keys")}var pa=8379;var Wn=6380,zn=6381;var Gu="127.0.2.";function ya(r){return r.replace(/^::ffff:/,"").startsWith(Gu)}var ha="backup";var ma=20;async function Sa({settings:r}){let e={...r,password:r.sentinelPassword},{fronts:t=[]}=r;return await B(t,n=>$(N.to(n,e),async s=>{let i=await Qt(s,r.
+    masterName,D);if("kind"in i)throw Ue(i,s.address);let o=[...i.master.port===Wn?[]:[i.master],...i.replicas.filter(({port:a})=>a!==zn)];return o.length===0?void 0:
+    `${s.address} returns ${M(o.map(b))}`}),{expected:`port ${Wn} for the master and ${zn} for replicas`,fix:"wait until the rolling update to the durable profile h\
+    as replaced every pod"}),`all ${t.length} Sentinels send clients to the relay`}async function ka({client:r,survey:e,settings:t}){let n=K(O(await e())[0]??"");if(!n)
+    throw new P("no Sentinel returns a master");return await $(N.to(n,t),async s=>{for(let i=0;i<ma;i++){let o=Number((await ga(r)).get("master_repl_offset")),a=zt(
+    await ga(s)).filter(l=>l.offset>o).length;if(!(a>=t.minReplicas))throw new w(`a client read data that only ${a} replicas had confirmed`,`at least ${t.minReplicas}`,
+    "check that the master's pod runs the gateway container, and that its Service has not been edited")}}),`all ${ma} test reads returned only after ${t.minReplicas}\
+     of the replicas had confirmed the data`}async function _a({survey:r,settings:e}){return await B(J(await r()),t=>$(N.to(t,e),async n=>{let s=Yu(String(await n.call(
+    "CLIENT","LIST")));return s.length===0?void 0:`${M(s)} connected directly to ${n.address}`}),{expected:"every application to connect through the relay",fix:"if \
     these client pods have the sidecar proxy, restart them. Otherwise, point them to the Sentinels or the master Service"}),"no application is connected directly to\
-     a server"}function Uu(r){let e=r.split(`
+     a server"}function Yu(r){let e=r.split(`
     `).filter(n=>n!=="").map(n=>Object.fromEntries(n.split(" ").map(s=>s.split("=",2)))).map(({addr:n="",name:s="",flags:i="",user:o="",cmd:a=""})=>({host:K(n)?.host??
-    n,isOwn:/^(agent|sentinel)-/.test(s)||/[MS]/.test(i)||["mover",da].includes(o)||a==="client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);
-    return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ca(n))}async function fa(r){return Fe(String(await r.call("INFO","replication")))}var ma=require("node:crypto");async function ga(r){let{withPassword:e,withoutPassword:t}=await ka(r);return await B(e,n=>Yn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
-    restart that pod to restore its password, and find the client that removed it"}),await B(t,n=>Yn(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
-    assword",fix:"restart that pod to remove the password, and find the client that set it"}),_a(e,t)}async function Sa(r){let{withPassword:e,withoutPassword:t}=await ka(
-    r),n=(0,ma.randomBytes)(16).toString("hex");return await B(e,s=>Yn(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
-     if ACL LIST shows 'nopass' for its default user"}),_a(e,t)}async function ka({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,i=J(await r()),
-    o=(l,d)=>l===void 0?[]:d,a=(l,d)=>l===void 0?d:[];return{withPassword:[...o(t,i),...o(n,s)],withoutPassword:[...a(t,i),...a(n,s)]}}function _a({length:r},{length:e}){
+    n,isOwn:/^(agent|sentinel)-/.test(s)||/[MS]/.test(i)||["mover",ha].includes(o)||a==="client|list"})),t=new Set(["127.0.0.1",...e.filter(({isOwn:n})=>n).map(({host:n})=>n)]);
+    return[...new Set(e.map(({host:n})=>n))].filter(n=>!t.has(n)&&!ya(n))}async function ga(r){return Wt(String(await r.call("INFO","replication")))}var ba=require("node:crypto");async function wa(r){let{withPassword:e,withoutPassword:t}=await Pa(r);return await B(e,n=>Kn(n,r,["PING"],"NOAUTH"),{expected:"the error 'NOAUTH' from each",fix:"\
+    restart that pod to restore its password, and find the client that removed it"}),await B(t,n=>Kn(n,r,["PING"]),{expected:"'PONG', because the topology sets no p\
+    assword",fix:"restart that pod to remove the password, and find the client that set it"}),xa(e,t)}async function Ea(r){let{withPassword:e,withoutPassword:t}=await Pa(
+    r),n=(0,ba.randomBytes)(16).toString("hex");return await B(e,s=>Kn(s,r,["AUTH",n],"WRONGPASS"),{expected:"the error 'WRONGPASS' from each",fix:"restart that pod\
+     if ACL LIST shows 'nopass' for its default user"}),xa(e,t)}async function Pa({survey:r,settings:e}){let{password:t,sentinelPassword:n,sentinels:s}=e,i=J(await r()),
+    o=(l,u)=>l===void 0?[]:u,a=(l,u)=>l===void 0?u:[];return{withPassword:[...o(t,i),...o(n,s)],withoutPassword:[...a(t,i),...a(n,s)]}}function xa({length:r},{length:e}){
     if(e===0)return`refused on all ${r} servers and Sentinels`;let t=`${e} servers and Sentinels have no password, as configured`;return r===0?`all ${t}`:`refused o\
-    n ${r}; ${t}`}async function Yn(r,{settings:e},t,n){let s=await D(M.to(r,{tls:e.tls}),o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a pas\
-    sword";if(s===void 0)return n&&`${b(r)} accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${b(r)} replied '${s}' ${i}`}var zn="replicated by the verification";async function wa(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.call("SET",s,zn);
-    let o=Date.now(),a=await e.call("WAIT",i,2e3),l=Date.now()-o;if(Number(a)!==i)throw new w(`WAIT confirmed a write on only ${a} of the replicas within ${2e3} ms`,
-    `${i}`,"find the lagging replica with INFO replication on the master, and check its disk and network");return await B(await Pa(r),async d=>{let f=await D(M.to(d,
-    r.settings),y=>y.call("GET",s));return f===zn?void 0:`${b(d)} has ${JSON.stringify(f)}`},{expected:"the value that was just written, on each replica",fix:"check\
-     whether that replica has another master or accepts writes"}),`a write reached all ${i} replicas in ${l} ms`}async function Ea(r){let e=r.keys.name("read-only"),
-    t=await Pa(r);return await B(t,n=>D(M.to(n,r.settings),async s=>{let i=await s.errorOf("SET",e,zn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address}\
-     replied '${i}'`:(await s.call("DEL",e),`${b(n)} accepted a write`)}),{expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only y\
-    es on that replica, and find the client that changed it"}),`all ${t.length} replicas refuse writes`}async function Pa({survey:r}){let e=await r(),t=O(e);return J(
-    e).filter(n=>!t.includes(b(n)))}async function Ra({survey:r}){let e=await r(),t=Wn(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new w(`no reply f\
-    rom ${I(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the logs of these Sentinels, and the NetworkPolicies between them and this Job");let s=O(
+    n ${r}; ${t}`}async function Kn(r,{settings:e},t,n){let s=await $(N.to(r,{tls:e.tls}),o=>o.errorOf(...t)),i=t[0]==="AUTH"?"with a wrong password":"without a pas\
+    sword";if(s===void 0)return n&&`${b(r)} accepts clients ${i}`;if(!(n&&s.startsWith(n)))return`${b(r)} replied '${s}' ${i}`}var Qn="replicated by the verification";async function Ra(r){let{client:e,keys:t,settings:n}=r,s=t.toWrite("replication"),i=n.servers-1;await e.call("SET",s,Qn);
+    let o=Date.now(),a=await e.call("WAIT",i,rr),l=Date.now()-o;if(Number(a)!==i)throw new w(`WAIT confirmed a write on only ${a} of the replicas within ${rr} ms`,`${i}`,
+    "find the lagging replica with INFO replication on the master, and check its disk and network");return await B(await Ta(r),async u=>{let f=await $(N.to(u,r.settings),
+    y=>y.call("GET",s));return f===Qn?void 0:`${b(u)} has ${JSON.stringify(f)}`},{expected:"the value that was just written, on each replica",fix:"check whether tha\
+    t replica has another master or accepts writes"}),`a write reached all ${i} replicas in ${l} ms`}async function va(r){let e=r.keys.name("read-only"),t=await Ta(
+    r);return await B(t,n=>$(N.to(n,r.settings),async s=>{let i=await s.errorOf("SET",e,Qn);if(!i?.startsWith("READONLY"))return i!==void 0?`${s.address} replied '${i}\
+    '`:(await s.call("DEL",e),`${b(n)} accepted a write`)}),{expected:"the error 'READONLY' from each replica",fix:"run CONFIG SET replica-read-only yes on that rep\
+    lica, and find the client that changed it"}),`all ${t.length} replicas refuse writes`}async function Ta({survey:r}){let e=await r(),t=O(e);return J(e).filter(n=>!t.
+    includes(b(n)))}async function Ca({survey:r}){let e=await r(),t=Xn(e),n=e.sentinels.flatMap(({address:i,failure:o})=>o?[`${i} (${o})`]:[]);if(n.length>0)throw new w(`no reply f\
+    rom ${M(n)}`,`a reply from all ${e.sentinels.length} Sentinels`,"check the logs of these Sentinels, and the NetworkPolicies between them and this Job");let s=O(
     e);if(s.length!==1)throw new w(t.map(({address:i,view:o})=>`${i} reports ${o.named}`).join(", "),"the same master from all Sentinels","wait if a failover is in \
-    progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function va({survey:r}){let e=Wn(
+    progress; otherwise see docs/runbooks.md#redissentinelsentinelsdisagree");return`all ${t.length} report the master ${s[0]}`}async function Aa({survey:r}){let e=Xn(
     await r()),t=new Map(e.map(({address:s,view:i})=>[i.id,s])),n=e.flatMap(({address:s,view:i})=>{let o=i.otherSentinels,a=o.filter(({id:h})=>!t.has(h)).map(h=>`th\
-    e stale Sentinel ${b(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&oe(h)!=="").map(h=>`${b(h)} ${oe(h)}`),d=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
-    i.id&&!d.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${I(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
+    e stale Sentinel ${b(h)} (id ${h.id})`),l=o.filter(h=>t.has(h.id)&&ae(h)!=="").map(h=>`${b(h)} ${ae(h)}`),u=new Set(o.map(({id:h})=>h)),f=e.filter(h=>h.view.id!==
+    i.id&&!u.has(h.view.id)).map(h=>`no entry for ${h.address}`),y=[...a,...l,...f];return y.length===0?[]:[`${s} sees ${M(y)}`]});if(t.size<e.length&&n.push(`${e.length}\
      addresses belong to only ${t.size} different Sentinels`),n.length>0)throw new w(n.join("; "),`${e.length} different Sentinels, each of which sees the other ${e.
     length-1} as up and has no stale entries`,"restart the pods of these Sentinels one at a time, because a stale entry raises the majority that a failover needs");
-    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function xa({survey:r,settings:e}){let t=Wn(await r()),n=t.filter(({view:i})=>i.
+    return`each Sentinel sees the ${e.length-1} others as up, and has no stale entries`}async function Oa({survey:r,settings:e}){let t=Xn(await r()),n=t.filter(({view:i})=>i.
     quorum!==e.quorum);if(n.length>0)throw new w(n.map(({address:i,view:o})=>`quorum ${o.quorum} on ${i}`).join(", "),`quorum ${e.quorum} on each Sentinel`,`run SEN\
     TINEL SET ${e.masterName} quorum ${e.quorum} on these Sentinels, and find the client that changed the quorum`);let s=t.filter(({view:i})=>!i.ckquorumReply.startsWith(
     "OK"));if(s.length>0)throw new w(s.map(({address:i,view:o})=>`SENTINEL CKQUORUM on ${i} replied '${o.ckquorumReply}'`).join(", "),"'OK ...' from each Sentinel",
     "bring the unreachable Sentinels back, because no failover is possible without them");return`each Sentinel has a quorum of ${e.quorum} out of ${t.length}, and C\
-    KQUORUM is OK`}function Wn(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new E("no Sentinel replies any mo\
-    re");return e}async function Ta({survey:r,settings:e}){let t=await r(),n=Fu(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, bu\
-    t its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...Hu(t,n.address),...t.sentinels.flatMap(
-    ({address:o,view:a})=>a?Gu(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`\
+    KQUORUM is OK`}function Xn(r){let e=r.sentinels.flatMap(({address:t,view:n})=>n?[{address:t,view:n}]:[]);if(e.length===0)throw new P("no Sentinel replies any mo\
+    re");return e}async function Ma({survey:r,settings:e}){let t=await r(),n=Wu(t),s=e.servers-1,i=[...n.view.role==="master"?[]:[`the Sentinels report ${n.address} as master, bu\
+    t its ROLE is ${n.view.role}`],...n.view.online.length===s?[]:[`${n.view.online.length} replicas linked to ${n.address}`],...zu(t,n.address),...t.sentinels.flatMap(
+    ({address:o,view:a})=>a?Ku(o,a.replicas,s):[])];if(i.length>0)throw new w(i.join("; "),`master ${n.address} and its ${s} linked replicas, and no other server`,`\
     run cdk8s-redis-sentinel status ${e.topology}; to remove a stale replica from a Sentinel, restart the Sentinel's pod`);return`master ${n.address}, ${s} linked r\
-    eplicas`}function Fu(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new E(`master ${e??"unknown"}: ${t?.failure??"no Sentinel repor\
-    ts a master"}`);return t}function Hu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="\
+    eplicas`}function Wu(r){let[e]=O(r),t=r.servers.find(n=>n.address===e);if(t?.view===void 0)throw new P(`master ${e??"unknown"}: ${t?.failure??"no Sentinel repor\
+    ts a master"}`);return t}function zu(r,e){return r.servers.flatMap(({address:t,view:n,failure:s})=>t===e?[]:n===void 0?[`${t} does not reply (${s})`]:n.role!=="\
     replica"?[`${t} is a second ${n.role}`]:n.follows!==e?[`${t} replicates from ${n.follows}`]:n.link==="connected"?[]:[`the replication link of ${t} is '${n.link}\
-    '`])}function Gu(r,e,t){let n=e.filter(s=>oe(s)!=="").map(s=>`Sentinel ${r} sees ${b(s)} ${oe(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} repl\
-    icas`,...n]}async function Aa({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.
-    map(([s,i])=>`${s} ${i}`).join(", ");return await B(J(await r()),s=>D(M.to(s,e),async i=>{let a=(await Promise.all(t.map(([l])=>i.call("CONFIG","GET",l)))).map(
-    l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],d)=>a[d]===l))return`${t.map(([l],d)=>`${l} ${a[d]}`).join(", ")} on ${b(s)}`}),{expected:`${n} o\
+    '`])}function Ku(r,e,t){let n=e.filter(s=>ae(s)!=="").map(s=>`Sentinel ${r} sees ${b(s)} ${ae(s)}`);return e.length===t?n:[`Sentinel ${r} lists ${e.length} repl\
+    icas`,...n]}async function Da({survey:r,settings:e}){let t=[["min-replicas-to-write",e.minReplicas]];e.minReplicas>0&&t.push(["min-replicas-max-lag",e.maxLagSeconds]);let n=t.
+    map(([s,i])=>`${s} ${i}`).join(", ");return await B(J(await r()),s=>$(N.to(s,e),async i=>{let a=(await Promise.all(t.map(([l])=>i.call("CONFIG","GET",l)))).map(
+    l=>Array.isArray(l)?Number(l[1]):Number.NaN);if(!t.every(([,l],u)=>a[u]===l))return`${t.map(([l],u)=>`${l} ${a[u]}`).join(", ")} on ${b(s)}`}),{expected:`${n} o\
     n each server`,fix:`run ${t.map(([s,i])=>`CONFIG SET ${s} ${i}`).join(", ")} on these servers, and find the client that changed the configuration`}),`${n} on ea\
-    ch server`}var Vu=[{name:"ping",run:na},{name:"get-missing",run:sa},{name:"set-get",run:ia},{name:"del-get",run:oa},{name:"sentinels",run:Ra},{name:"sentinel-mesh",run:va},
-    {name:"quorum",run:xa},{name:"servers",run:Ta},{name:"replication",run:wa},{name:"read-only",run:Ea},{name:"no-password",run:ga},{name:"wrong-password",run:Sa},
-    {name:"write-safety",run:Aa}],Yu=[{name:"relay-addresses",run:pa},{name:"held-replies",run:ya},{name:"no-bypass",run:ha}];function Ca({tls:r,fronts:e}){return[...Vu,
-    ...e?Yu:[],...r?[{name:"certificates",run:ea}]:[]]}var Zn=require("node:timers/promises");function Oa(r,e){let t=[...r].sort((l,d)=>l-d),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
-    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var zu=2e3;function Ma(r,e,t,n){let{acks:s}=e,i=La(s,t),o=Oa(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:d=null,healthyAt:f}=r;return{
-    from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:d===null?null:Math.round(d),writers:n,acknowledged:s.
+    ch server`}var Qu=[{name:"ping",run:ca},{name:"get-missing",run:da},{name:"set-get",run:ua},{name:"del-get",run:fa},{name:"sentinels",run:Ca},{name:"sentinel-mesh",run:Aa},
+    {name:"quorum",run:Oa},{name:"servers",run:Ma},{name:"replication",run:Ra},{name:"read-only",run:va},{name:"no-password",run:wa},{name:"wrong-password",run:Ea},
+    {name:"write-safety",run:Da}],Xu=[{name:"relay-addresses",run:Sa},{name:"held-replies",run:ka},{name:"no-bypass",run:_a}];function Ia({tls:r,fronts:e}){return[...Qu,
+    ...e?Xu:[],...r?[{name:"certificates",run:oa}]:[]]}var is=require("node:timers/promises");function La(r,e){let t=[...r].sort((l,u)=>l-u),n=t.filter(l=>l<=e.from).at(-1)??e.from,s=t.filter(l=>l>e.from&&l<e.to),i=t.find(l=>l>=e.to)??e.to,o={from:n,to:n,
+    ms:0},a=n;for(let l of[...s,i])l-a>o.ms&&(o={from:a,to:l,ms:l-a}),a=l;return o}var Ju=2e3;function Na(r,e,t,n){let{acks:s}=e,i=qa(s,t),o=La(s.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:l=null,pausedMs:u=null,healthyAt:f}=r;return{
+    from:a,to:l,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:u===null?null:Math.round(u),writers:n,acknowledged:s.
     length,lost:i.length,confirmed:s.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
-    function Da(r,{acks:e},t,n){let s=[],i=La(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
+    function $a(r,{acks:e},t,n){let s=[],i=qa(e,t),o=i.filter(({confirmed:l})=>l);(o.length>0||(n.mode==="switchover"||n.isLossless)&&i.length>0)&&s.push({found:`${i.
     length} acknowledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"check the logs of the Sentinels and agents for a split brain, or for a FAILOVER th\
-    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:d})=>Math.max(l,d),r.began);return a>zu?s.push({found:`\
-    no write acknowledged in the last ${Na(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
+    at did not pause writes. If memory is full, evicted keys also count as lost"});let a=r.ended-e.reduce((l,{at:u})=>Math.max(l,u),r.began);return a>Ju?s.push({found:`\
+    no write acknowledged in the last ${ja(a)}`,fix:"send a SET to the master to see why writes fail. If the failover was only slow, raise the drill's 'limit'"}):r.
     to!==void 0&&r.healthyAt===void 0&&s.push({found:`the topology did not recover within ${n.limitSeconds} s`,fix:"run cdk8s-redis-sentinel status to find the caus\
-    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ia(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
-    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${Na(s)}`],`${i} writes acknowledg\
-    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function La(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function Na(r){return`${(r/
-    1e3).toFixed(1)} s`}var qa=require("node:timers/promises");function Kn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Qu(
-    r,n,e.servers-1)]}function Qu(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
+    e. If the recovery was only slow, raise the drill's 'limit'"}),s}function Ba(r){let{from:e,to:t,outageMs:n,healthyMs:s,acknowledged:i,lost:o,confirmed:a,lostConfirmed:l}=r;
+    return[t===null?`${e} is still master`:`from ${e} to ${t}`,`no write acknowledged for ${n} ms`,...s===null?[]:[`healthy after ${ja(s)}`],`${i} writes acknowledg\
+    ed, ${o} lost`,`${a} confirmed by WAIT, ${l} of them lost`].join(", ")}function qa(r,e){return r.filter(({key:t,value:n})=>e.get(t)!==n)}function ja(r){return`${(r/
+    1e3).toFixed(1)} s`}var Ha=require("node:timers/promises");function Jn(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[n,...s]=O(r);return n===void 0||s.length>0?t:[...t,...Zu(
+    r,n,e.servers-1)]}function Zu(r,e,t){let n=r.servers.find(({address:i})=>i===e);if(n?.view===void 0)return[`master ${e}: ${n?.failure??"not an address"}`];if(n.
 immutable: true
 ---
 apiVersion: v1
@@ -2641,107 +2588,97 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-b6c58de9
+  name: development-verify-bc524cc3
 data:
   verify.cjs.part2: |
     view.role!=="master")return[`the Sentinels report ${e} as master, but it is a ${n.view.role}`];let{online:s}=n.view;return s.length>=t?[]:[`${s.length} of ${t} \
-    replicas linked to master ${e} (linked: ${I(s)})`]}function Wt(r,e){let t=O(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
-    flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:d})=>a==="replica"&&l==="connected"&&d===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${I(t)}`]:[],...n.flatMap(({address:a,view:l})=>Xu(l,e).map(d=>`Sentinel ${a}: ${d}`)),...i.
+    replicas linked to master ${e} (linked: ${M(s)})`]}function Xt(r,e){let t=O(r),n=r.sentinels.flatMap(({address:a,view:l})=>l?[{address:a,view:l}]:[]),s=r.servers.
+    flatMap(({view:a})=>a?[a]:[]),i=s.filter(({role:a,link:l,follows:u})=>a==="replica"&&l==="connected"&&u===t[0]),o=s.find(({role:a})=>a==="master")?.goodReplicas;
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${M(t)}`]:[],...n.flatMap(({address:a,view:l})=>ef(l,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas report that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} replicas are\
-     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function Xu(r,e){let t=o=>o.filter(a=>oe(a)==="").length,n=oe(r.master),s=e.sentinels.length-
+     within the lag limit, but writes need at least ${e.minReplicas}`]:[]]}function ef(r,e){let t=o=>o.filter(a=>ae(a)==="").length,n=ae(r.master),s=e.sentinels.length-
     1,i=e.servers-1;return[...n===""?[]:[`sees the master as ${n}`],...t(r.otherSentinels)<s?[`sees ${t(r.otherSentinels)} of ${s} other Sentinels`]:[],...t(r.replicas)<
-    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Ba(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
-    Date.now(),Pe(r),t)??o;let a=o===void 0?["the first replies"]:Kn(o,r),l=o===void 0||a.length>0?a:Wt(o,r);if(o!==void 0&&l.length===0)return o;let d=Date.now(),f=`${((d-
-    n)/1e3).toFixed(1)} s`;if(d>=s){if(o!==void 0&&a.length===0)return o;throw new E(`not ready after ${f} (READY_TIMEOUT): ${I(a)}`)}let y=I(l);(y!==i.text||d-i.at>=
-    15e3)&&(e(`${f}: ${y}`),i={text:y,at:d}),await He(500,s,t)}}async function $a(r,e,t=()=>Pe(r)){let n=Date.now()+2e3;for(;;){let s=await t();if(Date.now()>=n||Wt(
-    s,r).length===0)return s;await He(500,n,e)}}async function He(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}var Ju=1e3;function Qn(r){return e=>{let t=Kn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.filter(({priority:l})=>l===
-    0)??[]).map(l=>`Sentinel ${i}: cannot promote ${b(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...Wt(e,r),...n,...s]}}function ja(r){return e=>e.
-    sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still report ${r}`]}async function Xn(r,e,t,n){
-    let s=Date.now()+Math.max(e,Ju),i=["the first replies"];for(;;){let o=await Z(s-Date.now(),Pe(r),n);if(o!==void 0&&(i=t(o)),o!==void 0&&i.length===0)return o;if(Date.
-    now()>=s)return I(i);await He(ms,s,n)}}async function Ua(r,e){let t=Date.now()+j.flowing;for(;!r.flowing;){if(Date.now()>t){let n=j.flowing/1e3;throw new E(`som\
-    e writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,qa.setTimeout)(20,void 0,{signal:e})}}var Fa=require("node:crypto"),Ge=class{prefix=`redis-sentinel:verification:${(0,Fa.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}\
-    :${e}`}toWrite(e){let t=this.name(e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var Ha=require("node:timers/promises");var Zu=500,ef=1800,Kt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Ht(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
+    i?[`sees ${t(r.replicas)} of ${i} replicas`]:[]]}async function Ua(r,e,t,n=Date.now()){let s=n+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await Z(s-
+    Date.now(),oe(r),t)??o;let a=o===void 0?["the first replies"]:Jn(o,r),l=o===void 0||a.length>0?a:Xt(o,r);if(o!==void 0&&l.length===0)return o;let u=Date.now(),f=`${((u-
+    n)/1e3).toFixed(1)} s`;if(u>=s){if(o!==void 0&&a.length===0)return o;throw new P(`not ready after ${f} (READY_TIMEOUT): ${M(a)}`)}let y=M(l);(y!==i.text||u-i.at>=
+    Ss)&&(e(`${f}: ${y}`),i={text:y,at:u}),await Fe(be,s,t)}}async function Fa(r,e,t=()=>oe(r)){let n=Date.now()+gs;for(;;){let s=await t();if(Date.now()>=n||Xt(s,r).
+    length===0)return s;await Fe(be,n,e)}}async function Fe(r,e,t){await Z(Math.min(r,e-Date.now()),new Promise(()=>{}),t)}var tf=1e3;function Zn(r){return e=>{let t=Jn(e,r);if(t.length>0)return t;let n=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.filter(({priority:l})=>l===
+    0)??[]).map(l=>`Sentinel ${i}: cannot promote ${b(l)} (priority 0)`)),s=r.servers<2?["a replica to switch to"]:[];return[...Xt(e,r),...n,...s]}}function Va(r){return e=>e.
+    sentinels.filter(({view:n})=>n!==void 0&&n.named!==r).length>e.sentinels.length/2?[]:[`a new master: the Sentinels still report ${r}`]}async function es(r,e,t,n){
+    let s=Date.now()+Math.max(e,tf),i=["the first replies"];for(;;){let o=await Z(s-Date.now(),oe(r),n);if(o!==void 0&&(i=t(o)),o!==void 0&&i.length===0)return o;if(Date.
+    now()>=s)return M(i);await Fe(Es,s,n)}}async function Ga(r,e){let t=Date.now()+G.flowing;for(;!r.flowing;){if(Date.now()>t){let n=G.flowing/1e3;throw new P(`som\
+    e writers had no write acknowledged within ${n} s: ${r.lastError}`)}await(0,Ha.setTimeout)(20,void 0,{signal:e})}}var Ya=require("node:crypto"),He=class{prefix=`redis-sentinel:verification:${(0,Ya.randomBytes)(8).toString("hex")}`;written=new Set;name(e){return`${this.prefix}\
+    :${e}`}toWrite(e){let t=this.name(e);return this.written.add(t),t}get toDelete(){return[...this.written]}};var Wa=require("node:timers/promises");var rf=500,nf=1800,Jt=class{constructor(e,t,n){this.settings=e;this.drill=t;this.keys=n;this.connections=Array.from({length:t.writers},()=>new Gt(e))}settings;drill;keys;acks=[];refused=0;unanswered=0;connections;acknowledgedWriters=new Set;running=Promise.
     resolve();stopped=!1;refusal="";start(){this.running=Promise.all(this.connections.map((e,t)=>this.write(e,t)))}get flowing(){return this.acknowledgedWriters.size===
     this.drill.writers}get lastError(){return this.refusal||(this.connections.find(({open:e})=>!e)?.lastError??"none")}async stop(){this.stopped=!0,await this.running;
-    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/hs,1e3*n*s/gs),o=performance.now();for(let a=0;!this.
-    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Ha.setTimeout)(o-performance.now())}async writeOnce({
-    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",ef),a=e.wait(i,Zu).catch(()=>0);try{await o;let l=performance.
-    now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Gt(l)?(this.refused++,this.refusal=R(l)):this.unanswered++}}};var Ga=500;async function Va(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};
-    let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,Ga)??Ho(o,a,Ga)),d=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${d}: ${$e(
-    l)}`};let f=Yt(l.reply);return f?tf(r.server(f.host,f.port)):{kind:"error",message:`${d} does not monitor a master '${n}'`}}async function tf(r){let e=ie.open(r),
+    for(let e of this.connections)e.close()}async write(e,t){let{writers:n,limitSeconds:s}=this.drill,i=Math.max(1e3/ws,1e3*n*s/Ps),o=performance.now();for(let a=0;!this.
+    stopped;a++)e.open?await this.writeOnce(e,t,String(a)):this.refused++,o=Math.max(o+i,performance.now()),await(0,Wa.setTimeout)(o-performance.now())}async writeOnce({
+    redis:e},t,n){let s=this.keys.toWrite(`drill:${t}:${n}`),i=Math.max(1,this.settings.minReplicas),o=e.set(s,n,"EX",nf),a=e.wait(i,rf).catch(()=>0);try{await o;let l=performance.
+    now();this.acknowledgedWriters.add(t),this.acks.push({key:s,value:n,at:l,confirmed:await a>=i})}catch(l){await a,Yt(l)?(this.refused++,this.refusal=T(l)):this.unanswered++}}};var za=500;async function Ka(r,e,t){let{masterName:n}=r,s=r.sentinels(),i=e%s.length,o=s[i];if(!o)return{kind:"refused",message:"there is no Sentinel to query"};
+    let a=["SENTINEL","GET-MASTER-ADDR-BY-NAME",n],l=await(t?.(i,a,za)??Qo(o,a,za)),u=`Sentinel ${o.host}:${o.port}`;if(l.kind!=="reply")return{...l,message:`${u}: ${qe(
+    l)}`};let f=Kt(l.reply);return f?sf(r.server(f.host,f.port)):{kind:"error",message:`${u} does not monitor a master '${n}'`}}async function sf(r){let e=ie.open(r),
     t=await e.send(["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&V(t.reply)&&t.reply[0]==="master")return e;e.close();let n=`${r.host}:${r.port}`;return t.
-    kind!=="reply"?{...t,message:`${n}: ${$e(t)}`}:{kind:"error",message:`${n} is not master`}}var Ya=require("node:timers/promises"),Jn=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
-    this.delayMs=Math.min(2*t,this.maxMs),await(0,Ya.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function za(r,e){let{delayMs:t,maxDelayMs:n=t,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new Jn(t,n);for(let d=1;;d++){try{return await r()}catch(f){if(performance.now()>
-    a)throw f;o?.(f,d)}await l.wait(i)}}var Wa=500,Ka=1e3;async function Qa(r,e){let t=new Map;return await Ja(r,e,"MGET",(n,s)=>{let i=V(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="strin\
-    g"?i[o]:null)}),t}function Xa(r,e){return Ja(r,e,"UNLINK",()=>{})}async function Ja(r,e,t,n){let s=performance.now()+j.readBack,i,o=0,a=async l=>{let d=i??await Va(
-    rf(r),o++);if(!(d instanceof ie))throw new Error($e(d));let f=await d.send([t,...l],Ka);if(i=f.kind==="reply"?d:void 0,f.kind==="reply")return f.reply;throw d.close(),
-    new Error($e(f))};try{for(let l=0;l<e.length;l+=Wa){let d=e.slice(l,l+Wa);n(d,await za(()=>a(d),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
-    function rf({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=Ka;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
-    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var sl=require("node:timers/promises");var Qt=require("node:timers/promises");var Za=require("node:http");var nf=1e3;function el(r,e){let t=e===void 0?Vn:`${Vn}/${e}`,n=AbortSignal.timeout(nf);return new Promise(s=>{(0,Za.request)({...r,path:t,method:"POST",agent:!1,
-    signal:n},i=>i.resume()).on("error",()=>{}).once("close",s).end()})}var nl=5e3,Xt=class{constructor(e,t){this.settings=e;let[n=""]=O(t),s=t.servers.map(({address:i})=>i);this.master=rl(n),this.replicas=s.filter(i=>i!==n).map(rl)}settings;master;replicas;async assertAllRespond(){
-    let e=[...this.settings.sentinels,this.master,...this.replicas];await Promise.all(e.map(t=>this.ask(t,"PING"))).catch(t=>{throw new E(`the switchover was refuse\
-    d, and the master was not moved: ${R(t)}`)})}async downAfter(e){return(await this.queryView(e)).downAfterMs}pause(e){return D(M.to(this.master,this.settings),async t=>{
-    let n=this.settings.fronts?String(await t.call("CLIENT","LIST")):"",s=new RegExp(` name=${la}([\\w-]+) `).exec(n)?.[1];return s&&await el({host:this.master.host,
-    port:aa},s),t.call("CLIENT",...tl(e))})}unpause(){return this.ask(this.master,"CLIENT","UNPAUSE").catch(()=>{})}async awaitCatchUp(e){let t=Number((await this.info(
-    this.master)).get("master_repl_offset"));for(;;){let n=await Promise.all(this.replicas.map(i=>this.info(i))),s=this.replicas.filter((i,o)=>!(n[o]?.get("master_l\
-    ink_status")==="up"&&Number(n[o]?.get("slave_repl_offset"))>=t));if(!e())return`the switchover timed out; lagging replicas: ${s.map(b).join(", ")||"none"}`;if(s.
-    length===0)return;await(0,Qt.setTimeout)(10)}}async requestFailover(e,t){for(;;)try{await this.ask(e,"SENTINEL","FAILOVER",this.settings.masterName);return}catch(n){
-    if(!ct(n)||!t())return R(n);await(0,Qt.setTimeout)(50)}}async awaitPromotion(e,t){let n=Math.min(nl,t),i=setInterval(()=>this.ask(this.master,"CLIENT",...tl(n)).
-    catch(()=>{}),n/3);try{return await this.pollPromotion(e,performance.now()+j.promoted)}finally{clearInterval(i)}}async pollPromotion(e,t){for(let n=0;n<2&&performance.
-    now()<t;await(0,Qt.setTimeout)(20)){let[s,...i]=await Promise.all([this.queryView(e).catch(()=>{}),...this.replicas.map(l=>this.ask(l,"ROLE").catch(()=>[]))]),o=this.
-    replicas.find((l,d)=>Array.isArray(i[d])&&i[d][0]==="master");if(o)return o;n=s===void 0||s.master.flags.includes("failover_in_progress")?0:n+1}}demote(e){return D(
-    M.to(this.master,this.settings),async n=>{await n.call("REPLICAOF",e.host,e.port),await n.call("CLIENT","KILL","TYPE","normal","SKIPME","yes")}).then(()=>!0,()=>!1)}async info(e){
-    return Fe(String(await this.ask(e,"INFO","replication")))}async queryView(e){return jn(await this.ask(e,"SENTINEL","MASTER",this.settings.masterName))}ask(e,t,...n){
-    let{settings:s}=this,i=s.sentinels.includes(e)?s.sentinelPassword:s.password;return D(M.to(e,{...s,password:i}),o=>o.call(t,...n))}};function tl(r){return["PAUS\
-    E",Math.round(Math.min(r,nl)),"WRITE"]}function rl(r){let e=K(r);if(e===void 0)throw new E(`'${r}' is not an address`);return e}var sf=1500,of=3,af=1e3;async function il(r,e,t,n){let s=new Xt(r,e),i=[];for(let o=0;o<of&&(o===0||performance.now()<t);o++){o>0&&await(0,sl.setTimeout)(af,void 0,
-    {signal:n});let a=r.sentinels[o%r.sentinels.length];await s.assertAllRespond();let l=await lf(s,a).catch(d=>{throw new E(`the master was not moved: ${R(d)}`)});
-    if(typeof l!="string")return l;i.push(`Sentinel ${b(a)}: ${l}`)}throw new w(`no switchover in ${i.length} attempts (${i.join("; ")}); the old master still accep\
-    ts writes`,"a Sentinel to promote a replica that has all writes","check the logs of this Sentinel and of the replicas for a broken link, priority 0 or a recent \
-    failover")}async function lf(r,e){let t=await r.downAfter(e),n=performance.now(),s=()=>performance.now()-n,i=()=>s()<Math.min(sf,.4*t),o=!0;try{await r.pause(.9*
-    t);let a=await r.awaitCatchUp(i);if(a)return a;let l=await r.requestFailover(e,i);if(l)return l;o=!1;let d=await r.awaitPromotion(e,t);return o=d===void 0||await r.
-    demote(d),d?{to:b(d),orderedAt:n,pausedMs:s()}:"gave up without promoting a replica"}finally{o&&await r.unpause()}}async function al(r,e){let t=await cf(r,e),n=new Ge,s=new Kt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await df(
-    r,t,s);return await uf(r,o,s,a)}finally{await s.stop(),await Xa(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
-    e within 30 minutes: ${R(o)}`)}),process.off("unhandledRejection",i)}}async function cf({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
-    ({name:i})=>i);if(n.length>0)throw ol(`${I(n)} not healthy`,"Fix these checks first");let s=await Xn(r,j.promotable,Qn(r),e);if(typeof s!="string")return s;throw ol(
-    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function ol(r,e){return new E(`the drill was refused, because a failover \
-    needs full redundancy: ${r}. ${e}`)}async function df({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,d={from:o,
-    began:a},f,y=async h=>{let _=await Xn(r,l-performance.now(),h,n);if(typeof _!="string")return _;throw new E(`the drill's limit of ${e.limitSeconds} s has expire\
-    d; still waiting for: ${_}`)};i.start();try{await Ua(i,n),await(0,Zn.setTimeout)(j.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
-    running; switching over from the master ${o}`),d={...d,...await il(r,s,l,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dr\
-    ill times out in ${e.limitSeconds} s`);let h=ja(o);d={...d,to:O(await y(h)).find(_=>_!==o)},await y(_=>[...h(_),...Qn(r)(_)]),d={...d,healthyAt:performance.now()},
-    await(0,Zn.setTimeout)(j.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...d,ended:performance.now()},failure:f}}
-    async function uf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[R(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
-    length} writes acknowledged, but not read back to check for losses`;try{a=await Qa(r,[...a.keys()]);let f=Ma(n,s,a,e.writers);t(f),l=Ia(f)}catch(f){o.push(`the \
-    writes could not be read back from a master: ${R(f)}`)}let d=Da(n,s,a,e);if(i instanceof w&&d.unshift(i),d.length>0)throw new w([...d.map(f=>f.found),...o,l].join(
-    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(d.map(f=>f.fix))].join("; "));if(o.length>0)throw new E(
-    [...o,l].join("; "));return l}var ul=require("node:http"),fl=require("node:stream/consumers");var ll="/incarnation";function cl(r){return r?.site?.role==="standby"&&r.site.syncedAt!==void 0}function dl(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
-    e)})}async function pl(r,e,t,n){if(!r.receiving)return;let{agent:s,awaitsCutover:i}=r.receiving,o=async()=>O(await Pe(r)).length>0,a;for(;;){let l=await ff(s).catch(
-    ()=>{});if(l?l.phase==="active":await o())return;let{load:d,attached:f}=l??{};if(d?.state==="failed"){let _=`a failed data load from ${d.source}: ${d.problem??"\
-    no reason was recorded"}`;throw new w(_,"a complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&cl(l))return"this site is a standby\
-     with a complete copy of the data. The remaining checks run only on an active site";if(i&&!r.drill&&f&&d?.state==="complete")return`receiving data: the copy of ${d.
-    source} is complete. The remaining checks run only after the cutover`;let y=d?`the load from ${d.source} is ${d.state}`:"the load has not started",h=l?`receivin\
-    g data: ${y}`:"the agent of server 0 does not reply";if(Date.now()>=n)throw new E(`not ready (READY_TIMEOUT): ${h}`);h!==a&&e(h),a=h,await He(500,n,t)}}async function ff(r){
-    let e=await dl((0,ul.request)({...r,path:ll,timeout:3e3}));return await(0,fl.json)(e)}async function yl(r,e,t){let n=[],s={waiting:e.waiting,checked:a=>{n.push(a),e.checked(a)}},i=Date.now()+r.readyTimeoutSeconds*1e3,o=await pf(r,s,t);return o!==
-    void 0&&await yf(r,s,t),o!==void 0&&r.services.length>0&&n.every(({verdict:a})=>a==="healthy")&&s.checked(await ft("services",()=>Yo(r,i,t))),r.drill!==void 0&&
-    s.checked(await hf(r,r.drill,n,e,t)),(o&&O(o)[0])??null}async function pf(r,e,t){let n=Date.now(),s;return e.checked(await ft("readiness",async()=>{let i=n+r.readyTimeoutSeconds*
-    1e3,o=await pl(r,e.waiting,t,i);return o!==void 0?o:(s=await Ba(r,e.waiting,t,n),`${kf(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)})),s}async function yf(r,e,t){
-    let n=new dt(r),s=new Ge,i,o=AbortSignal.any([t,AbortSignal.timeout(6e4)]),a={settings:r,client:n,keys:s,survey:()=>(i??=$a(r,o),i)};for(let d of Ca(r))e.checked(
-    await mf(d,a,o));let l=await Sf(a);l!==void 0&&e.checked(l),n.close()}async function hf(r,e,t,n,s){let i,o=d=>n.waiting(d,"drill"),a=d=>{i=d},l=await ft("drill",
-    ()=>al({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function mf(r,e,t){return ft(r.name,async()=>{let n=await Z(6e4,
-    r.run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new E(`the checks timed out after ${6e4/1e3} s`);return n})}
-    async function ft(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),gf);return{name:r,milliseconds:Date.now()-t,...n}}function gf(r){return r instanceof
-    w?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:ct(r)?{verdict:"unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see t\
-    he server's log for this error"}:{verdict:"unknown",found:R(r)}}async function Sf({client:r,keys:e,settings:t}){let n=e.toDelete;if(n.length!==0)try{await r.call(
-    "DEL",...n)}catch{let s=await ft("clean-up",async()=>{try{return await D(new dt(t),i=>i.call("DEL",...n)),"deleted over a second connection"}catch(i){throw new E(
-    `test keys may remain (${R(i)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}}function kf(r){let e=O(r),t=r.servers.find(({address:n})=>n===
-    e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas linked`}var ts=is("verify"),hl=new Date,rs=[],ml=new AbortController,ns={waiting:(r,e)=>ts({event:"waiting",message:Es(r,e)}),checked:r=>{rs.push(r),ts({event:"check",message:ws(
-    r),check:r})}};process.once("SIGTERM",()=>ml.abort(new Error("the verification was terminated by SIGTERM")));_f().then(r=>process.exit(r));async function _f(){let r=null;
-    try{let n=bf();n&&(r=await yl(n,ns,ml.signal))}catch(n){ns.checked({name:"verification",verdict:"unknown",milliseconds:0,found:R(n)})}let e=Ps(rs),t={report:"re\
-    dis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:e,exitCode:bs[e],startedAt:hl.toISOString(),milliseconds:Date.
-    now()-hl.getTime(),master:r,checks:rs};return ts({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function bf(){try{return ks(process.env)}catch(r){
-    if(!(r instanceof Ve))throw r;for(let e of r.problems)ns.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}
+    kind!=="reply"?{...t,message:`${n}: ${qe(t)}`}:{kind:"error",message:`${n} is not master`}}var Qa=require("node:timers/promises"),ts=class{constructor(e,t){this.firstMs=e;this.maxMs=t;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:t}=this;
+    this.delayMs=Math.min(2*t,this.maxMs),await(0,Qa.setTimeout)(t,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Xa(r,e){let{delayMs:t,maxDelayMs:n=t,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:i,onError:o}=e,a=performance.now()+s,l=new ts(t,n);for(let u=1;;u++){try{return await r()}catch(f){if(performance.now()>
+    a)throw f;o?.(f,u)}await l.wait(i)}}var Ja=500,Za=1e3;async function el(r,e){let t=new Map;return await rl(r,e,"MGET",(n,s)=>{let i=V(s)?s:[];for(let[o,a]of n.entries())t.set(a,typeof i[o]=="strin\
+    g"?i[o]:null)}),t}function tl(r,e){return rl(r,e,"UNLINK",()=>{})}async function rl(r,e,t,n){let s=performance.now()+G.readBack,i,o=0,a=async l=>{let u=i??await Ka(
+    of(r),o++);if(!(u instanceof ie))throw new Error(qe(u));let f=await u.send([t,...l],Za);if(i=f.kind==="reply"?u:void 0,f.kind==="reply")return f.reply;throw u.close(),
+    new Error(qe(f))};try{for(let l=0;l<e.length;l+=Ja){let u=e.slice(l,l+Ja);n(u,await Xa(()=>a(u),{delayMs:50,timeoutMs:s-performance.now()}))}}finally{i?.close()}}
+    function of({masterName:r,sentinels:e,user:t,password:n,sentinelPassword:s,tls:i}){let o=Za;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:s,
+    tls:i,connectTimeoutMs:o})),server:(a,l)=>({host:a,port:l,user:t,password:n,tls:i,connectTimeoutMs:o})}}var Zt=require("node:crypto"),ns=require("node:http"),ss=require("node:stream/consumers"),dl=require("node:timers/promises");function nl(r,e){if(r.version===e)return r;throw new Error(`the pod reports format version ${r.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var af=1;function sl(r){return nl(JSON.parse(r,(t,n)=>n==="Infinity"||n==="-Infinity"?Number(n):n),af)}var rs=require("node:crypto");function lf(r,e){return(0,rs.createHmac)("sha256",e).update(r).digest("hex")}function il(r,e,t){return lf(`switchover ${r} ${e}`,t)}var ol="/incarnation",al="x-signature";function ll(r){return r?.site?.role==="standby"&&r.site.syncedAt!==void 0}function cl(r){let e=t=>r.filter(n=>n?.head===t).length>=r.length/2;return r.find((t,n)=>t?.
+    head===n&&e(n))?.head}function dt(r,e){return new Promise((t,n)=>{r.on("timeout",()=>r.destroy(new Error(`the request to ${r.host} timed out`))),r.on("error",n).on("response",t).end(
+    e)})}async function ul(r,e,t){let{sentinels:n,servers:s}=await oe(r),i=[...n,...s].flatMap(({address:h,failure:S})=>S?`${h}: ${S}`:[]);if(i.length>0)throw new P(`the\
+     switchover was refused, and the master was not moved: ${M(i)}`);t.throwIfAborted();let[o=""]=O(e),a={host:K(o)?.host??o,port:pa},l=Math.max(...e.sentinels.map(
+    ({view:h})=>h?.configEpoch??0)),u=(0,Zt.randomUUID)(),f=performance.now();await df(r,a,{id:u,epoch:l}).catch(h=>{throw new P(`the switchover request to the agen\
+    t at ${b(a)} failed: ${T(h)}`)});let y=await uf(a,u,t);if(y.outcome==="switched")return{orderedAt:f,pausedMs:y.writesPausedMs};throw new w(`the master's agent ${y.
+    outcome} the switchover: ${y.reason}`,"a replica that has all writes to be promoted","run cdk8s-redis-sentinel status, and read the log of the master's agent")}
+    async function df({topology:r,password:e=""},t,n){let s=JSON.stringify(n),i=(0,Zt.createHash)("sha256").update(e).digest("hex"),o={[al]:il(r,s,i)},a={...t,method:"\
+    POST",path:ms,headers:o,timeout:D},l=await dt((0,ns.request)(a),s),u=await(0,ss.text)(l);if(l.statusCode!==202)throw new Error(u.trim())}async function uf(r,e,t){
+    let n=performance.now()+4e4;for(;performance.now()<n;){await(0,dl.setTimeout)(250,void 0,{signal:t});let i=(await dt((0,ns.request)({...r,path:"/status",timeout:D})).
+    then(ss.text).then(sl,()=>{}))?.switchovers?.find(o=>o.id===e);if(i)return i}throw new P(`the agent at ${b(r)} reported no result within ${4e4/1e3} s. It may ha\
+    ve been restarted`)}async function pl(r,e){let t=await ff(r,e),n=new He,s=new Jt(r.settings,r.drill,n),i=()=>{};process.on("unhandledRejection",i);try{let{timeline:o,failure:a}=await pf(
+    r,t,s);return await yf(r,o,s,a)}finally{await s.stop(),await tl(r.settings,n.toDelete).catch(o=>{r.report(`the drill's keys could not be deleted, but will expir\
+    e within 30 minutes: ${T(o)}`)}),process.off("unhandledRejection",i)}}async function ff({settings:r,stop:e},t){let n=t.filter(({verdict:i})=>i!=="healthy").map(
+    ({name:i})=>i);if(n.length>0)throw fl(`${M(n)} not healthy`,"Fix these checks first");let s=await es(r,G.promotable,Zn(r),e);if(typeof s!="string")return s;throw fl(
+    s,"Bring back every server and Sentinel, and check that each replica can be promoted")}function fl(r,e){return new P(`the drill was refused, because a failover \
+    needs full redundancy: ${r}. ${e}`)}async function pf({settings:r,drill:e,report:t,stop:n},s,i){let[o=""]=O(s),a=performance.now(),l=a+e.limitSeconds*1e3,u={from:o,
+    began:a},f,y=async h=>{let S=await es(r,l-performance.now(),h,n);if(typeof S!="string")return S;throw new P(`the drill's limit of ${e.limitSeconds} s has expire\
+    d; still waiting for: ${S}`)};i.start();try{await Ga(i,n),await(0,is.setTimeout)(G.steady,void 0,{signal:n}),e.mode==="switchover"?(t(`${e.writers} writers are \
+    running; switching over from the master ${o}`),u={...u,...await ul(r,s,n)}):t(`${e.writers} writers are running; now make the master fail (it is ${o}). The dril\
+    l times out in ${e.limitSeconds} s`);let h=Va(o);u={...u,to:O(await y(h)).find(S=>S!==o)},await y(S=>[...h(S),...Zn(r)(S)]),u={...u,healthyAt:performance.now()},
+    await(0,is.setTimeout)(G.steady,void 0,{signal:n})}catch(h){if(n.aborted)throw n.reason;f=h}return await i.stop(),{timeline:{...u,ended:performance.now()},failure:f}}
+    async function yf({settings:r,drill:e,measured:t},n,s,i){let o=i===void 0||i instanceof w?[]:[T(i)],a=new Map(s.acks.map(({key:f,value:y})=>[f,y])),l=`${s.acks.
+    length} writes acknowledged, but not read back to check for losses`;try{a=await el(r,[...a.keys()]);let f=Na(n,s,a,e.writers);t(f),l=Ba(f)}catch(f){o.push(`the \
+    writes could not be read back from a master: ${T(f)}`)}let u=$a(n,s,a,e);if(i instanceof w&&u.unshift(i),u.length>0)throw new w([...u.map(f=>f.found),...o,l].join(
+    "; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and recovery within the limit`,[...new Set(u.map(f=>f.fix))].join("; "));if(o.length>0)throw new P(
+    [...o,l].join("; "));return l}var hl=require("node:http"),ml=require("node:stream/consumers");function yl(r){let e=r.map(()=>{});return new Promise(t=>{let n=r.map(async(s,i)=>{let o=await s;e[i]=o;let a=o?.phase==="active"?o:e[cl(e)??-1];a&&t(a)});Promise.
+    allSettled(n).then(()=>t(void 0))})}async function gl(r,e,t,n){if(!r.receiving)return;let{agents:s,awaitsCutover:i}=r.receiving,o=async()=>O(await oe(r)).length>0,a;for(;;){let l=await yl(s.map(hf));
+    if(l?l.phase==="active":await o())return;let{load:u,attached:f}=l??{};if(u?.state==="failed"){let S=`a failed data load from ${u.source}: ${u.problem??"no reaso\
+    n was recorded"}`;throw new w(S,"a complete copy","read the log of the mover or of the restore Job")}if(!r.drill&&f&&ll(l))return"this site is a standby with a \
+    complete copy of the data. The remaining checks run only on an active site";if(i&&!r.drill&&f&&u?.state==="complete")return`receiving data: the copy of ${u.source}\
+     is complete. The remaining checks run only after the cutover`;let y=u?`the load from ${u.source} is ${u.state}`:"the load has not started",h=l?`receiving data:\
+     ${y}`:"the agents do not reply, or have not elected a server to receive the data";if(Date.now()>=n)throw new P(`not ready (READY_TIMEOUT): ${h}`);h!==a&&e(h),a=
+    h,await Fe(be,n,t)}}async function hf(r){let e=await dt((0,hl.request)({...r,path:ol,timeout:D}));return await(0,ml.json)(e)}async function Sl(r,e,t){let n=[],s={waiting:e.waiting,checked:a=>{n.push(a),e.checked(a)}},i=Date.now()+r.readyTimeoutSeconds*1e3,o=await mf(r,s,t);return o!==
+    void 0&&await gf(r,s,t),o!==void 0&&r.services.length>0&&n.every(({verdict:a})=>a==="healthy")&&s.checked(await ut("services",()=>Zo(r,i,t))),r.drill!==void 0&&
+    s.checked(await Sf(r,r.drill,n,e,t)),(o&&O(o)[0])??null}async function mf(r,e,t){let n=Date.now(),s;return e.checked(await ut("readiness",async()=>{let i=n+r.readyTimeoutSeconds*
+    1e3,o=await gl(r,e.waiting,t,i);return o!==void 0?o:(s=await Ua(r,e.waiting,t,n),`${wf(s)} after ${((Date.now()-n)/1e3).toFixed(1)} s`)})),s}async function gf(r,e,t){
+    let n=new lt(r),s=new He,i,o=AbortSignal.any([t,AbortSignal.timeout(yt)]),a={settings:r,client:n,keys:s,survey:()=>(i??=Fa(r,o),i)};for(let u of Ia(r))e.checked(
+    await kf(u,a,o));let l=await bf(a);l!==void 0&&e.checked(l),n.close()}async function Sf(r,e,t,n,s){let i,o=u=>n.waiting(u,"drill"),a=u=>{i=u},l=await ut("drill",
+    ()=>pl({settings:r,drill:e,report:o,measured:a,stop:s},t));return i===void 0?l:{...l,figures:i}}function kf(r,e,t){return ut(r.name,async()=>{let n=await Z(yt,r.
+    run(e),t).catch(s=>{if(!(s instanceof DOMException&&s.name==="TimeoutError"))throw s});if(n===void 0)throw new P(`the checks timed out after ${yt/1e3} s`);return n})}
+    async function ut(r,e){let t=Date.now(),n=await e().then(s=>({verdict:"healthy",found:s}),_f);return{name:r,milliseconds:Date.now()-t,...n}}function _f(r){return r instanceof
+    w?{verdict:"unhealthy",found:r.found,expected:r.expected,fix:r.fix}:Un(r)?{verdict:"unhealthy",found:`error reply '${r.message}'`,expected:"no error",fix:"see t\
+    he server's log for this error"}:{verdict:"unknown",found:T(r)}}async function bf({client:r,keys:e,settings:t}){let n=e.toDelete;if(n.length!==0)try{await r.call(
+    "DEL",...n)}catch{let s=await ut("clean-up",async()=>{try{return await $(new lt(t),i=>i.call("DEL",...n)),"deleted over a second connection"}catch(i){throw new P(
+    `test keys may remain (${T(i)}). Delete them with DEL ${n.join(" ")}`)}});return s.verdict==="healthy"?void 0:s}}function wf(r){let e=O(r),t=r.servers.find(({address:n})=>n===
+    e[0])?.view?.online.length??0;return`${r.sentinels.length} Sentinels, master ${e.join(" or ")}, ${t} replicas linked`}var os=ds("verify"),kl=new Date,as=[],_l=new AbortController,ls={waiting:(r,e)=>os({event:"waiting",message:As(r,e)}),checked:r=>{as.push(r),os({event:"check",message:Cs(
+    r),check:r})}};process.once("SIGTERM",()=>_l.abort(new Error("the verification was terminated by SIGTERM")));Ef().then(r=>process.exit(r));async function Ef(){let r=null;
+    try{let n=Pf();n&&(r=await Sl(n,ls,_l.signal))}catch(n){ls.checked({name:"verification",verdict:"unknown",milliseconds:0,found:T(n)})}let e=Os(as),t={report:"re\
+    dis-sentinel-verification",version:1,topology:process.env.TOPOLOGY??"",mode:process.env.MODE??"verify",verdict:e,exitCode:Ts[e],startedAt:kl.toISOString(),milliseconds:Date.
+    now()-kl.getTime(),master:r,checks:as};return os({event:"report",message:`${t.topology}: ${e}`,report:t}),t.exitCode}function Pf(){try{return Rs(process.env)}catch(r){
+    if(!(r instanceof Ve))throw r;for(let e of r.problems)ls.checked({name:"environment",verdict:"unknown",milliseconds:0,found:e});return}}
     // This file contains the following third-party packages.
     //
     // === @ioredis/commands 2.0.0 (MIT) ===

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-454cd99f
+  name: observed-config-57df761e
 data:
   launch.sh: |
     #!/bin/sh
@@ -96,6 +96,7 @@ data:
     appendfsync always
     aof-use-rdb-preamble yes
     repl-backlog-size 16777216
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-timeout 20
@@ -158,6 +159,10 @@ spec:
       port: 8379
       targetPort: agent
     - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+    - appProtocol: tcp
       name: master
       port: 6380
       targetPort: redis
@@ -200,6 +205,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -244,6 +253,10 @@ spec:
       port: 8379
       targetPort: agent
     - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+    - appProtocol: tcp
       name: master
       port: 6380
       targetPort: redis
@@ -287,6 +300,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -585,13 +602,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-55a8df64
-      ConfigMap/observed-agent-ee9048e1
-      ConfigMap/observed-config-454cd99f
+      ConfigMap/observed-agent-0316040d
+      ConfigMap/observed-agent-3bf08c15
+      ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-970129da
-      ConfigMap/observed-verify-b6c58de9
-      Job.batch/observed-verify-a4d268e7
+      ConfigMap/observed-verify-bfbea296
+      ConfigMap/observed-verify-bc524cc3
+      Job.batch/observed-verify-e8076922
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -624,7 +641,7 @@ metadata:
           "annotations": {},
           "profile": "strict",
           "servers": 3,
-          "quorum": 3,
+          "quorum": 2,
           "spread": {
             "nodes": "required",
             "zones": "preferred"
@@ -751,6 +768,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -844,6 +863,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -853,7 +874,7 @@ spec:
             - name: SENTINELS
               value: observed-0.$(NAMESPACE).svc.cluster.local. observed-1.$(NAMESPACE).svc.cluster.local. observed-2.$(NAMESPACE).svc.cluster.local.
             - name: QUORUM
-              value: "3"
+              value: "2"
             - name: DOWN_AFTER_MS
               value: "3000"
             - name: FAILOVER_TIMEOUT_MS
@@ -862,8 +883,6 @@ spec:
               value: stay-down
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote-if-certain
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -871,6 +890,10 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FENCE
+              value: "yes"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -998,11 +1021,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-454cd99f
+                  name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-55a8df64
+                  name: observed-agent-0316040d
               - configMap:
-                  name: observed-agent-ee9048e1
+                  name: observed-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -1376,6 +1399,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -1485,6 +1510,8 @@ spec:
       ports:
         - port: 26380
           protocol: TCP
+        - port: 8381
+          protocol: TCP
     - from:
         - podSelector:
             matchExpressions:
@@ -1502,6 +1529,15 @@ spec:
                 operator: In
                 values:
                   - proxy
+            matchLabels:
+              app.kubernetes.io/instance: observed
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
             matchLabels:
               app.kubernetes.io/instance: observed
               app.kubernetes.io/name: redis-sentinel
@@ -1819,6 +1855,7 @@ spec:
               1. Remove the mover's Deployment or the restore Job, and wait 30 seconds.
               2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`.
                  If the import is unfinished, add `--incomplete` to accept partial data.
+                 If another server was elected to receive the data, the command names it. Run the command there.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} is still receiving data, and is read-only
           expr: max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1
           for: 15m
@@ -1978,9 +2015,10 @@ spec:
               The Sentinels have reported different masters for five minutes.
 
               1. Run `cdkrs status observed` to find the Sentinel that disagrees, and check its pod's network.
-              2. Check that the master's agent is running. It normally resolves a disagreement within 10 s, or logs
-                 `sentinels-disagree` with the reason.
-              3. If two servers are masters, choose which to keep, and run `REPLICAOF` on the other. **The demoted server's recent writes are lost.**
+              2. Check that the master's agent is running. After 5 s, it starts an election that corrects the Sentinels, and logs
+                 `election-started`. That election needs a majority of the agents.
+              3. If two servers are masters, check that their agents reach each other on port 8381. The master with the older epoch is then demoted.
+                 **Its recent unconfirmed writes are lost.**
               4. If the Sentinel still disagrees, send it these commands. Use the master address and quorum that the other Sentinels
                  report. The Sentinel restarts, and its agent reconfigures it.
 
@@ -3799,6 +3837,20 @@ spec:
               app.kubernetes.io/instance: observed
               app.kubernetes.io/name: redis-sentinel
     - ports:
+        - port: 8379
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: observed
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
         - port: 8402
           protocol: TCP
         - port: 8403
@@ -3842,7 +3894,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-a4d268e7
+  name: observed-verify-e8076922
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -3887,7 +3939,7 @@ spec:
             - name: EXPECTED_SENTINELS
               value: "3"
             - name: EXPECTED_QUORUM
-              value: "3"
+              value: "2"
             - name: EXPECTED_MIN_REPLICAS
               value: "1"
             - name: EXPECTED_MAX_LAG
@@ -3934,9 +3986,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-970129da
+                  name: observed-verify-bfbea296
               - configMap:
-                  name: observed-verify-b6c58de9
+                  name: observed-verify-bc524cc3
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-config-48c8afb9
+  name: production-config-4b2d20fc
 data:
   launch.sh: |
     #!/bin/sh
@@ -96,6 +96,7 @@ data:
     appendfsync always
     aof-use-rdb-preamble yes
     repl-backlog-size 33554432
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
@@ -160,6 +161,10 @@ spec:
       port: 8379
       targetPort: agent
     - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+    - appProtocol: tcp
       name: master
       port: 6380
       targetPort: redis
@@ -202,6 +207,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -246,6 +255,10 @@ spec:
       port: 8379
       targetPort: agent
     - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+    - appProtocol: tcp
       name: master
       port: 6380
       targetPort: redis
@@ -289,6 +302,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -543,12 +560,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-55a8df64
-      ConfigMap/production-agent-ee9048e1
-      ConfigMap/production-config-48c8afb9
-      ConfigMap/production-verify-970129da
-      ConfigMap/production-verify-b6c58de9
-      Job.batch/production-verify-8e703aff
+      ConfigMap/production-agent-0316040d
+      ConfigMap/production-agent-3bf08c15
+      ConfigMap/production-config-4b2d20fc
+      ConfigMap/production-verify-bfbea296
+      ConfigMap/production-verify-bc524cc3
+      Job.batch/production-verify-8cff3878
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -572,7 +589,7 @@ metadata:
           "annotations": {},
           "profile": "strict",
           "servers": 3,
-          "quorum": 3,
+          "quorum": 2,
           "spread": {
             "nodes": "required",
             "zones": "preferred"
@@ -697,6 +714,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -760,6 +779,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -769,7 +790,7 @@ spec:
             - name: SENTINELS
               value: production-0.$(NAMESPACE).svc.cluster.local. production-1.$(NAMESPACE).svc.cluster.local. production-2.$(NAMESPACE).svc.cluster.local.
             - name: QUORUM
-              value: "3"
+              value: "2"
             - name: DOWN_AFTER_MS
               value: "3000"
             - name: FAILOVER_TIMEOUT_MS
@@ -778,8 +799,6 @@ spec:
               value: stay-down
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote-if-certain
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -787,6 +806,10 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FENCE
+              value: "yes"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -908,11 +931,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-48c8afb9
+                  name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-55a8df64
+                  name: production-agent-0316040d
               - configMap:
-                  name: production-agent-ee9048e1
+                  name: production-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -984,6 +1007,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -1040,6 +1065,8 @@ spec:
       ports:
         - port: 26380
           protocol: TCP
+        - port: 8381
+          protocol: TCP
     - from:
         - podSelector:
             matchExpressions:
@@ -1048,6 +1075,15 @@ spec:
                 values:
                   - server
                   - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: production
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
             matchLabels:
               app.kubernetes.io/instance: production
               app.kubernetes.io/name: redis-sentinel
@@ -1105,6 +1141,20 @@ spec:
               app.kubernetes.io/instance: production
               app.kubernetes.io/name: redis-sentinel
     - ports:
+        - port: 8379
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: production
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
         - port: 53
           protocol: UDP
         - port: 53
@@ -1137,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-8e703aff
+  name: production-verify-8cff3878
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1178,7 +1228,7 @@ spec:
             - name: EXPECTED_SENTINELS
               value: "3"
             - name: EXPECTED_QUORUM
-              value: "3"
+              value: "2"
             - name: EXPECTED_MIN_REPLICAS
               value: "1"
             - name: EXPECTED_MAX_LAG
@@ -1225,9 +1275,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-970129da
+                  name: production-verify-bfbea296
               - configMap:
-                  name: production-verify-b6c58de9
+                  name: production-verify-bc524cc3
         - name: password
           secret:
             defaultMode: 288

@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-4e32bde7
+  name: secure-config-b79c4504
 data:
   launch.sh: |
     #!/bin/sh
@@ -96,6 +96,7 @@ data:
     appendfsync always
     aof-use-rdb-preamble yes
     repl-backlog-size 33554432
+    repl-backlog-ttl 0
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
@@ -106,7 +107,7 @@ data:
     min-replicas-max-lag 2
   sentinel-users.acl: |
     user default off resetpass ~* &* +@all
-    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +sentinel|failover +sentinel|flushconfig +client|setname +client|list
+    user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
     user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
@@ -139,7 +140,7 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +replicaof +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
+    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -175,6 +176,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -219,6 +224,10 @@ spec:
       port: 8379
       targetPort: agent
     - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+    - appProtocol: tcp
       name: master
       port: 6380
       targetPort: redis
@@ -261,6 +270,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -305,6 +318,10 @@ spec:
       name: agent
       port: 8379
       targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
     - appProtocol: tcp
       name: master
       port: 6380
@@ -563,12 +580,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-55a8df64
-      ConfigMap/secure-agent-ee9048e1
-      ConfigMap/secure-config-4e32bde7
-      ConfigMap/secure-verify-970129da
-      ConfigMap/secure-verify-b6c58de9
-      Job.batch/secure-verify-68f2e0f8
+      ConfigMap/secure-agent-0316040d
+      ConfigMap/secure-agent-3bf08c15
+      ConfigMap/secure-config-b79c4504
+      ConfigMap/secure-verify-bfbea296
+      ConfigMap/secure-verify-bc524cc3
+      Job.batch/secure-verify-6fdda416
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -592,7 +609,7 @@ metadata:
           "annotations": {},
           "profile": "strict",
           "servers": 3,
-          "quorum": 3,
+          "quorum": 2,
           "spread": {
             "nodes": "required",
             "zones": "preferred"
@@ -725,6 +742,8 @@ spec:
               name: agent
             - containerPort: 8380
               name: role
+            - containerPort: 8381
+              name: peer
             - containerPort: 26379
               name: sentinel
           readinessProbe:
@@ -828,6 +847,8 @@ spec:
               value: "8379"
             - name: ROLE_PORT
               value: "8380"
+            - name: PEER_PORT
+              value: "8381"
             - name: BIND
               value: "* -::*"
             - name: LOCAL
@@ -837,7 +858,7 @@ spec:
             - name: SENTINELS
               value: secure-0.$(NAMESPACE).svc.cluster.local. secure-1.$(NAMESPACE).svc.cluster.local. secure-2.$(NAMESPACE).svc.cluster.local.
             - name: QUORUM
-              value: "3"
+              value: "2"
             - name: DOWN_AFTER_MS
               value: "3000"
             - name: FAILOVER_TIMEOUT_MS
@@ -846,8 +867,6 @@ spec:
               value: stay-down
             - name: WHEN_EMPTY_AFTER
               value: "30"
-            - name: WHEN_ABANDONED
-              value: promote-if-certain
             - name: WHEN_ABANDONED_AFTER
               value: "120"
             - name: MIN_REPLICAS
@@ -855,6 +874,10 @@ spec:
             - name: MAX_LAG
               value: "2"
             - name: FENCE
+              value: "yes"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
               value: "yes"
             - name: DETECT_NODE_LOSS
               value: "no"
@@ -1011,11 +1034,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-4e32bde7
+                  name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-55a8df64
+                  name: secure-agent-0316040d
               - configMap:
-                  name: secure-agent-ee9048e1
+                  name: secure-agent-3bf08c15
         - name: auth
           secret:
             defaultMode: 288
@@ -1119,6 +1142,8 @@ spec:
           protocol: TCP
         - port: 8379
           protocol: TCP
+        - port: 8381
+          protocol: TCP
       to:
         - podSelector:
             matchExpressions:
@@ -1175,6 +1200,8 @@ spec:
       ports:
         - port: 26380
           protocol: TCP
+        - port: 8381
+          protocol: TCP
     - from:
         - podSelector:
             matchExpressions:
@@ -1183,6 +1210,15 @@ spec:
                 values:
                   - server
                   - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: secure
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
             matchLabels:
               app.kubernetes.io/instance: secure
               app.kubernetes.io/name: redis-sentinel
@@ -1240,6 +1276,20 @@ spec:
               app.kubernetes.io/instance: secure
               app.kubernetes.io/name: redis-sentinel
     - ports:
+        - port: 8379
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: secure
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
         - port: 53
           protocol: UDP
         - port: 53
@@ -1272,7 +1322,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-68f2e0f8
+  name: secure-verify-6fdda416
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1317,7 +1367,7 @@ spec:
             - name: EXPECTED_SENTINELS
               value: "3"
             - name: EXPECTED_QUORUM
-              value: "3"
+              value: "2"
             - name: EXPECTED_MIN_REPLICAS
               value: "1"
             - name: EXPECTED_MAX_LAG
@@ -1371,9 +1421,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-970129da
+                  name: secure-verify-bfbea296
               - configMap:
-                  name: secure-verify-b6c58de9
+                  name: secure-verify-bc524cc3
         - name: password
           secret:
             defaultMode: 288

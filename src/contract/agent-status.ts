@@ -24,7 +24,7 @@ export interface AgentStatus {
   readonly isSwitchingOver?: boolean;
   /** The results of the latest switchover requests, newest first. */
   readonly switchovers?: readonly SwitchoverResult[];
-  /** Whether the server has no master and is a candidate for promotion. */
+  /** Whether the topology has no master, and this agent waits for an election. */
   readonly isCandidate?: boolean;
   /** The state of the pod's TLS certificate. Undefined without TLS. */
   readonly certificate?: CertificateStatus;
@@ -53,7 +53,7 @@ export interface TopologyStatus {
    */
   readonly plan: Readonly<Record<'servers' | 'sentinels', readonly string[]>> &
     Readonly<Record<'me' | 'nearest', string> & Record<'hasServer' | 'hasSentinel', boolean>> &
-    Pick<Policy, 'minReplicas' | 'maxLag'>;
+    Pick<Policy, 'minReplicas' | 'maxLag'> & { readonly ordinal?: number };
   readonly servers: Readonly<Record<string, { contact: Contact; info?: ServerInfo; infoAt: number }>>;
   readonly sentinels: Readonly<Record<string, { contact: Contact; view?: MasterView; viewAt: number }>>;
   readonly clientsDisconnected?: ClientsDisconnected;
@@ -126,11 +126,8 @@ export interface MasterView {
   readonly met: boolean;
   /** Milliseconds since the master last replied to this Sentinel's PING. */
   readonly heardMs: number;
-  /**
-   * The age of this Sentinel's oldest PING without a reply, in milliseconds, or 0. The Sentinel marks the master as
-   * down when this age exceeds `downAfter`.
-   */
-  readonly pingPendingMs?: number;
+  /** Whether a client has asked this Sentinel for the failover in progress, with SENTINEL FAILOVER. */
+  readonly isForced?: boolean;
   /** This Sentinel's `down-after-milliseconds`, if reported. */
   readonly downAfter?: number;
   /** Whether any replica's link to `master` is up. Only set for the Sentinel in the agent's own pod. */
@@ -169,6 +166,14 @@ export interface ServerInfo {
   readonly changes: number;
   /** Whether an AOF rewrite is running or scheduled. Data from a full sync is not on disk until the rewrite ends. */
   readonly rewriting: boolean;
+  /** The `master_replid` field. It changes at each start and promotion, and a sync replaces it with the master's. */
+  readonly replicationId: string;
+  /** The `master_repl_offset` field. Undefined until the server has synced with a master or has had a replica. */
+  readonly streamOffset?: number;
+  /** Whether the data of the last full sync is in the AOF, if there is one. Only set for the agent's own server. */
+  readonly isOnDisk?: boolean;
+  /** Whether the server should write an AOF but does not, as during a full sync. Only set for the agent's own server. */
+  readonly hasStoppedAof?: boolean;
 }
 
 export interface ConnectedReplica {

@@ -19,25 +19,21 @@ export interface Policy {
    */
   readonly whenEmpty: 'stay-down' | 'start';
   readonly whenEmptyAfter: number;
-  /**
-   * How a new master is chosen after a full outage, if the last master does not return within `whenAbandonedAfter`.
-   * - `promote`: promote the most up-to-date server.
-   * - `promote-if-certain`: promote that server only if it certainly has every write that `WAIT` confirmed.
-   */
-  readonly whenAbandoned: 'promote' | 'promote-if-certain';
+  /** How long an election after a full outage waits for the last master, which may have unreplicated writes. */
   readonly whenAbandonedAfter: number;
   /** The value of `min-replicas-to-write`. */
   readonly minReplicas: number;
   readonly maxLag: number;
   /**
-   * Whether agents pause writes on an isolated master and kill a hung master before a new master is elected. A split
-   * brain is still possible if an isolated master's agent is hung or down, or if its whole node freezes and resumes.
+   * Whether only a server that provably has every confirmed write may become master. If so, neither Sentinels nor clients
+   * may change a server's role. See docs/protocol.md.
    */
   readonly strict: boolean;
-  /**
-   * Whether the master may accept writes only while it keeps renewing a short lease. The loss of the master's node is
-   * then detected within a second.
-   */
+  /** Whether the gateway delays each reply until a majority of the servers has the data on disk, as in `durable`. */
+  readonly holdsReplies: boolean;
+  /** Whether the servers call fsync before each reply and each confirmation. */
+  readonly syncsWrites: boolean;
+  /** Whether the loss of the master's node is detected within a second, instead of after `downAfter`. */
   readonly detectNodeLoss: boolean;
   /** The pod's termination grace period. */
   readonly grace: number;
@@ -59,7 +55,6 @@ const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[
   failoverTimeout: time('FAILOVER_TIMEOUT_MS', 1, 1000),
   whenEmpty: oneOf('WHEN_EMPTY', ['stay-down', 'start']),
   whenEmptyAfter: time('WHEN_EMPTY_AFTER', 1000),
-  whenAbandoned: oneOf('WHEN_ABANDONED', ['promote', 'promote-if-certain']),
   whenAbandonedAfter: time('WHEN_ABANDONED_AFTER', 1000),
   minReplicas: {
     variable: 'MIN_REPLICAS',
@@ -68,6 +63,8 @@ const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[
   },
   maxLag: time('MAX_LAG', 1000),
   strict: yesNo('FENCE'),
+  holdsReplies: yesNo('HOLDS_REPLIES'),
+  syncsWrites: yesNo('SYNCS_WRITES'),
   detectNodeLoss: yesNo('DETECT_NODE_LOSS'),
   grace: time('GRACE', 1000, 1),
 };
@@ -114,4 +111,9 @@ export function readPolicy(from: VariableReader): Policy {
 /** Returns only the policy fields of a larger object. */
 export function pickPolicy(holder: Policy): Policy {
   return Object.fromEntries(KEYS.map((key) => [key, holder[key]])) as unknown as Policy;
+}
+
+/** Whether the master accepts writes only while it renews a short lease. `durable` loses no write without one. */
+export function usesLease({ detectNodeLoss, holdsReplies }: Pick<Policy, 'detectNodeLoss' | 'holdsReplies'>): boolean {
+  return detectNodeLoss && !holdsReplies;
 }

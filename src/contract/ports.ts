@@ -22,6 +22,9 @@ export const AGENT_PORT = 8379;
  */
 export const ROLE_PORT = 8380;
 
+/** The port on which the agents exchange the signed reports of the failover protocol. Only members can reach it. */
+export const PEER_PORT = 8381;
+
 /** The port on which the gateway sidecar serves Sentinel clients from outside the cluster. */
 export const EXTERNAL_FRONT_PORT = 26381;
 

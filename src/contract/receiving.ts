@@ -2,9 +2,9 @@
  * The protocol between the agents and a feeder. A feeder is a program that loads data into a topology by acting as its
  * master: the mover (for a migration), the restore Job, or the bridge (for a standby).
  *
- * A topology that receives data consists only of replicas. One server, the head, replicates from the feeder, and the
- * other servers replicate from the head. No Sentinel runs until the topology is promoted, which makes it writable. A
- * promotion is final, except in a topology with `standbyOf`; see `site.ts`.
+ * A topology that receives data consists only of replicas. The agents elect one server, the head, which replicates from
+ * the feeder. The other servers replicate from the head. No Sentinel runs until the topology is promoted, after which
+ * the agents elect a master. A promotion is final, except in a topology with `standbyOf`; see `site.ts`.
  */
 import type { SiteRecord } from './site.js';
 
@@ -25,12 +25,6 @@ export const SIGNATURE_HEADER = 'x-signature';
 /** The maximum size of the JSON body of a `ReceiveOrder`. */
 export const MAX_ORDER_BYTES = 8192;
 
-/**
- * The ordinal of the head: the server that replicates directly from the program that loads data into the topology. That
- * program sends its orders to the head's agent.
- */
-export const HEAD_ORDINAL = 0;
-
 export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
 
 /**
@@ -38,10 +32,10 @@ export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
  *
  * - `new`: the volume is empty, and the agent has not yet learned the phase from its peers.
  * - `receiving`: the server is a read-only replica, and data may be loaded into it.
- * - `promoting`: server 0 has recorded the order to become writable. This promotion is final as soon as any server
+ * - `promoting`: the head has recorded the order to become writable. This promotion is final as soon as any server
  *   reports `active`.
  * - `active`: the topology is writable, because it was promoted or never had data to load. Agents refuse orders that
- *   would replace or flush its data.
+ *   would replace or flush its data. The election of its master may still be running.
  */
 export type Phase = (typeof PHASES)[number];
 
@@ -73,8 +67,7 @@ export interface MigrationRecord {
 export interface IncarnationRecord {
   readonly phase: Phase;
   /**
-   * The random ID of the data set, which all servers share. The ID changes when a master starts without data, and when
-   * server 0 loses its volume while data is being loaded.
+   * The random ID of the data set, which all servers share. The ID changes when a master starts without data.
    */
   readonly id?: string;
   readonly load?: LoadRecord;
@@ -83,6 +76,8 @@ export interface IncarnationRecord {
    * Undefined if the topology has not been promoted, or was promoted by hand.
    */
   readonly promotedOffset?: number;
+  /** The epoch in which the head recorded the order to become writable. */
+  readonly promotedIn?: number;
   /** The state of a migration into this topology. It is dropped when `id` changes. */
   readonly migration?: MigrationRecord;
   /** Whether this volume has ever been in the phase `receiving` (in a migration or restore, or as a read-only site). */
@@ -95,11 +90,12 @@ export interface IncarnationRecord {
 export interface IncarnationStatus extends IncarnationRecord {
   readonly version: 1;
   /**
-   * The ordinal of the server that replicates from the program that loads the data. Only set in the phase `receiving`.
+   * The ordinal of the server that replicates from the program that loads the data. Only set in the phase `receiving`,
+   * and not during an election.
    */
   readonly head?: number;
   /**
-   * Whether server 0 is configured to replicate from the program that loads the data. Becomes false when server 0
+   * Whether this server is configured to replicate from the program that loads the data. Becomes false when the server
    * restarts, or when its replication link has been down for 30 s.
    */
   readonly attached?: boolean;
@@ -129,7 +125,7 @@ export interface OrderReply extends IncarnationStatus {
  */
 export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
   | {
-      /** Makes server 0 replicate from `host` and `port`. */
+      /** Makes the head replicate from `host` and `port`. */
       readonly order: 'attach';
       readonly host: string;
       readonly port: number;
@@ -162,4 +158,14 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
 /** Whether the topology is a standby that has had a complete copy of the active site's data at least once. */
 export function isSyncedStandby(record: IncarnationRecord | undefined): boolean {
   return record?.site?.role === 'standby' && record.site.syncedAt !== undefined;
+}
+
+/**
+ * Returns the ordinal of the head, or undefined if there is none. A head that is cut off still reports itself, so at
+ * least half of the agents must agree. The others are then too few to have elected another head.
+ * @param agents the status of each server's agent, by ordinal; undefined if the agent did not reply
+ */
+export function headAmong(agents: readonly (Pick<IncarnationStatus, 'head'> | undefined)[]): number | undefined {
+  const isAgreed = (head: number) => agents.filter((agent) => agent?.head === head).length >= agents.length / 2;
+  return agents.find((agent, ordinal) => agent?.head === ordinal && isAgreed(ordinal))?.head;
 }

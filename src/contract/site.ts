@@ -22,7 +22,7 @@ export type SiteRole = (typeof SITE_ROLES)[number];
 /** A topology's role as an active or standby site. Agents keep it on their volumes; no configuration sets it. */
 export interface SiteRecord {
   /**
-   * The record's version, which increases with each change. Agents copy the highest version from each other. 0 means
+   * The record's version, which increases with each change. Agents copy the newest record from each other. 0 means
    * that there is no record yet.
    */
   readonly version: number;
@@ -43,6 +43,15 @@ export interface SiteRecord {
   readonly syncedAt?: number;
   /** Whether the site was promoted without proof that it had received all of the other site's writes. */
   readonly isForced?: boolean;
+}
+
+/**
+ * Returns a positive number if `one` is the newer record. The term comes first, because a head that was cut off may have
+ * stored versions that no other agent has seen. Those versions must not undo a later promotion.
+ */
+export function compareSites(one: SiteRecord, other: SiteRecord): number {
+  const isActive = ({ role }: SiteRecord) => Number(role === 'active');
+  return one.term - other.term || one.version - other.version || isActive(one) - isActive(other);
 }
 
 /** A point in a replication stream. */

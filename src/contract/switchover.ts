@@ -32,3 +32,18 @@ export type SwitchoverResult = { readonly id: string } & (
 
 /** The maximum age of a switchover request. Agents refuse older requests, because the sender may have given up. */
 export const SWITCHOVER_EXPIRY_MS = 5000;
+
+/**
+ * The agent's HTTP path for a signed `POST` of a `SwitchoverRequest`. The agent replies with 202, and later lists the
+ * result in `/status`. The request names its epoch, so a replay cannot move the master a second time.
+ */
+export const SWITCHOVER_PATH = '/switchover';
+
+/** How long a sender waits for the result of a switchover. It exceeds the sum of the timeouts of all steps. */
+export const SWITCHOVER_RESULT_TIMEOUT_MS = 40_000;
+
+/**
+ * How often a sender polls the agent for the result. Each poll makes the agent serialize its status, so polling more
+ * often could slow down the switchover.
+ */
+export const SWITCHOVER_POLL_MS = 250;

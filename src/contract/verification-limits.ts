@@ -1,3 +1,5 @@
+import { SWITCHOVER_RESULT_TIMEOUT_MS } from './switchover.js';
+
 /** The timeout of one network operation, including the time to connect. A slower server is reported as a problem. */
 export const OPERATION_TIMEOUT_MS = 3000;
 
@@ -34,7 +36,7 @@ export const MIN_VALIDITY_DAYS = 7;
 
 /**
  * The default deadline of each kind of failover drill, counted from the first write until the topology is healthy
- * again. A switchover takes 1 to 2 s, or about 20 s if it must be retried. An `observe` drill needs longer, because it
+ * again. A switchover takes 1 to 2 s. An `observe` drill needs longer, because it
  * waits for a person to cause the failover.
  */
 export const DRILL_LIMIT_SECONDS = { switchover: 60, observe: 300 } as const;
@@ -77,8 +79,6 @@ export const DRILL_STEPS_MS = {
   flowing: 10_000,
   /** How long the clients write before the switchover, and how long they continue once the topology is healthy. */
   steady: 1000,
-  /** How long the drill waits for the Sentinel to promote a replica or abort the failover. */
-  promoted: 15_000,
   /** The timeout for reading all keys back, and for deleting them. */
   readBack: 30_000,
 } as const;
@@ -87,4 +87,4 @@ export const DRILL_STEPS_MS = {
  * The extra time that a failover drill may take beyond its deadline, for its preparation, promotion and cleanup steps.
  */
 export const DRILL_ALLOWANCE_MS =
-  DRILL_STEPS_MS.promotable + DRILL_STEPS_MS.flowing + DRILL_STEPS_MS.promoted + 2 * DRILL_STEPS_MS.readBack;
+  DRILL_STEPS_MS.promotable + DRILL_STEPS_MS.flowing + SWITCHOVER_RESULT_TIMEOUT_MS + 2 * DRILL_STEPS_MS.readBack;

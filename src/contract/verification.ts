@@ -34,7 +34,7 @@ export interface DrillMeasurements {
    * request. If the drill requested no switchover, it is measured from the last acknowledged write before the outage.
    */
   readonly healthyMs: number | null;
-  /** The time for which writes were paused on the old master. Null if the drill did not pause them. */
+  /** The time for which writes were paused on the old master. Null if the drill made no switchover. */
   readonly pausedMs: number | null;
   readonly writers: number;
   readonly acknowledged: number;

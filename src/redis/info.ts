@@ -35,6 +35,8 @@ export function serverInfo(text: string): ServerInfo | undefined {
       lagMs,
       online: state === 'online',
     })),
+    replicationId: info.get('master_replid') ?? '',
+    streamOffset: info.get('repl_backlog_active') === '1' ? numberIn(info, 'master_repl_offset', 0) : undefined,
     changes: numberIn(info, 'rdb_changes_since_last_save', 0),
     rewriting: info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1',
   };

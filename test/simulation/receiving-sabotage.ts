@@ -10,14 +10,18 @@ function withIncarnation(
   });
 }
 
-const headStartsAsMaster = withOrders((orders, { plan }) =>
-  orders.map((order) => (order.do === 'start-server' && plan.ordinal === 0 ? { do: order.do, as: 'master' } : order)),
+const promotesTheHead = withOrders((orders) =>
+  orders.map((order) =>
+    order.do === 'set-role' && order.role.kind === 'leader'
+      ? { ...order, role: { ...order.role, isWritable: true } }
+      : order,
+  ),
 );
 
 const attachesInAnyPhase = withOrders((orders, { incarnation }) => {
   const { pending, record } = incarnation ?? {};
   if (pending?.order.order !== 'attach' || !pending.hasCurrentNonce || record?.phase !== 'active') return orders;
-  return [...orders, { do: 'follow-feeder', host: 'feeder', port: 1, number: 0 }];
+  return [...orders, { do: 'set-feeder', feeder: { host: 'feeder', port: 1 }, number: 0 }];
 });
 
 /** An empty head takes every peer for one that is receiving. */
@@ -48,8 +52,8 @@ const choice = { receives: true, profile: 'strict', severity: 'many', servers: 3
 /** The rules of the receiving phase, each removed in turn. */
 export const RECEIVING_SABOTAGES: readonly Sabotage[] = [
   {
-    name: 'a head that starts as a replica',
-    differences: { decide: headStartsAsMaster },
+    name: 'a head that stays a replica',
+    differences: { decide: promotesTheHead },
     choice,
     kinds: ['kill-agent'],
     breaks: ['a server was writable before the promotion'],

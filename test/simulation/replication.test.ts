@@ -14,12 +14,8 @@ it('Sentinel messages and pings in the replication stream do not overtake writes
   }
 });
 
-/** Redis connects to its master from its cron, whose 0.1 s ticks also count while the server loads its data. */
-it.each([
-  ['2 ms', 2, 900],
-  ['0.25 s', 250, 700],
-  ['1 s', 1000, 0],
-])('a replica that takes %s to load its data connects at the next one-second tick', (_, loadMs, later) => {
+/** Redis by itself would connect only at its next one-second tick. */
+it.each([2, 250, 1000])('a replica that takes %i ms to load its data then connects within 0.1 s', (loadMs) => {
   const topology = SimulatedTopology.healthy(1, { profile: 'default' });
   const replica = topology.server(2);
   topology.world.loadMs = () => loadMs;
@@ -32,9 +28,8 @@ it.each([
   };
   topology.kill(2);
   topology.until('ready', () => readyAt > 0);
-  while (link.state === 'idle') topology.run(1);
-  expect(topology.now - readyAt).toBeGreaterThanOrEqual(later);
-  expect(topology.now - readyAt).toBeLessThan(later + 60);
+  while (link.master !== topology.server(0)) topology.run(1);
+  expect(topology.now - readyAt).toBeLessThan(100);
 });
 
 it('a write that waits during the full sync of the only replica is confirmed as soon as that replica is in sync', () => {

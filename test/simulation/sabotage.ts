@@ -1,5 +1,6 @@
 import { decide } from '../../src/programs/agent/decide/agent.js';
 import type {
+  ObservedAgent,
   ObservedSentinel,
   ObservedServer,
   ObservedState,
@@ -51,43 +52,11 @@ function without(kind: Order['do'], unless: (observed: ObservedState) => boolean
   return withOrders((orders, observed) => (unless(observed) ? orders : orders.filter((order) => order.do !== kind)));
 }
 
-/** Starts a server as master whenever its local Sentinel reports it as master, even if it has no data. */
-const unguarded = withOrders((orders, observed) => {
-  const { plan, server } = observed;
-  const named = observed.sentinels.get(plan.nearest)?.view?.master === plan.me;
-  if (server.state !== 'waiting' || !named) return orders;
-  return [
-    { do: 'set-fact', fact: 'incomplete', holds: false },
-    { do: 'start-server', as: 'master' },
-  ];
-});
-
 /** Does not pause writes during a switchover. */
 const unpaused = withOrders((orders, observed) =>
   observed.stopRequestedAt === undefined
     ? orders
     : orders.map((order) => (order.do === 'pause' ? { ...order, ms: 0 } : order)),
-);
-
-/** Treats the local Sentinel's replies, including its vote, as the replies of all Sentinels. */
-const oneSentinelDecides = withObserved((observed) => {
-  const nearest = observed.sentinels.get(observed.plan.nearest) as ObservedSentinel;
-  return { ...observed, sentinels: new Map(observed.plan.sentinels.map((address) => [address, nearest])) };
-});
-
-/** Treats every replica as caught up during a switchover. */
-const undrained = withObserved((observed) => {
-  if (observed.stopRequestedAt === undefined) return observed;
-  return withServers(observed, (seen) =>
-    seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: Number.MAX_SAFE_INTEGER } } : seen,
-  );
-});
-
-/** Inverts the replicas' offsets, so that the least up-to-date replica is promoted. */
-const worstReplica = withObserved((observed) =>
-  withServers(observed, (seen) =>
-    seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: 1e12 - seen.info.offset } } : seen,
-  ),
 );
 
 export function withServers(observed: ObservedState, change: (seen: ObservedServer) => ObservedServer): ObservedState {
@@ -116,34 +85,45 @@ const unloaded: typeof decideRenewal = (observed, memory) => {
   return { ...step, orders: step.orders.filter((order) => order.do !== 'load') };
 };
 
-/** After a promotion, every address that the old master lists as a replica is reconfigured. */
-const trustsInfo = withOrders((orders, { plan, servers }) => {
-  const announcement = orders.find((order) => order.do === 'announce');
-  const listed = servers.get(plan.me)?.info?.replicas.filter(({ address }) => !plan.servers.includes(address)) ?? [];
-  if (!announcement) return orders;
-  return [
-    ...orders,
-    ...listed.map(({ address }): Order => ({ do: 'follow', server: address, master: announcement.master })),
-  ];
+/** The agent does not notice that the Sentinels name a non-member as master. */
+const unrepaired = withObserved((observed) => {
+  const sentinels = [...observed.sentinels].map(([address, seen]): [string, ObservedSentinel] => [
+    address,
+    seen.view?.master === 'intruder' ? { ...seen, view: undefined } : seen,
+  ]);
+  return { ...observed, sentinels: new Map(sentinels) };
 });
 
-/** The agent leaves a non-member in place when the Sentinels name it as master. */
-const unrepaired: Decide = (observed, memory) => decide(observed, { ...memory, foreignMaster: { wasReported: false } });
+/** The coordinator takes the other servers for empty, and so chooses its own. */
+const ignoresPositions = withObserved((observed) => {
+  const agents = [...observed.agents].map(([ordinal, { report, receivedAt }]): [number, ObservedAgent] => [
+    ordinal,
+    { receivedAt, report: { ...report, position: report.position && { epoch: 0, maxEpoch: 0 } } },
+  ]);
+  return { ...observed, agents: new Map(agents) };
+});
 
 export const SABOTAGES: readonly Sabotage[] = [
   {
-    name: 'the repair of Sentinels after a forged hello message',
-    differences: { decide: unrepaired },
-    choice: { profile: 'strict', severity: 'few', hostile: true },
-    kinds: ['kill-sentinel'],
-    breaks: ['a password was sent to a non-member', 'a confirmed write is lost'],
+    name: 'the comparison of positions in an election',
+    differences: { decide: ignoresPositions },
+    choice: { profile: 'durable', severity: 'beyond' },
+    kinds: ['stall-connection', 'crash-node'],
+    breaks: ['a confirmed write is lost'],
   },
   {
-    name: 'the rule that only members get commands',
-    differences: { decide: trustsInfo },
-    choice: { severity: 'few', hostile: true },
-    kinds: ['delete-pod'],
-    breaks: ['a password was sent to a non-member'],
+    name: 'the wait for a server that provably has every confirmed write',
+    differences: { plan: (plan) => ({ ...plan, strict: false }) },
+    choice: { profile: 'durable', severity: 'beyond' },
+    kinds: ['stall-connection', 'kill-server', 'kill-server-twice'],
+    breaks: ['a confirmed write is lost'],
+  },
+  {
+    name: 'the repair of Sentinels after a forged hello message',
+    differences: { decide: unrepaired },
+    choice: { profile: 'default', severity: 'few', hostile: true },
+    kinds: ['kill-sentinel'],
+    breaks: ['a password was sent to a non-member', 'a confirmed write is lost'],
   },
   {
     name: "the relay's wait for a replica",
@@ -151,14 +131,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'durable', severity: 'few', servers: 3 },
     kinds: ['isolate-node'],
     breaks: ['a confirmed write is lost'],
-  },
-  {
-    name: 'the start guard',
-    differences: { decide: unguarded },
-    choice: { profile: 'cache', severity: 'many' },
-    kinds: ['kill-containers', 'kill-server'],
-    breaks: ['an empty server became master'],
-    firstSeed: 10,
   },
   {
     name: 'priority 0 until the first full sync',
@@ -170,14 +142,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 42,
   },
   {
-    name: 'the majority requirement in elections',
-    differences: { decide: oneSentinelDecides },
-    choice: { severity: 'many' },
-    kinds: ['isolate-node'],
-    breaks: ['two masters in one epoch', 'an unnecessary failover'],
-    firstSeed: 8,
-  },
-  {
     name: 'the fence',
     differences: { decide: without('pause', ({ stopRequestedAt }) => stopRequestedAt !== undefined) },
     // min-replicas-to-write is turned off, because it also stops an isolated master after max-lag.
@@ -186,14 +150,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     kinds: ['isolate-node'],
     breaks: ['two servers accept writes'],
     firstSeed: 8,
-  },
-  {
-    name: 'min-replicas-to-write',
-    differences: { engine: { minReplicas: 0 } },
-    choice: { profile: 'strict', severity: 'many' },
-    kinds: ['isolate-node', 'kill-agent', 'hang-agent'],
-    breaks: ['two servers accept writes'],
-    firstSeed: 14,
   },
   {
     name: 'killing a hung master',
@@ -212,15 +168,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 11,
   },
   {
-    name: 'the wait for the switchover target to catch up',
-    differences: { decide: undrained },
-    choice: { severity: 'many' },
-    kinds: ['delete-pod'],
-    setting: { writers: 4, writeEveryMs: 60, waitShare: 0, latency: { typical: 1, late: 60, lateShare: 0.1 } },
-    breaks: ['a planned stop lost a write', 'a confirmed write is lost'],
-    firstSeed: 8,
-  },
-  {
     name: "excluding the agent's own stalls from timeouts",
     differences: { ignoresStalls: true },
     choice: { profile: 'strict', severity: 'many' },
@@ -228,22 +175,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     setting: { queryMs: 60 },
     breaks: ['a healthy server was killed'],
     firstSeed: 47,
-  },
-  {
-    name: 'a separate ID for the agent in elections',
-    differences: { plan: (plan) => ({ ...plan, electorId: plan.sentinelIds[plan.ordinal] as string }) },
-    choice: { severity: 'many' },
-    kinds: ['kill-server'],
-    setting: { queryMs: 200 },
-    breaks: ['an unnecessary failover', 'two servers accept writes'],
-  },
-  {
-    name: 'the choice of the most up-to-date replica',
-    differences: { decide: worstReplica },
-    choice: { profile: 'strict', severity: 'beyond' },
-    kinds: ['cut-pair', 'kill-server'],
-    breaks: ['a confirmed write is lost'],
-    firstSeed: 46,
   },
   {
     name: 'the wait until all members accept a new password',

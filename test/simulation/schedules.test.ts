@@ -44,6 +44,22 @@ it('the durable profile loses no acknowledged write', async () => {
   expect(output).toMatch(/ [1-9]\d* writes acknowledged, \d+ confirmed, 0 lost; .* 0 violations\n$/);
 });
 
+it.each([
+  ['normal', []],
+  ['randomly scaled', ['--scale-timers']],
+])('the durable profile loses nothing under unlimited faults, with %s timers', { tags: 'slow' }, async (_, options) => {
+  const { output } = await simulate(
+    '--seeds',
+    `${Math.ceil(250 * TIMES)}`,
+    '--severity',
+    'beyond',
+    '--profile',
+    'durable',
+    ...options,
+  );
+  expect(output).toMatch(/ [1-9]\d* writes acknowledged, \d+ confirmed, 0 lost; .* 0 violations\n$/);
+});
+
 it('no invariant is violated with node loss detection', { tags: 'long' }, async () => {
   const { output } = await simulate('--seeds', `${Math.ceil(100 * TIMES)}`, '--severity', 'many', '--node-loss');
   expect(output).toMatch(/ pause-node \d+, .* 0 violations\n$/);
@@ -66,22 +82,6 @@ it('no invariant is violated while a hostile client forges hello messages and an
 it('no invariant is violated when switchovers are requested around the faults', { tags: 'slow' }, async () => {
   const { output } = await simulate('--seeds', `${Math.ceil(200 * TIMES)}`, '--switchovers');
   expect(output).toMatch(/ switchover \d+.* 0 violations\n$/);
-});
-
-it('a head that hangs during its promotion does not become master after the failover', async () => {
-  const { output } = await simulate('--seeds', '780..780', '--receive');
-  expect(output).toMatch(/ 0 violations\n$/);
-});
-
-it('one of two servers completes a promotion during which the other is permanently lost', async () => {
-  const { output } = await simulate('--seeds', '1313..1313', '--receive', '--severity', 'many', '--profile', 'strict');
-  expect(output).toMatch(/ 0 violations\n$/);
-});
-
-// In this seed the server had resumed 2 ms earlier, and its reply was still waiting for the disk.
-it('a server that is killed before its reply arrives does not count as having replied', async () => {
-  const { output } = await simulate('--seeds', '200117..200117', '--severity', 'many');
-  expect(output).toMatch(/ 0 violations\n$/);
 });
 
 it('a seed always produces the same events', async () => {

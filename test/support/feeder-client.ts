@@ -2,6 +2,7 @@ import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { ExternalRedis } from '../../src/constructs/mover/external-redis.js';
 import { signOrder } from '../../src/contract/order-signature.js';
 import {
+  headAmong,
   INCARNATION_PATH,
   type IncarnationStatus,
   type OrderReply,
@@ -21,12 +22,25 @@ export async function incarnationOf(rehearsal: Rehearsal, pod = 'cache-0'): Prom
   return (await (await fetch(urlOf(rehearsal, pod))).json()) as IncarnationStatus;
 }
 
+/** Waits until a read-only topology has elected a head, and returns the name of that pod. */
+export async function headOf(rehearsal: Rehearsal): Promise<string> {
+  const { servers } = rehearsal;
+  let head: number | undefined;
+  const isElected = async () => {
+    head = headAmong(await Promise.all(servers.map((pod) => incarnationOf(rehearsal, pod).catch(() => undefined))));
+    return head !== undefined;
+  };
+  await rehearsal.until(isElected, 'there is no head', { everyMs: 100 });
+  return servers[head as number] as string;
+}
+
 /** Waits until the agents of all pods report the phase, and all pods are ready. */
 export async function untilPhase(rehearsal: Rehearsal, phase: Phase): Promise<void> {
   for (const pod of rehearsal.pods) {
     const isReached = async () => (await incarnationOf(rehearsal, pod)).phase === phase && rehearsal.ready(pod);
     await rehearsal.until(isReached, `${pod} is not ${phase}`, { everyMs: 100 });
   }
+  if (phase === 'receiving') await headOf(rehearsal);
 }
 
 /** Sends an order with the current ID and nonce, unless `order` has its own. */

@@ -1,6 +1,7 @@
 // The import rules of src/, for dependency-cruiser. They apply to type imports and to subfolders too.
 
 const DECIDE = '^src/programs/[^/]+/decide/';
+const PROTOCOL = '^src/programs/agent/protocol/';
 const DRIVE = '^src/programs/[^/]+/drive/';
 /**
  * The modules that code in a `decide/` folder may import. biome.json bans clocks, timers and randomness in the same
@@ -8,6 +9,7 @@ const DRIVE = '^src/programs/[^/]+/drive/';
  */
 const PURE = [
   DECIDE,
+  PROTOCOL,
   '^src/contract/(?!backups/)',
   '^src/programs/agent/events\\.ts$',
   '^src/redis/(info|outcome)\\.ts$',
@@ -38,6 +40,12 @@ const rules = [
     comment: 'A decision may use only pure modules, directly or indirectly. Pass it data, and return an order.',
     from: { path: DECIDE },
     to: { pathNot: PURE, reachable: true },
+  },
+  {
+    name: 'protocol-stands-alone',
+    comment: 'The safety rules must be readable by themselves. Keep detection, repairs and credentials in decide/.',
+    from: { path: PROTOCOL },
+    to: { pathNot: [PROTOCOL, '^src/contract/'] },
   },
   {
     name: 'drive-has-no-io',

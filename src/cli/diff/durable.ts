@@ -12,7 +12,7 @@ export const DURABLE: readonly DiffRule[] = [
     read: holdsReplies,
     describe: ifBoth((to) =>
       to === 'yes'
-        ? 'Once the last pod is replaced, acknowledged writes survive any single failure, even without `WAIT`. Every reply waits for a replica'
+        ? 'Once the last pod is replaced, acknowledged writes survive crashes, partitions, power cuts and one lost volume, even without `WAIT`. Every reply waits for a replica'
         : 'A failure can now lose acknowledged writes, unless the application confirms them with `WAIT`',
     ),
   },

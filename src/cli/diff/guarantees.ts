@@ -22,8 +22,8 @@ export const GUARANTEES: readonly DiffRule[] = [
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
     to === 'yes'
-      ? 'A write that `WAIT` confirmed survives any single failure, and two masters never accept writes at the same time'
-      : 'A write that `WAIT` confirmed may be lost if one server fails. In a partition, two masters may accept writes for a second or two',
+      ? 'A write that `WAIT` confirmed survives any single failure. A failover needs a majority of the agents, and waits until a server provably has every confirmed write. Clients and Sentinels cannot run `REPLICAOF`'
+      : 'A write that `WAIT` confirmed may be lost if one server fails. In a partition, two masters may accept writes for a second or two. If the last master does not return after a full outage, the most up-to-date server takes over',
   ),
   rule(
     'agent DOWN_AFTER_MS',
@@ -55,11 +55,6 @@ export const GUARANTEES: readonly DiffRule[] = [
       };
     }),
   },
-  settingRule('WHEN_ABANDONED', (to) =>
-    to === 'promote'
-      ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
-      : 'If the last master does not return after a full outage, a server takes over only if it is certain to have every confirmed write. Otherwise, you must choose the new master',
-  ),
   rule(
     'StatefulSet spec.template.spec.affinity',
     (topology) => {

@@ -82,6 +82,14 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
   if (to > from) return `${listed(others)} start at once, and copy the data`;
+  const majority = Math.floor(from / 2) + 1;
+  if (to < majority && !after.workload('sentinel')) {
+    return {
+      kind: 'danger',
+      message: `${listed(others)} stop at once. An election still needs ${majority} of the previous ${from} pods, so the remaining ${to} may be left without a master`,
+      advice: `Scale down to ${majority % 2 === 1 ? majority : majority + 1} servers first, and wait until every pod is replaced`,
+    };
+  }
   return `${listed(others)} stop. If the master is among them, a switchover happens first. Their Services and volumes stay until you delete them`;
 }
 

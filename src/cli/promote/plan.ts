@@ -79,11 +79,9 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
     sentences.push(
       `The writes of the last ${lagSeconds} s may be missing, as well as any writes that the other site still accepts.`,
     );
-    // The lag was measured on server 0, which may load older data from its files when it restarts.
+    // A server may load older data from its files when it restarts.
     if (!site?.position)
-      sentences.push(
-        'The lag was measured on server 0, which has since stopped or restarted, so more writes may be missing.',
-      );
+      sentences.push('Servers have stopped or restarted since the lag was measured, so more writes may be missing.');
   }
   if (peer?.record.role === 'active') {
     sentences.push(`The other site is still active, and has ${peer.keys} keys.`);

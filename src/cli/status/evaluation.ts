@@ -82,7 +82,7 @@ export interface Evaluation {
    * The ID, phase (such as `receiving` or `active`) and loading progress of the topology's data.
    * @default - no agent reports them
    */
-  readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'site'>;
+  readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'head' | 'site'>;
   /**
    * The topology's disaster recovery role (such as active or standby) and its lag behind the other site.
    * @default - the topology has no bridge pod to another site, or that pod does not reply

@@ -1,4 +1,4 @@
-import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
@@ -6,15 +6,20 @@ import type { ObservedPod } from './observe.js';
  * Returns the ID, phase and loading progress of the topology's data, from the agent in the most advanced phase. The
  * phases are `receiving`, `promoting`, then `active` (accepting writes).
  *
- * On a tie, uses the lowest ordinal, because server 0 has the newest state while data is loading.
+ * While data is loading, uses the agent of the head, which has the newest state.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
   const inPhase = (phase: IncarnationStatus['phase']) => statuses.filter((status) => status.phase === phase);
-  const [status] = [...inPhase('active'), ...inPhase('promoting'), ...inPhase('receiving'), ...statuses];
+  const heads = pods.flatMap(({ agent }) =>
+    agent?.incarnation && agent.known?.plan.hasServer && agent.incarnation.head === agent.known?.plan.ordinal
+      ? agent.incarnation
+      : [],
+  );
+  const [status] = [...inPhase('active'), ...inPhase('promoting'), ...heads, ...inPhase('receiving'), ...statuses];
   if (!status) return undefined;
-  const { phase, id, load, attached, site } = status;
-  return { phase, id, load, attached, site };
+  const { phase, id, load, attached, head, site } = status;
+  return { phase, id, load, attached, head, site };
 }
 
 /**
@@ -33,12 +38,18 @@ export function* receivingFindings(
   incarnation: Evaluation['incarnation'],
   servers: readonly ServerRow[],
 ): Generator<Finding> {
-  const { load, attached, phase } = incarnation ?? {};
+  const { load, attached, phase, head } = incarnation ?? {};
   if (load?.state === 'failed') {
     yield {
       kind: 'error',
       message: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
       fix: 'read the log of the mover or of the restore Job; the topology stays read-only until all data is loaded',
+    };
+  } else if (phase === 'receiving' && head === undefined) {
+    yield {
+      kind: 'warning',
+      message: 'no server has been elected to receive the data',
+      fix: "Start a majority of the servers. The agents' logs name the servers that the election is waiting for",
     };
   } else if (phase === 'receiving' && !attached && !incarnation?.site) {
     yield {
@@ -51,10 +62,10 @@ export function* receivingFindings(
     const fix = `kubectl logs ${pod} --all-containers --prefix --tail=20`;
     if (role === 'master' && phase === 'receiving') {
       yield { kind: 'error', message: `${pod} is master although the topology is still receiving data`, fix };
-    } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
+    } else if (link === 'down' && servers[head ?? -1]?.link === 'up') {
       yield {
         kind: 'warning',
-        message: `${pod} is not replicating from server 0, and the topology cannot become writable until it does`,
+        message: `${pod} is not replicating from server ${head}, which receives the data. A cutover, a restore or a planned switch needs all servers`,
         fix,
       };
     }

@@ -1,5 +1,5 @@
 import { AGENT_PORT, MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
-import { HEAD_ORDINAL, INCARNATION_PATH } from '../../contract/receiving.js';
+import { INCARNATION_PATH } from '../../contract/receiving.js';
 import type { ServerPorts } from '../topology/ports.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 
@@ -179,7 +179,8 @@ export class ProxyConfig {
       'backend receiving',
       `option httpchk GET ${INCARNATION_PATH}`,
       `http-check expect string '"phase":"receiving"'`,
-      `server head ${this.host(HEAD_ORDINAL)} check port ${AGENT_PORT} inter 1s downinter 5s fall 1 rise 1 resolvers cluster init-addr none`,
+      `default-server check port ${AGENT_PORT} inter 1s downinter 5s fall 1 rise 1 resolvers cluster init-addr none`,
+      ...this.props.servers.map((server, ordinal) => `server ${server} ${this.host(ordinal)}`),
     ];
   }
 

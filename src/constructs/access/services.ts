@@ -2,8 +2,8 @@ import { Construct } from 'constructs';
 import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
 import {
   AGENT_PORT,
-  GATEWAY_PORT,
   MEMBER_SENTINEL_PORT,
+  PEER_PORT,
   REDIS_PORT,
   RELAY_MASTER_PORT,
   RELAY_READ_PORT,
@@ -25,20 +25,20 @@ const PORTS = {
   sentinel: { name: 'sentinel', port: SENTINEL_PORT, targetPort: 'sentinel' },
   agent: { name: 'agent', port: AGENT_PORT, targetPort: 'agent' },
   role: { name: 'role', port: ROLE_PORT, targetPort: 'role' },
+  peer: { name: 'peer', port: PEER_PORT, targetPort: 'peer' },
   server: { name: 'redis', port: REDIS_PORT, targetPort: REDIS_PORT },
   front: { name: 'sentinel', port: SENTINEL_PORT, targetPort: SENTINEL_PORT },
   master: { name: 'master', port: RELAY_MASTER_PORT, targetPort: 'redis' },
   read: { name: 'read', port: RELAY_READ_PORT, targetPort: RELAY_READ_PORT },
   members: { name: 'members', port: MEMBER_SENTINEL_PORT, targetPort: 'sentinel' },
-  drain: { name: 'drain', port: GATEWAY_PORT, targetPort: GATEWAY_PORT },
 } satisfies Record<string, ServicePort>;
 
 /** Returns the ports of each server's Service. */
 export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof PORTS)[] {
   const { fence, holdsReplies } = profile.values;
-  const relayPorts = holdsReplies ? (['read', 'drain'] as const) : [];
-  if (fence) return ['server', 'role', 'front', 'agent', 'master', 'members', ...relayPorts];
-  return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent'];
+  const relayPorts = holdsReplies ? (['read'] as const) : [];
+  if (fence) return ['server', 'role', 'front', 'agent', 'peer', 'master', 'members', ...relayPorts];
+  return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent', 'peer'];
 }
 
 export interface PodServicesProps extends PartProps {

@@ -1,5 +1,5 @@
 import { CONFIG_DIR } from '../../contract/paths.js';
-import { AGENT_PORT, ROLE_PORT } from '../../contract/ports.js';
+import { AGENT_PORT, PEER_PORT, ROLE_PORT } from '../../contract/ports.js';
 import { container } from '../kube/container.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
 import type { Listener } from '../network/exposure.js';
@@ -15,15 +15,16 @@ interface AgentRole {
 /**
  * The agent's ports, and the peers that may connect to each.
  *
- * `AGENT_PORT` serves the HTTP API to other agents, proxies, metrics collectors, and `feeders` (pods that copy data in
- * or out).
+ * `AGENT_PORT` serves the HTTP API to other agents, proxies, metrics collectors, the verification Job, and `feeders`
+ * (pods that copy data in or out).
  *
  * `ROLE_PORT` only reports the server's role. It exists so that the proxy sidecars in application pods need no access
  * to the HTTP API.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
-  { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders'] },
+  { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders', 'verification'] },
   { port: ROLE_PORT, audience: ['sidecars'] },
+  { port: PEER_PORT, audience: ['members'] },
 ];
 
 /**
@@ -62,7 +63,12 @@ export function agentContainer(
     }),
     ports: [
       { name: 'agent', containerPort: AGENT_PORT },
-      ...(parts === 'sentinel' ? [] : [{ name: 'role', containerPort: ROLE_PORT }]),
+      ...(parts === 'sentinel'
+        ? []
+        : [
+            { name: 'role', containerPort: ROLE_PORT },
+            { name: 'peer', containerPort: PEER_PORT },
+          ]),
     ],
     ...(facts.tls && { startupProbe: STARTED }),
     livenessProbe: {

@@ -12,7 +12,15 @@ import {
   USERS_DIR,
 } from '../../contract/paths.js';
 import { type Policy, policyVariables } from '../../contract/policy.js';
-import { AGENT_PORT, EXPORTER_PORT, GATEWAY_PORT, INNER_PORTS, REDIS_PORT, ROLE_PORT } from '../../contract/ports.js';
+import {
+  AGENT_PORT,
+  EXPORTER_PORT,
+  GATEWAY_PORT,
+  INNER_PORTS,
+  PEER_PORT,
+  REDIS_PORT,
+  ROLE_PORT,
+} from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { Tls } from '../tls/tls.js';
@@ -31,11 +39,6 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly quorum: number;
   /** The port on which Sentinel itself listens. */
   readonly sentinelPort: number;
-  /**
-   * Whether clients reach the server through the relay. In the `durable` profile, this proxy delays the server's
-   * replies until replicas have the data.
-   */
-  readonly holdsReplies: boolean;
   readonly persistent: 'yes' | 'snapshots' | 'no';
   /**
    * Whether a new topology starts read-only and waits for its data. The data comes from a migration, from a restore, or
@@ -70,6 +73,8 @@ export interface AuthFacts {
   readonly sentinels: 'same' | 'own' | 'none';
   /** The value of `auth.defaultUser`. Undefined if the topology has no ACL users. */
   readonly users?: 'closed' | 'open' | 'used';
+  /** The ACL user that may request a switchover. Undefined unless the topology has a switchover drill. */
+  readonly drillUser?: string;
   /** Whether the ACL user `backup` exists. It does not require `auth.users`. @default false */
   readonly hasBackupUser?: boolean;
 }
@@ -116,6 +121,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
       SENTINEL_PORT: facts.sentinelPort,
       AGENT_PORT,
       ROLE_PORT,
+      PEER_PORT,
       ...(facts.holdsReplies && { GATEWAY_PORT }),
       // Listens on all IPv4 addresses, and on all IPv6 addresses if IPv6 is available.
       BIND: '* -::*',
@@ -165,9 +171,16 @@ function tlsVariables({ clients, transition }: TlsFacts): Record<string, string 
   };
 }
 
-function passwordFiles({ servers, sentinels, users, hasBackupUser }: AuthFacts): Record<string, string> {
+function passwordFiles({ servers, sentinels, users, drillUser, hasBackupUser }: AuthFacts): Record<string, string> {
   const file = servers ? PASSWORD_FILE : 'none';
-  if (users) return { PASSWORD_FILE: file, USERS_DIR, KEPT_DIR, DEFAULT_USER: users };
+  if (users)
+    return {
+      PASSWORD_FILE: file,
+      USERS_DIR,
+      KEPT_DIR,
+      DEFAULT_USER: users,
+      ...(drillUser && { DRILL_USER: drillUser }),
+    };
   const common = { PASSWORD_FILE: file, ...(hasBackupUser && { USERS_DIR, KEPT_DIR }) };
   if (sentinels === 'same') return common;
   return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };

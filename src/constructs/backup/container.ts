@@ -2,7 +2,6 @@ import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { AUTH_DIR, BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
-import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
@@ -21,8 +20,8 @@ export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
   /** Whether the topology's own components log in as ACL users. A restore then logs in as the user `mover`. */
   readonly hasUsers: boolean;
   /**
-   * Whether the topology is part of an active-standby pair (`standbyOf`). If so, the backup pods also get the address
-   * of server 0, because a standby has no running Sentinels to ask.
+   * Whether the topology is part of an active-standby pair (`standbyOf`). If so, the backup pods also get the addresses
+   * of the servers, because a standby has no running Sentinels to ask.
    */
   readonly isSite: boolean;
   /** The labels that let the pods through the topology's NetworkPolicy. */
@@ -54,7 +53,7 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
       SENTINELS: props.sentinelAddresses.join(','),
       MASTER_NAME: props.masterName,
       AGENT_PORT,
-      ...(props.isSite && { STANDBY_HEAD: `${props.servers?.[HEAD_ORDINAL]}:${REDIS_PORT}` }),
+      ...(props.isSite && { STANDBY_SERVERS: props.servers?.map((server) => `${server}:${REDIS_PORT}`).join(',') }),
       BACKUP_PASSWORD_FILE: password ? PASSWORD_FILE : 'none',
       ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
     }),

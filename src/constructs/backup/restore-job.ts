@@ -9,7 +9,7 @@ import { sharesRemote } from './rclone.js';
 import type { BackupLocation, ResolvedRestore } from './resolved.js';
 
 /**
- * Returns the template of the pod that loads a backup into a topology that is waiting for its data. Server 0 replicates
+ * Returns the template of the pod that loads a backup into a topology that is waiting for its data. The head replicates
  * the backup from this pod.
  *
  * Unlike the other backup pods, this pod needs the topology's password, to sign its requests to the agent.

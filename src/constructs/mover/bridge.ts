@@ -22,7 +22,7 @@ export interface BridgeDeploymentProps extends Omit<FeederProps, 'external'> {
 /**
  * The pod and the Service that connect the two sites of an active-standby pair. On the active site, the pod reads the
  * replication stream from a replica, and forwards it to the standby. On the standby, the pod acts as the master of
- * server 0. The pod has no state of its own, so it can be deleted at any time.
+ * the head. The pod has no state of its own, so it can be deleted at any time.
  */
 export class BridgeDeployment extends Construct {
   /** The name of the Deployment, and of the Service that the other site connects to. */

@@ -64,7 +64,7 @@ export function addFeederDeployment(scope: Construct, props: FeederProps, kind: 
   addObject(scope, 'Resource', 'Deployment', metadata(props, name, component), {
     spec: {
       replicas: 1,
-      // Server 0 replicates from this pod, and can replicate from only one pod at a time.
+      // The head replicates from this pod, and can replicate from only one pod at a time.
       strategy: { type: 'Recreate' },
       selector: { matchLabels: selector(props.topology, component) },
       template: podTemplate({

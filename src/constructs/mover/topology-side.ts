@@ -15,7 +15,7 @@ export interface TopologySide {
   /** The host name of each server pod, by ordinal. @default - none; the pod only needs the Sentinels' addresses */
   readonly servers?: readonly string[];
   /**
-   * Whether the pod loads data by acting as the master of server 0. With TLS, such a pod also needs the certificate's
+   * Whether the pod loads data by acting as the master of the head. With TLS, such a pod also needs the certificate's
    * private key.
    * @default false
    */

@@ -101,6 +101,9 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
     ...(audience.includes('feeders')
       ? [{ podSelector: podsOf(topology, ['mover', 'bridge', 'backup', 'archive', 'verification']) }]
       : []),
+    ...(audience.includes('verification') && !audience.includes('feeders')
+      ? [{ podSelector: podsOf(topology, ['verification']) }]
+      : []),
     ...(isForClients ? clients(topology, network) : []),
     ...(audience.includes('metrics') && network.metrics ? collectors(network.metrics) : []),
   ];
@@ -116,6 +119,8 @@ function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): Network
       return toMembers(props, 'proxies');
     case 'as-feeder':
       return toMembers(props, 'feeders');
+    case 'as-verification':
+      return toMembers(props, 'verification');
     case 'feeders':
       return {
         to: [{ podSelector: podsOf(props.topology, ['mover', 'bridge', 'backup']) }],

@@ -53,6 +53,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'repl-diskless-sync': "A full sync streams directly to the replica, without an RDB file on the master's disk.",
   'repl-diskless-sync-delay':
     'A full sync must start immediately, because no failover is possible until a replica has synced.',
+  'repl-backlog-ttl': 'Freeing the backlog changes the replication ID, by which an election compares the servers.',
   'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
   'repl-rdb-channel': 'It must stay enabled, or a full sync under load may never finish.',
   'dual-channel-replication-enabled':

@@ -173,6 +173,8 @@ export class RedisConfig {
     const { minReplicasToWrite, maxLag } = this.props;
     return [
       ['repl-backlog-size', this.budget.backlog],
+      // Freeing the backlog would change the replication ID, by which an election compares the servers.
+      ['repl-backlog-ttl', 0],
       ['repl-diskless-sync', 'yes'],
       // Do not wait the default 5 s for more replicas, because a master without a replica cannot fail over.
       ['repl-diskless-sync-delay', 0],

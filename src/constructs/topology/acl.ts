@@ -72,7 +72,7 @@ export function serverUsers(props: AclProps): string {
       `&${CONFIRM_CHANNEL}`,
       `&${LEASE_CHANNEL}`,
       ...commands(
-        'ping info wait publish subscribe multi exec set del replicaof acl|setuser config|get config|set',
+        'ping info wait publish subscribe multi exec set del acl|setuser config|get config|set',
         'client|setname client|no-evict client|reply client|list client|kill client|pause client|unpause',
       ),
     ],
@@ -103,7 +103,6 @@ export function serverUsers(props: AclProps): string {
           'ping info role hello set get del ttl wait config|get client|setname',
           ...(props.holdsReplies ? ['client|list'] : []),
           ...(verification.drill ? ['mget unlink'] : []),
-          ...(isSwitching(verification) ? ['replicaof client|pause client|unpause client|kill'] : []),
         ),
       ],
     }),
@@ -132,7 +131,7 @@ export function sentinelUsers(props: AclProps): string {
       ...commands(
         'ping info publish subscribe acl|setuser sentinel|get-master-addr-by-name sentinel|master sentinel|replicas',
         'sentinel|sentinels sentinel|is-master-down-by-addr sentinel|debug sentinel|set sentinel|config',
-        'sentinel|failover sentinel|flushconfig client|setname client|list',
+        'client|setname client|list',
       ),
     ],
     sentinel: [
@@ -145,9 +144,7 @@ export function sentinelUsers(props: AclProps): string {
     ),
     ...(hasMoverUser && { mover: application }),
     ...backup,
-    ...(verification && {
-      [VERIFICATION_USER]: [...application, ...(isSwitching(verification) ? ['+sentinel|failover'] : [])],
-    }),
+    ...(verification && { [VERIFICATION_USER]: application }),
     ...Object.fromEntries(users.map(({ name }) => [name, application])),
   });
 }
@@ -173,10 +170,6 @@ function applicationPermissions({
     // Any other pattern that matches a control channel is a validation error.
     ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];
-}
-
-function isSwitching({ drill }: NonNullable<AclProps['verification']>): boolean {
-  return drill?.mode === 'switchover';
 }
 
 /** Returns ACL rules that allow only these commands. Each argument is a space-separated list. */

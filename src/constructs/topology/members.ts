@@ -1,6 +1,7 @@
 import { Names } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
+import { VERIFICATION_USER } from '../auth/users.js';
 import type { AclProps } from './acl.js';
 import { sentinelPortOf } from './ports.js';
 import type { TopologySettings } from './settings.js';
@@ -26,11 +27,12 @@ export function policyOf(settings: TopologySettings): Policy {
     failoverTimeout: milliseconds(settings.failoverTimeout),
     whenEmpty: recovery.whenEmpty,
     whenEmptyAfter: milliseconds(recovery.whenEmptyAfter),
-    whenAbandoned: recovery.whenAbandoned,
     whenAbandonedAfter: milliseconds(recovery.whenAbandonedAfter),
     minReplicas: settings.minReplicasToWrite,
     maxLag: milliseconds(settings.maxLag),
     strict: settings.profile.values.fence,
+    holdsReplies: settings.profile.values.holdsReplies,
+    syncsWrites: settings.fsync === 'always',
     detectNodeLoss: settings.detectNodeLoss,
     grace: settings.grace * 1000,
   };
@@ -54,7 +56,6 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     servers: serverPods(settings),
     sentinels: sentinelPods(settings),
     sentinelPort: sentinelPortOf(settings),
-    holdsReplies: settings.profile.values.holdsReplies,
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
     mayRecover: settings.backup !== undefined,
     mayReceive: mayReceive(settings),
@@ -63,6 +64,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
       servers: auth.source.kind !== 'none',
       sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',
       users: auth.users && (auth.defaultUser ?? 'closed'),
+      drillUser: settings.verification?.drill?.mode === 'switchover' ? VERIFICATION_USER : undefined,
       hasBackupUser: hasBackupUser(settings),
     },
     tls: settings.tls && { clients: settings.tls.clients, transition: settings.tls.transition },

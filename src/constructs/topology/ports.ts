@@ -55,9 +55,7 @@ const THROUGH_GATEWAY: readonly Listener[] = [
   // update to durable, the name still refers to the server's own port in the old pods.
   { port: 'redis', audience: ['members', 'proxies', 'clients'] },
   { port: SENTINEL_PORT, audience: ['members', 'clients'] },
-  // Before a test switchover, the verification Job uses this port to make the gateway send the replies that it is still
-  // delaying.
-  { port: GATEWAY_PORT, audience: ['metrics', 'feeders'] },
+  { port: GATEWAY_PORT, audience: ['metrics'] },
 ];
 
 /** Returns the ports of the servers and Sentinels, and the pods that may connect to each. */

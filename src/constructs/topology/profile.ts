@@ -7,13 +7,7 @@ export interface Recovery {
   readonly whenEmpty: 'stay-down' | 'start';
   /** How long a master without data waits for another server with data, before `whenEmpty` applies. */
   readonly whenEmptyAfter: Duration;
-  /**
-   * The action if the previous master does not return after a full outage. With `promote`, the most up-to-date server
-   * becomes master once a majority of the servers is back. With `promote-if-certain`, that server must also be certain
-   * to have every write that `WAIT` confirmed.
-   */
-  readonly whenAbandoned: 'promote' | 'promote-if-certain';
-  /** The time for which the servers wait for the last master before `whenAbandoned` applies. */
+  /** How long an election after a full outage waits for the last master, which may have unreplicated writes. */
   readonly whenAbandonedAfter: Duration;
 }
 
@@ -67,15 +61,15 @@ export class Profile {
     recovery: {
       whenEmpty: 'stay-down',
       whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandoned: 'promote',
       whenAbandonedAfter: WAIT_FOR_MASTER,
     },
   });
 
   /**
    * For data that must not be lost. A write survives any single failure once `WAIT` has confirmed that enough replicas
-   * have it (1 replica with 3 servers, 2 replicas with 5). An isolated master stops accepting writes before another is
-   * elected. If no server is certain to have every confirmed write, the topology waits for manual intervention.
+   * have it (1 replica with 3 servers, 2 replicas with 5). With `WAITAOF`, it survives any combination of
+   * crashes, pauses, partitions and power cuts. A failover needs a majority of the pods. If no reachable server provably
+   * has every confirmed write, the topology waits for the other servers or for a manual promotion.
    */
   static readonly STRICT = new Profile({
     name: 'strict',
@@ -89,15 +83,14 @@ export class Profile {
     recovery: {
       whenEmpty: 'stay-down',
       whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandoned: 'promote-if-certain',
       whenAbandonedAfter: WAIT_FOR_MASTER,
     },
   });
 
   /**
-   * Like `STRICT`, but no acknowledged write is lost even if the application never calls `WAIT`. A proxy in each pod
-   * delays every reply until enough replicas (1 replica with 3 servers, 2 replicas with 5) have the data that the reply
-   * depends on. Each command, including a read, therefore takes one more round trip to a replica.
+   * Like `STRICT`, but the application needs no `WAIT`. No acknowledged write is lost in any combination of crashes,
+   * pauses, partitions and power cuts, nor if one volume is lost as well. A proxy in each pod delays every reply until a
+   * majority of the servers has the data on disk. Each command, including a read, therefore waits for a replica.
    */
   static readonly DURABLE = new Profile({ ...Profile.STRICT.values, name: 'durable', holdsReplies: true });
 
@@ -117,7 +110,6 @@ export class Profile {
     recovery: {
       whenEmpty: 'start',
       whenEmptyAfter: WAIT_FOR_DATA,
-      whenAbandoned: 'promote',
       whenAbandonedAfter: WAIT_FOR_MASTER,
     },
   });

@@ -63,7 +63,7 @@ export const Topology = {
 
 function applyDefaults(props: NamedProps): TopologySettings {
   const profile = resolveProfile(props);
-  const members = resolveMembers(props, profile);
+  const members = resolveMembers(props);
   const resources = resolveResources(props);
   return {
     ...resolveNaming(props),

@@ -78,12 +78,12 @@ export interface VerificationJobProps extends PartProps, VerificationOptions, Ex
    */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /**
-   * Describes how the topology imports data, if it uses a migration, a restore or an active-standby pair. `head` is the
-   * Service of server 0, the server that receives the data. `awaitsCutover` is true if the topology stays read-only
+   * Describes how the topology imports data, if it uses a migration, a restore or an active-standby pair.
+   * `awaitsCutover` is true if the topology stays read-only
    * until `cdkrs cutover`.
    * @default - no data is loaded from outside
    */
-  readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
+  readonly receiving?: { readonly awaitsCutover: boolean };
   /** Whether the servers are stopped, in which case the Job does not run. @default false */
   readonly stopped?: boolean;
   /** The proxies' Services that the Job connects through. @default - none */
@@ -185,7 +185,7 @@ export class VerificationJob extends Construct {
       ...(props.tls && tlsFiles(props.tls.clients)),
       ...(props.tls && props.externalHost && { EXTERNAL_HOST: props.externalHost }),
       ...(props.receiving && {
-        HEAD_AGENT: `${props.receiving.head}:${AGENT_PORT}`,
+        AGENTS: Array.from({ length: props.servers }, (_, at) => `${names.server(at)}:${AGENT_PORT}`).join(','),
         AWAITS_CUTOVER: props.receiving.awaitsCutover ? 'yes' : 'no',
       }),
       READY_TIMEOUT: this.readyTimeout.toSeconds(),

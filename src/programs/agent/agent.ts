@@ -1,9 +1,13 @@
+import { randomBytes } from 'node:crypto';
 import { existsSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import type { PasswordStatus } from '../../contract/agent-status.js';
+import { usesLease } from '../../contract/policy.js';
 import { AddressRepair } from './act/address-repair.js';
 import { Engines } from './act/engines.js';
 import { Executor } from './act/executor.js';
+import { RecordFile } from './act/record-file.js';
+import { RoleChanger } from './act/role-changer.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
 import { StaleVotes } from './act/stale-votes.js';
@@ -13,10 +17,10 @@ import { ExporterPasswords } from './auth/exporter.js';
 import { PasswordRotation, rotatablePasswords } from './auth/password-rotation.js';
 import { UserPasswordRotation } from './auth/user-password-rotation.js';
 import type { Decision } from './decide/agent.js';
+import { awaitsElection } from './decide/agent.js';
 import { mayAdmitClients } from './decide/client-admission.js';
 import type { DurableMemory, Memory } from './decide/memory.js';
-import type { ObservedState } from './decide/observed-state.js';
-import { isSwitchingOver } from './decide/switchover-steps.js';
+import type { AgentReport, ObservedState } from './decide/observed-state.js';
 import { freshInfo, reportedMaster } from './decide/views.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { FILE_CHECK_INTERVAL_MS, Periodic } from './drive/periodic.js';
@@ -27,9 +31,11 @@ import { Lifecycle } from './lifecycle.js';
 import { hasAddressChanged } from './observe/address-watch.js';
 import { ClockSkewMonitor } from './observe/clock-skew.js';
 import { MemoryLimitMonitor } from './observe/memory-limit.js';
+import { PeerNetwork } from './observe/peer-network.js';
 import type { RespQuery } from './observe/resp-connection.js';
 import { leaseEvents, sentinelEvents } from './observe/subscription.js';
 import { SocketTransport } from './observe/transport.js';
+import type { EpochRecord } from './protocol/state.js';
 import { RelayAccessWriter } from './relay.js';
 import { Counters } from './report/counters.js';
 import type { WaitTracker } from './report/log.js';
@@ -46,6 +52,8 @@ const MAX_OBSERVATION_AGE_MS = 5000;
  * this long.
  */
 const FILE_POLL_MS = 100;
+/** The pause after a failed write to the volume, which keeps the agent from retrying in a tight loop. */
+const FAILED_SAVE_DELAY_MS = 1000;
 
 /** A periodic task that runs alongside the decision loop. */
 interface PeriodicTask {
@@ -79,6 +87,10 @@ export class Agent implements DriverHost {
   private readonly transport: SocketTransport;
   private readonly lifecycle: Lifecycle;
   private readonly executor: Executor;
+  private readonly recordFile: RecordFile;
+  private readonly peerNetwork: PeerNetwork;
+  /** The passwords that were valid when the agent last gave the server its role. */
+  private rolePasswords?: string;
   private readonly tasks: readonly PeriodicTask[];
   private fileCheck = new Periodic(FILE_CHECK_INTERVAL_MS);
   private proxyCheckedAt = -Infinity;
@@ -90,7 +102,7 @@ export class Agent implements DriverHost {
    * @param whenDecided called after every pass of the decision loop
    */
   constructor(
-    private readonly context: AgentContext,
+    readonly context: AgentContext,
     waiting: WaitTracker,
     private readonly whenDecided: () => void,
   ) {
@@ -105,14 +117,33 @@ export class Agent implements DriverHost {
     if (this.fileCheck.startIfDue(now)) this.lifecycle.poll(now);
     const savedMemory = this.lifecycle.loadState();
     const { data, sentinelState } = this.lifecycle;
-    const observed = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
+    this.recordFile = new RecordFile(settings.dataDir);
+    const observed = {
+      agentId: randomBytes(8).toString('hex'),
+      epochRecord: this.recordFile.read(),
+      server: redis.process,
+      sentinel: sentinel.process,
+      data,
+      sentinelState,
+      promoteOrdered: false,
+    };
     const incarnation = new PodIncarnation(context, (job) => this.executor.enqueueWrite('save-incarnation', job));
     this.driver = new Driver({ host: this, plan, transport: this.transport, observed, savedMemory, incarnation });
     const { peers, results } = this.driver;
-    const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
+    const orders = new SentinelOrders(context, sentinels, peers.sentinels, observed.agentId);
+    const roles = new RoleChanger(context, () => this.observed.epochRecord?.term.epoch ?? 0);
+    this.peerNetwork = this.createPeerNetwork();
     const engines = new Engines(context, redis, sentinel, volume, (run) => this.lifecycle.started(run));
-    this.executor = new Executor(context, servers, orders, engines, facts, results, (server) =>
-      peers.expireServer(server),
+    this.executor = new Executor(
+      context,
+      servers,
+      orders,
+      engines,
+      facts,
+      results,
+      roles,
+      () => this.lifecycle.readData(),
+      (server) => peers.expireServer(server),
     );
     this.passwordRotations = rotatablePasswords(context).map(
       (password) => new PasswordRotation(context, password, this.transport, peers.sentinels, orders),
@@ -132,11 +163,13 @@ export class Agent implements DriverHost {
     this.settingsGuard = new SettingsGuard(context, this.transport, {
       lastView: () => peers.sentinels.get(plan.nearest)?.view,
       killSentinel,
+      downAfter: () => (this.memory.downAfter.isConfirmed ? this.memory.downAfter.ms : undefined),
+      restoreDownAfter: () => this.driver.reapply('down-after'),
       log: (event) => this.log(event),
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
       sentinelEvents(context, () => peers.expireNearest()),
-      plan.detectNodeLoss && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
+      usesLease(plan) && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
       ...this.passwordRotations,
       this.userPasswordRotation,
       new ExporterPasswords(settings, passwords, sentinelPasswords, log),
@@ -150,6 +183,7 @@ export class Agent implements DriverHost {
         new AddressRepair(context, this.transport, {
           isChangingMaster: () => this.isChangingMaster,
           restartSentinel: killSentinel,
+          reapplyRole: () => this.driver.reapply('role'),
         }),
     ];
     this.tasks = tasks.filter((task) => !!task);
@@ -193,9 +227,27 @@ export class Agent implements DriverHost {
     this.changed();
   }
 
-  start(): void {
+  private createPeerNetwork(): PeerNetwork {
+    const { settings, plan, passwords, endpointOf } = this.context;
+    const lower = plan.hasServer ? plan.servers.slice(0, plan.ordinal) : plan.servers;
+    return new PeerNetwork({
+      topology: `${settings.namespace}/${settings.topology}`,
+      port: settings.peerPort,
+      hosts: lower.map((address) => endpointOf?.(address, settings.peerPort).host ?? address),
+      detectsNodeLoss: plan.holdsReplies && plan.detectNodeLoss,
+      passwords: () => [passwords.used ?? '', ...(passwords.accepted === undefined ? [] : [passwords.accepted])],
+      onReport: (report) => this.driver.reportReceived(report),
+      onClosed: (ordinal) => this.driver.agentDisconnected(ordinal),
+    });
+  }
+
+  /** Starts the main loop. Rejects if the port for the other agents cannot be opened. */
+  async start(): Promise<void> {
+    const { hasServer, bind } = this.context.settings;
+    this.peerNetwork.start();
     this.watchFiles();
     this.driver.runOnce();
+    if (hasServer) await this.peerNetwork.listen(bind.startsWith('*') ? undefined : bind.split(' ')[0]);
   }
 
   /**
@@ -242,6 +294,11 @@ export class Agent implements DriverHost {
     if (this.fileCheck.startIfDue(now)) this.pollFiles(observed, now);
     let due = this.fileCheck.due;
     for (const task of this.tasks) due = Math.min(due, task.tick(now));
+    // A master's role includes the passwords with which its replicas log in.
+    const passwords = `${this.context.passwords.used} ${this.context.passwords.accepted}`;
+    if (passwords !== this.rolePasswords && this.memory.member.role.role?.kind === 'leader')
+      this.driver.reapply('role');
+    this.rolePasswords = passwords;
     observed.sentinelCpu = this.transport.sentinels.cpu;
     observed.clientsDisconnected = this.transport.servers.disconnected;
     observed.isProxied = now - this.proxyCheckedAt < PROXY_CHECK_MAX_AGE_MS;
@@ -252,6 +309,22 @@ export class Agent implements DriverHost {
 
   execute(order: HostOrder): void {
     this.executor.execute(order);
+  }
+
+  saveRecord(record: EpochRecord, done: (isSaved: boolean) => void): void {
+    this.executor.enqueueWrite('save-record', async () => {
+      try {
+        await this.recordFile.write(record);
+      } catch (error) {
+        setTimeout(() => done(false), FAILED_SAVE_DELAY_MS);
+        throw error;
+      }
+      done(true);
+    });
+  }
+
+  publish(report: AgentReport): void {
+    this.peerNetwork.publish(report);
   }
 
   persist(durable: DurableMemory, observed: ObservedState): void {
@@ -277,7 +350,7 @@ export class Agent implements DriverHost {
   private get isChangingMaster(): boolean {
     const { observed, memory } = this;
     const { failoverInProgress } = reportedMaster(observed, observed.now - MAX_OBSERVATION_AGE_MS);
-    return failoverInProgress || isSwitchingOver(memory.switchoverPhase) || memory.durable.candidate !== undefined;
+    return failoverInProgress || memory.switchover.current !== undefined || awaitsElection(memory);
   }
 
   private pollFiles(observed: MutableObservedState, now: number): void {

@@ -33,7 +33,7 @@ export class Lifecycle {
   readonly redis: EngineContainer;
   readonly sentinel: EngineContainer;
   readonly volume: DataDirectory;
-  data: VolumeData = { there: false, firstStart: false, position: NO_DATA };
+  data: VolumeData = { there: false, position: NO_DATA };
   sentinelState: SavedSentinelState;
   private readonly stateFile: StateFile;
   private saved: SavedState;
@@ -60,6 +60,13 @@ export class Lifecycle {
   poll(now: number): void {
     this.redis.poll(now);
     this.sentinel.poll(now);
+  }
+
+  /** Reads the data files again while the server is sealed. The result is dropped if the server exits in the meantime. */
+  async readData(): Promise<void> {
+    const { since } = this.redis.process;
+    const { data } = await this.volume.read('', undefined, readIncarnation(this.context.settings.dataDir)?.id);
+    if (this.redis.process.since === since) this.data = data;
   }
 
   /** Records that the server is about to be started. */

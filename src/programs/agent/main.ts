@@ -123,7 +123,7 @@ async function run(settings: AgentSettings): Promise<void> {
       components: `${settings.hasServer ? 'server' : ''}${settings.hasSentinel ? ' sentinel' : ''}`,
     }),
   );
-  agent.start();
+  await agent.start();
   listeners.push(...createDualModeListeners(settings, agent));
   for (const listener of listeners) listener.start();
   const changed = await awaitAddressChange({ settings }, addresses);

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import { parseAgentStatus } from '../../contract/agent-status.js';
+import type { IncarnationStatus } from '../../contract/receiving.js';
 import { ask } from '../../redis/connection.js';
 import { serverInfo } from '../../redis/info.js';
+import { RecordFile } from './act/record-file.js';
 import { loginOf } from './auth/accounts.js';
 import { Passwords, readSecret } from './auth/passwords.js';
 import type { AgentSettings } from './config/agent-settings.js';
@@ -12,7 +14,6 @@ import { readIncarnation } from './incarnation.js';
 import { type MemberAddresses, readSavedAddresses } from './observe/dns.js';
 import { AGENT_LIMITS } from './observe/link.js';
 import { status } from './report/status.js';
-import { StateFile } from './state-file.js';
 import { readCertificate } from './tls/certificate.js';
 import { announcedAddresses, certificateRequirements, type EndpointResolver, TlsStore } from './tls/tls-store.js';
 import { endpointResolver } from './tls/transition.js';
@@ -34,6 +35,13 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const record = readIncarnation(settings.dataDir);
   const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
   if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
+  // On a new volume, the request only ends the wait for the other agents, which is useful even if a master exists.
+  const isRecovering = new RecordFile(settings.dataDir).read() === undefined;
+  // A sealed master still reports its role, although it accepts no writes.
+  const isCandidate = await status(settings).then(
+    (text) => parseAgentStatus(text).isCandidate,
+    () => false,
+  );
   const addresses = readSavedAddresses(settings);
   if (!addresses)
     throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");
@@ -51,7 +59,7 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
         AGENT_LIMITS,
       );
       const isMaster = outcome.kind === 'reply' && serverInfo(String(outcome.reply))?.role === 'master';
-      if (isMaster) {
+      if (isMaster && !isRecovering && !isCandidate) {
         throw new Error(
           `${host} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`,
         );
@@ -60,7 +68,7 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
     }
   }
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
-  if (!isReceiving && !isWaiting && !new StateFile(runDir).read().durable?.candidate) {
+  if (!isReceiving && !isWaiting && !isCandidate) {
     throw new Error(
       "Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.",
     );
@@ -74,16 +82,17 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
  * @throws Error if that would lose data that the operator has not agreed to lose
  */
 async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
-  if (!settings.hasServer || settings.ordinal !== HEAD_ORDINAL) {
-    throw new Error(
-      'While the topology imports data, only server 0 can be promoted. Run promote in the pod of server 0.',
-    );
-  }
   const { incarnation } = JSON.parse(await status(settings)) as { incarnation?: IncarnationStatus };
   if (incarnation?.phase !== 'receiving') throw new Error('The agent is starting, or is already promoting. Try again.');
+  const { head = settings.ordinal } = incarnation;
+  if (!settings.hasServer || settings.ordinal !== head) {
+    throw new Error(
+      `While the topology imports data, only server ${head} can be promoted. Run promote in the pod of server ${head}.`,
+    );
+  }
   if (incarnation.attached) {
     throw new Error(
-      "A mover or a restore Job is still attached to server 0. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.",
+      "A mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.",
     );
   }
   const { load } = incarnation;

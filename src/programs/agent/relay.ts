@@ -57,10 +57,18 @@ export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'loc
 }
 
 /**
- * Returns the ACL rules that apply to every user. The only such rule forbids `CLIENT CAPA` on Valkey in the durable
- * profile. Otherwise a client could send `CLIENT CAPA redirect`, and a replica would then redirect that client straight
- * to the master, bypassing the gateway.
+ * Returns the ACL rules that apply to every user except the pod's own agent:
+ * - In `strict` and `durable`, they forbid role changes (rule 1 in docs/protocol.md).
+ * - In `durable` on Valkey, they forbid `CLIENT CAPA`. After `CLIENT CAPA redirect`, a replica would send a client straight
+ *   to the master, bypassing the gateway.
  */
-export function commonAclRules({ engine, gatewayPort }: Pick<AgentSettings, 'engine' | 'gatewayPort'>): string[] {
-  return engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : [];
+export function commonAclRules({
+  engine,
+  gatewayPort,
+  strict,
+}: Pick<AgentSettings, 'engine' | 'gatewayPort' | 'strict'>): string[] {
+  return [
+    ...(strict ? ['-replicaof', '-slaveof', '-failover'] : []),
+    ...(engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : []),
+  ];
 }

@@ -1,25 +1,24 @@
-// `agent.cjs switchover` passes a request to the running agent through a file in the pod's memory volume. It runs under
-// `kubectl exec`, so the API server authenticates the request and no network port needs to accept such requests.
+// A switchover request reaches the decision loop through a file in the pod's memory volume. It comes from
+// `agent.cjs switchover`, which runs under `kubectl exec`, or from the signed HTTP request of a failover drill.
 
 import { randomUUID } from 'node:crypto';
 import { linkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAgentStatus } from '../../contract/agent-status.js';
-import { SWITCHOVER_EXPIRY_MS, type SwitchoverRequest, type SwitchoverResult } from '../../contract/switchover.js';
+import {
+  SWITCHOVER_EXPIRY_MS,
+  SWITCHOVER_POLL_MS,
+  SWITCHOVER_RESULT_TIMEOUT_MS,
+  type SwitchoverRequest,
+  type SwitchoverResult,
+} from '../../contract/switchover.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import type { ReceivedSwitchover } from './decide/observed-state.js';
 import { readText, remove, writePrivate } from './files.js';
 import { status } from './report/status.js';
 
 const REQUEST_FILE = 'switchover.json';
-/** How long the subcommand waits for the result of a switchover. It exceeds the sum of the timeouts of all steps. */
-const RESULT_TIMEOUT_MS = 40_000;
-/**
- * How often the `switchover` subcommand polls the agent for the result. Each poll makes the agent serialize its status,
- * so polling more often could slow down the switchover.
- */
-const RESULT_POLL_MS = 250;
 
 type StoredRequest = SwitchoverRequest & { readonly unixMs: number };
 
@@ -33,12 +32,12 @@ export async function requestSwitchover(settings: AgentSettings, args: readonly 
   const [epoch = 0, to] = args.map(Number);
   const id = randomUUID();
   const path = join(settings.runDir, REQUEST_FILE);
-  if (!createFile(path, JSON.stringify({ id, epoch, to, unixMs: Date.now() } satisfies StoredRequest))) {
+  if (!storeSwitchoverRequest(settings.runDir, { id, epoch, to })) {
     return { id, outcome: 'refused', reason: 'an earlier switchover request is still pending' };
   }
   const started = performance.now();
-  while (performance.now() - started < RESULT_TIMEOUT_MS) {
-    await sleep(RESULT_POLL_MS);
+  while (performance.now() - started < SWITCHOVER_RESULT_TIMEOUT_MS) {
+    await sleep(SWITCHOVER_POLL_MS);
     const current = await status(settings).then(parseAgentStatus, () => undefined);
     const result = current?.switchovers?.find((each) => each.id === id);
     if (result) return result;
@@ -47,7 +46,9 @@ export async function requestSwitchover(settings: AgentSettings, args: readonly 
       return { id, outcome: 'refused', reason: 'the agent did not read the request in time' };
     }
   }
-  throw new Error(`The agent reported no result within ${RESULT_TIMEOUT_MS / 1000} s. It may have been restarted.`);
+  throw new Error(
+    `The agent reported no result within ${SWITCHOVER_RESULT_TIMEOUT_MS / 1000} s. It may have been restarted.`,
+  );
 }
 
 /**
@@ -60,18 +61,29 @@ export function takeSwitchoverRequest(runDir: string, realNow: number): Received
   if (text === undefined) return undefined;
   try {
     remove(path);
-    const { id, epoch, to, unixMs } = JSON.parse(text) as StoredRequest;
-    const isValid = typeof id === 'string' && [epoch, to ?? 0, unixMs].every(Number.isSafeInteger);
-    return isValid ? { id, epoch, to, madeAt: realNow - Math.abs(Date.now() - unixMs) } : undefined;
+    const stored = JSON.parse(text) as StoredRequest;
+    if (!Number.isSafeInteger(stored.unixMs)) return undefined;
+    return { ...parseSwitchoverRequest(stored), madeAt: realNow - Math.abs(Date.now() - stored.unixMs) };
   } catch {
     return undefined;
   }
 }
 
-/** Creates a file atomically. Returns false if it exists. */
-function createFile(path: string, text: string): boolean {
-  const draft = `${path}.${process.pid}`;
-  writePrivate(draft, text);
+/**
+ * Validates a parsed JSON value.
+ * @throws Error if the value is not a `SwitchoverRequest`
+ */
+export function parseSwitchoverRequest(value: unknown): SwitchoverRequest {
+  const { id, epoch, to } = (value ?? {}) as SwitchoverRequest;
+  if (typeof id === 'string' && [epoch, to ?? 0].every(Number.isSafeInteger)) return { id, epoch, to };
+  throw new Error("'id' must be a string, and 'epoch' and 'to' must be whole numbers");
+}
+
+/** Creates the request's file atomically. Returns false if another request is pending. */
+export function storeSwitchoverRequest(runDir: string, request: SwitchoverRequest): boolean {
+  const path = join(runDir, REQUEST_FILE);
+  const draft = `${path}.${randomUUID()}`;
+  writePrivate(draft, JSON.stringify({ ...request, unixMs: Date.now() } satisfies StoredRequest));
   try {
     linkSync(draft, path);
     return true;

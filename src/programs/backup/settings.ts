@@ -40,7 +40,7 @@ export function readSource(read: EnvironmentReader): SentinelSource {
     masterName: read.text('MASTER_NAME'),
     sentinels: read.addresses('SENTINELS'),
     agentPort: read.port('AGENT_PORT'),
-    standbyHead: read.has('STANDBY_HEAD') ? read.addresses('STANDBY_HEAD')[0] : undefined,
+    standbyServers: read.has('STANDBY_SERVERS') ? read.addresses('STANDBY_SERVERS') : undefined,
     login: () => ({
       ...(passwordFile !== undefined && { user: BACKUP_USER, password: readPasswordFile(passwordFile) }),
       tls: tlsDir === undefined ? undefined : { ca: tlsFile('ca.crt'), ...clientCertificate() },

@@ -8,6 +8,7 @@ import { replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { queryInfo } from '../replication/query.js';
 import { sendRequest } from '../runtime/http.js';
+import { leadingStatus } from '../runtime/leading-status.js';
 import { textOf } from './store.js';
 
 const REPLY_TIMEOUT_MS = 2000;
@@ -31,10 +32,10 @@ export interface SentinelSourceOptions {
   readonly sentinels: readonly Address[];
   readonly agentPort: number;
   /**
-   * The address of server 0. A standby site has no master, so server 0 takes the master's place there.
+   * The servers, by ordinal. A standby site has no master, so its elected head takes the master's place there.
    * @default - the topology is never a standby
    */
-  readonly standbyHead?: Address;
+  readonly standbyServers?: readonly Address[];
   /** Returns the credentials. It is called for each connection, because passwords and certificates can change. */
   login(): Pick<Endpoint, 'user' | 'password' | 'tls'>;
 }
@@ -52,9 +53,10 @@ export class SentinelSource implements BackupSource {
   }
 
   async master(): Promise<Endpoint> {
-    const { masterName, sentinels, standbyHead, agentPort: port } = this.options;
-    const headStatus = standbyHead && (await statusAt({ ...standbyHead, port }).catch(() => undefined));
-    if (standbyHead && isSyncedStandby(headStatus)) return this.endpoint(standbyHead);
+    const { masterName, sentinels, standbyServers = [], agentPort: port } = this.options;
+    const status = await leadingStatus(standbyServers.map(({ host }) => statusAt({ host, port })));
+    const head = standbyServers[status?.head ?? -1];
+    if (head && isSyncedStandby(status)) return this.endpoint(head);
     const discovery = {
       masterName,
       sentinels: () => sentinels.map((address) => this.endpoint(address)),

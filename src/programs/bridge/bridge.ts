@@ -1,6 +1,5 @@
 import { EventEmitter, once } from 'node:events';
 import { checkVersion } from '../../contract/log.js';
-import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import {
   type BridgeEvent,
   type BridgeStatus,
@@ -10,7 +9,7 @@ import {
   type SiteStatus,
 } from '../../contract/site.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
-import type { ReceivingTopologyOptions } from '../replication/receiving-topology.js';
+import { NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
 import { errorCount } from '../replication/verify-copy.js';
 import { deferred } from '../runtime/deferred.js';
 import type { Logger } from '../runtime/log.js';
@@ -22,6 +21,7 @@ import { PeerServer } from './peer-server.js';
 import { PolledConnection } from './polled-connection.js';
 import type { ReplicationOptions } from './replicate.js';
 import { Replication } from './replication.js';
+import { replicatedPosition } from './summary.js';
 
 export interface BridgeOptions extends ReplicationOptions {
   readonly topology: ReceivingTopologyOptions;
@@ -66,6 +66,7 @@ export class Bridge {
   private readonly wakeUps = new EventEmitter();
   private summary: Pick<BridgeStatus, 'state' | 'text'> = { state: 'starting', text: 'Connecting to both sites.' };
   private site?: SiteStatus;
+  private lastHead?: number;
   private peer?: SiteStatus;
   private peerFailure = 'It has not replied yet.';
   private heartbeatFailure?: string;
@@ -177,14 +178,18 @@ export class Bridge {
     if (open && performance.now() > open.deadline) open.outcome.reject(new Error(`The command timed out. ${problem}`));
   }
 
-  private measure({ status, infos }: ObservedSite): void {
+  private measure({ status, infos, head }: ObservedSite): void {
     this.site = status;
-    const head = infos[HEAD_ORDINAL];
+    // The link to the previous head stays open if that server's node was lost.
+    if (head !== undefined && head !== this.lastHead) this.replication.stop(`Server ${head} now receives the data.`);
+    this.lastHead = head ?? this.lastHead;
+    const info = infos[head ?? -1];
     // A site without a stored role (version 0) is new, or has lost its volumes while the bridge kept running.
     if (status.record.role !== 'standby' || status.record.version === 0) this.lag = { pending: [] };
-    else if (!head || errorCount(head) === 0) this.lag = withPosition(this.lag, status.position);
+    else if (!info || errorCount(info) === 0)
+      this.lag = withPosition(this.lag, replicatedPosition(infos, status.position));
     else if (this.replication.phase === 'streaming') {
-      this.replication.stop('A replicated command has failed. Search the log of server 0 for CRITICAL.');
+      this.replication.stop(`A replicated command has failed. Search the log of server ${head} for CRITICAL.`);
     }
   }
 
@@ -193,6 +198,7 @@ export class Bridge {
     if (step.do === 'finish') open.outcome.resolve(step.text);
     if (step.do === 'refuse') open.outcome.reject(new Error(step.text));
     if (step.do !== 'save' || this.open !== open) return step;
+    if (lacksHead(observed)) return { do: 'wait', text: NO_HEAD };
     if (step.needsDump) open.report({ event: 'progress', message: await this.local.keepDump(observed) });
     // After a dump, the agents are polled again, because their nonces are outdated. The site's record keeps the version
     // from before the dump, so the save fails if the site has changed since then.
@@ -210,7 +216,9 @@ export class Bridge {
     const { version, ...record } = observed.status.record;
     const { state, text, save, action } = decideRoutine(observed.status, peer);
     if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${this.peerFailure}` });
+    else if (state === 'syncing' && lacksHead(observed)) this.describe({ state, text: `${text} ${NO_HEAD}` });
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });
+    if (lacksHead(observed)) return;
     if (save) return this.save(observed, save);
     if (action === 'allow-start') await this.local.allowStart(observed);
     if (syncedAt !== undefined && syncedAt - (record.syncedAt ?? 0) >= SAVE_SYNCED_AT_INTERVAL_MS && !this.open) {
@@ -230,4 +238,8 @@ export class Bridge {
     if (summary.text !== this.summary.text) this.log({ event: 'state', message: summary.text });
     this.summary = summary;
   }
+}
+
+function lacksHead({ status, head }: ObservedSite): boolean {
+  return status.record.role !== 'active' && head === undefined;
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DATA_DIR } from '../../contract/paths.js';
-import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
-import type { SiteStatus } from '../../contract/site.js';
+import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
+import { compareSites, type SiteStatus } from '../../contract/site.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Info } from '../../redis/info.js';
 import { within } from '../../redis/timer.js';
@@ -23,6 +23,8 @@ const DUMP_START_TIMEOUT_MS = 60_000;
 /** The result of polling a site once: the replies of its agents and servers, and the status derived from them. */
 export interface ObservedSite extends SiteReplies {
   readonly status: SiteStatus;
+  /** The ordinal of the server that receives the data of a read-only site. Undefined during an election. */
+  readonly head?: number;
 }
 
 export class LocalSite {
@@ -70,7 +72,7 @@ export class LocalSite {
     );
     this.master = status?.record.role === 'active' ? masterIn(infos) : -1;
     if (!status) throw new Error("This site's agents have not reported the ID of its data set yet.");
-    return { agents, infos, status };
+    return { agents, infos, status, head: headAmong(agents) };
   }
 
   /**
@@ -88,12 +90,13 @@ export class LocalSite {
    * Sends the site's new role and term (promotion counter) to one agent, from which the other agents copy them. The
    * agent refuses the change if the site has changed since it was polled.
    */
-  async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
+  async save({ agents, infos, status, head = -1 }: ObservedSite, change: SiteChange): Promise<void> {
     const { version, role } = status.record;
-    const isCurrent = (ordinal: number) => agents[ordinal] && recordOf(agents[ordinal]).version === version;
+    const isCurrent = (ordinal: number) =>
+      agents[ordinal] && compareSites(recordOf(agents[ordinal]), status.record) === 0;
     // The master's agent comes first, because it is the one that stops the writes.
-    const ordinal = (role === 'active' ? [masterIn(infos), ...agents.keys()] : [HEAD_ORDINAL]).find(isCurrent);
-    if (ordinal === undefined) throw new Error('The agent of server 0 is not ready.');
+    const ordinal = (role === 'active' ? [masterIn(infos), ...agents.keys()] : [head]).find(isCurrent);
+    if (ordinal === undefined) throw new Error("No agent is ready to store this site's role.");
     const site = { ...change, version: version + 1 };
     await this.topology.order(ordinal, agents[ordinal] as IncarnationStatus, { order: 'site', site });
   }
@@ -105,7 +108,7 @@ export class LocalSite {
 
   /** Saves a dump on the volume of the most up-to-date server. Returns a message for the user with the file's path. */
   async keepDump({ infos }: ObservedSite): Promise<string> {
-    const [ordinal = HEAD_ORDINAL] = [...infos.keys()].toSorted((a, b) => compareData(infos[b], infos[a]));
+    const [ordinal = 0] = [...infos.keys()].toSorted((a, b) => compareData(infos[b], infos[a]));
     const server = this.server(ordinal);
     const before = await queryInfo(server);
     await retry(() => query(server, 'BGSAVE'), { delayMs: DUMP_POLL_MS, timeoutMs: DUMP_START_TIMEOUT_MS });

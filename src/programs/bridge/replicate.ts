@@ -13,7 +13,7 @@ import { errorCount } from '../replication/verify-copy.js';
 const CONNECT_TIMEOUT_MS = 15_000;
 
 export interface ReplicationOptions {
-  /** The address at which server 0 reaches this pod. */
+  /** The address at which the head reaches this pod. */
   readonly host: string;
   readonly feed: FeedServerOptions;
   /** Returns the endpoint of the other site's bridge. It is called for each connection. */
@@ -21,7 +21,7 @@ export interface ReplicationOptions {
 }
 
 /**
- * Makes server 0 replicate from the other site, through this bridge. Resolves once writes are flowing. Replication
+ * Makes the head replicate from the other site, through this bridge. Resolves once writes are flowing. Replication
  * continues until `task` stops.
  * @param peer the other site's status, which the caller has checked to make sure that a full sync is safe
  * @param onFullSync called before a full sync starts
@@ -32,6 +32,7 @@ export async function replicate(
   { peer, task, onFullSync }: { readonly peer: SiteStatus; readonly task: Task; onFullSync(): void },
 ): Promise<void> {
   const { host } = options;
+  await topology.findHead();
   const head = topology.head();
   const info = await queryInfo(head);
   const engine = engineOf(info);
@@ -40,7 +41,7 @@ export async function replicate(
   }
   const feed = task.own(await FeedServer.listen(options.feed));
   await topology.attach({ host, port: feed.port, source: peer.id });
-  const problem = `Server 0 did not connect to the bridge at ${host}:${feed.port}. Check the NetworkPolicies.`;
+  const problem = `Server ${topology.headOrdinal} did not connect to the bridge at ${host}:${feed.port}. Check the NetworkPolicies.`;
   const link = task.own(await withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem));
   task.spawn(link.closed.then((reason) => Promise.reject(reason)));
   // If a replicated command has failed, the data stays wrong, so a full sync is requested instead of a partial resync.
@@ -53,7 +54,7 @@ export async function replicate(
     }
     const problems = await checkCapacity(peer.needs ?? {}, head);
     if (problems.length > 0) throw new Error(problems.join(' '));
-    // Server 0 keeps its data, and can be promoted, until the whole dump has arrived.
+    // The head keeps its data, and can be promoted, until the whole dump has arrived.
     await link.fullSync(source.position, source.dump());
     if (hasErrors) await query(head, 'CONFIG', 'RESETSTAT');
     // The other bridge only continues once the dump is acknowledged.

@@ -1,5 +1,6 @@
-import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
 import {
+  compareSites,
   lastSecond,
   SITE_STATUS_VERSION,
   type SiteHeartbeat,
@@ -30,8 +31,11 @@ export function summarize(
   const replies = infos.filter((info) => info !== undefined);
   const masters = replies.filter((info) => info.get('role') === 'master');
   const [master] = masters.length === 1 ? masters : [];
-  const records = agents.flatMap((agent) => (agent && agent.phase !== 'new' ? [recordOf(agent)] : []));
-  const [record] = records.toSorted((a, b) => b.version - a.version || Number(isActive(b)) - Number(isActive(a)));
+  // A promotion that only the head has recorded may still be dropped, so it must not fence the other site.
+  const records = agents.flatMap((agent) =>
+    agent?.phase === 'active' || agent?.phase === 'receiving' ? [recordOf(agent)] : [],
+  );
+  const [record] = records.toSorted((a, b) => compareSites(b, a));
   // The other agents adopt a new ID later than the master's agent does.
   const id = master ? agents[infos.indexOf(master)]?.id : agents.find((agent) => agent?.id !== undefined)?.id;
   if (!record || id === undefined) return undefined;
@@ -41,7 +45,7 @@ export function summarize(
   const hasRole = (agent?: IncarnationStatus) =>
     isActive(record) ? agent?.phase === 'active' : agent?.phase === 'receiving' && !needsSentinel(record, agent);
   const isLoaded = (info?: Info) => info?.get('loading') === '0';
-  const end = { active: positionOf(master), standby: positions[HEAD_ORDINAL], demoted: sorted.at(-1) };
+  const end = { active: positionOf(master), standby: positions[headAmong(agents) ?? -1], demoted: sorted.at(-1) };
   const newest = heartbeats.toSorted((a, b) => lastSecond(a) - lastSecond(b)).at(-1);
   return {
     version: SITE_STATUS_VERSION,
@@ -97,6 +101,18 @@ export function positionOf(info: Info | undefined): SitePosition | undefined {
       previous: { replicationId: info.get('master_replid2') ?? '', offset: promotionOffset - 1 },
     }),
   };
+}
+
+/**
+ * Returns the position in the head's stream that at least half of the servers have reached. Every election includes one
+ * of those servers, so that position survives the loss of the head.
+ */
+export function replicatedPosition(
+  infos: SiteReplies['infos'],
+  head: SitePosition | undefined,
+): SitePosition | undefined {
+  const positions = infos.map(positionOf).filter((position) => position?.replicationId === head?.replicationId);
+  return inOneStream(positions).at(-Math.ceil(infos.length / 2));
 }
 
 /**

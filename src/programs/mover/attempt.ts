@@ -35,8 +35,8 @@ export class Attempt {
   async measure(): Promise<void> {
     const { roles, session } = this;
     if (!roles || !(session || this.isCopying)) return;
-    const [head] = roles.options.topology.servers;
-    const follower = roles.ownership.isReceiving && head ? head : await roles.follower.masterEndpoint();
+    const head = roles.options.topology.servers[roles.ownership.head ?? -1];
+    const follower = head ?? (await roles.follower.masterEndpoint());
     const writer = await roles.writer.onMaster((master) => master.info('replication'));
     const forwarded = session?.sync.offset ?? Number.POSITIVE_INFINITY;
     const behind = Math.max(0, Number(writer.get('master_repl_offset')) - forwarded);

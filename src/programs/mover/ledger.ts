@@ -1,6 +1,6 @@
-import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import type { IncarnationStatus } from '../../contract/receiving.js';
 import { within } from '../../redis/timer.js';
-import type { ReceivingTopology, UnsignedOrder } from '../replication/receiving-topology.js';
+import { NO_HEAD, type ReceivingTopology, type UnsignedOrder } from '../replication/receiving-topology.js';
 import { deferred } from '../runtime/deferred.js';
 import {
   aborted,
@@ -53,9 +53,9 @@ export class Ledger {
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
-    // Wait now until the agent of server 0 has stored the record. Otherwise the promotion would have to wait for it,
+    // Wait now until the head's agent has stored the record. Otherwise the promotion would have to wait for it,
     // while writes are paused.
-    if (ownership.isReceiving) await this.lastOrders.get(HEAD_ORDINAL);
+    if (ownership.head !== undefined) await this.lastOrders.get(ownership.head);
     return { ...ownership, record };
   }
 
@@ -66,7 +66,11 @@ export class Ledger {
    */
   async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
     if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record), ownership.record.version);
-    const { phase } = await this.send(HEAD_ORDINAL, ownership, ownership.record.version, { order: 'promote', offset });
+    if (ownership.head === undefined) throw new Error(NO_HEAD);
+    const { phase } = await this.send(ownership.head, ownership, ownership.record.version, {
+      order: 'promote',
+      offset,
+    });
     if (phase !== 'active') throw new Error('The promotion has not finished yet.');
   }
 
@@ -91,10 +95,10 @@ export class Ledger {
     return { ...ownership, record };
   }
 
-  /** Sends a request that controls the loading of data, such as `attach`, to the agent of server 0. */
-  async orderHead(order: UnsignedOrder): Promise<void> {
+  /** Sends a request that controls the loading of data, such as `attach`, to the head's agent. */
+  async orderHead(head: number, order: UnsignedOrder): Promise<void> {
     const { agents } = this;
-    await this.inTurn(HEAD_ORDINAL, async () => agents.order(HEAD_ORDINAL, await agents.status(HEAD_ORDINAL), order));
+    await this.inTurn(head, async () => agents.order(head, await agents.status(head), order));
   }
 
   private async store(

@@ -1,5 +1,5 @@
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../contract/mover.js';
-import { ReceivingTopology } from '../replication/receiving-topology.js';
+import { NO_HEAD, ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
 import { Attempt } from './attempt.js';
@@ -142,6 +142,7 @@ export class Mover {
       const roles = await this.recover();
       attempt.roles = roles;
       task.signal.throwIfAborted();
+      if (roles.ownership.isReceiving && roles.ownership.head === undefined) throw new Error(NO_HEAD);
       const options = { task, isDiscarded, mayProbe: this.mayProbe, onCopying: () => attempt.onCopying() };
       return roles.ownership.isReceiving ? this.inbound.start(roles, options) : startOutbound(roles, options);
     };
@@ -181,6 +182,7 @@ export class Mover {
     const ownership = await this.ledger.read();
     if (ownership.kind === 'unknown') return;
     if (ownership.kind === 'independent' || !isSameEpoch(ownership, roles)) throw new Restart();
+    if (ownership.head !== undefined && ownership.head !== this.head.topology.headOrdinal) throw new Restart();
     // A replica that was unreachable when its write permissions were restored can become the master later.
     await new Roles(this.options, ownership).openWriter().catch(() => {});
     await session.follower.monitor(session.sync);
@@ -221,7 +223,8 @@ export class Mover {
    */
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.ledger.read();
-    if (ownership.kind !== 'known' || !isSameEpoch(ownership, before))
+    const lacksHead = ownership.kind === 'known' && ownership.isReceiving && ownership.head === undefined;
+    if (ownership.kind !== 'known' || lacksHead || !isSameEpoch(ownership, before))
       throw new Error("The topology's agents are not ready for a cutover. Try again.");
     return new Roles(this.options, ownership);
   }

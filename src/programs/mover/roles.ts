@@ -10,7 +10,7 @@ export interface MoverOptions {
   readonly migration: Migration;
   readonly sides: Readonly<Record<Party, SideConnection>>;
   readonly topology: ReceivingTopologyOptions;
-  /** The IP address at which server 0 reaches the mover to replicate from it. */
+  /** The IP address at which the head reaches the mover to replicate from it. */
   readonly host: string;
   readonly feed: FeedServerOptions;
 }

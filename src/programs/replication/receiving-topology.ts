@@ -2,7 +2,6 @@ import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { signOrder } from '../../contract/order-signature.js';
 import {
-  HEAD_ORDINAL,
   INCARNATION_PATH,
   type IncarnationStatus,
   type LoadRecord,
@@ -13,6 +12,7 @@ import {
 import type { Address } from '../../redis/address.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { sendRequest } from '../runtime/http.js';
+import { leadingStatus } from '../runtime/leading-status.js';
 import { type ExpectedCopy, type VerifyCopyOptions, verifyCopy } from './verify-copy.js';
 
 export interface ReceivingTopologyOptions {
@@ -34,29 +34,52 @@ export type UnsignedOrder = WithoutNonce<ReceiveOrder>;
 const AGENT_TIMEOUT_MS = 6000;
 const MAX_PROBLEM_LENGTH = 1000;
 
+export const NO_HEAD = 'No server has been elected to receive the data yet. That needs a majority of the servers.';
+
 /**
  * A client for the agents and servers of a topology that does not accept writes yet, because its data is being loaded.
  * Used by the programs that load the data: the mover, the restore Job and the bridge.
  */
 export class ReceivingTopology {
   /**
-   * The last reply from the agent of server 0. The next request includes the nonce from this reply. If another program
+   * The last reply from the head's agent. The next request includes the nonce from this reply. If another program
    * has sent a request in between, the nonce is outdated and the agent refuses the request.
    */
   private last?: IncarnationStatus;
+  private foundHead?: number;
 
   constructor(private readonly options: ReceivingTopologyOptions) {}
 
-  /** Returns server 0, which replicates directly from the program that loads the data. */
-  head(): Endpoint {
-    return this.options.servers[HEAD_ORDINAL] as Endpoint;
+  /**
+   * Asks the agents which server is the head, and returns the status of its agent. The other methods use that server
+   * until the next call, so a load fails instead of continuing on another server.
+   * @returns the status of any agent if the topology has been promoted
+   * @throws Error - if there is no head yet
+   */
+  async findHead(): Promise<IncarnationStatus> {
+    const status = await leadingStatus(this.options.agents.map((_, ordinal) => this.status(ordinal)));
+    if (!status) throw new Error(NO_HEAD);
+    this.foundHead = status.head;
+    this.last = undefined;
+    return status;
   }
 
-  status(ordinal = HEAD_ORDINAL): Promise<IncarnationStatus> {
+  /** The ordinal of the head at the last `findHead()`. */
+  get headOrdinal(): number {
+    if (this.foundHead === undefined) throw new Error(NO_HEAD);
+    return this.foundHead;
+  }
+
+  /** Returns the server that replicates directly from the program that loads the data. */
+  head(): Endpoint {
+    return this.options.servers[this.headOrdinal] as Endpoint;
+  }
+
+  status(ordinal = this.headOrdinal): Promise<IncarnationStatus> {
     return this.exchange(ordinal);
   }
 
-  /** Makes server 0 replicate from `feeder`, the program that loads the data, instead of from any earlier one. */
+  /** Makes the head replicate from `feeder`, the program that loads the data, instead of from any earlier one. */
   async attach(feeder: Omit<Extract<UnsignedOrder, { order: 'attach' }>, 'order'>): Promise<IncarnationStatus> {
     this.last = await this.status();
     return this.orderHead({ order: 'attach', ...feeder });
@@ -68,11 +91,11 @@ export class ReceivingTopology {
 
   /** Waits until all servers have applied and persisted the data, checks their copies, and returns the key count. */
   verify(expected: ExpectedCopy, options?: VerifyCopyOptions): Promise<number> {
-    return verifyCopy(this.options.servers, expected, options);
+    return verifyCopy(this.options.servers, expected, { ...options, head: this.headOrdinal });
   }
 
   /**
-   * Asks the agent of server 0 to promote the topology, so that it accepts writes. The promotion is final if the
+   * Asks the head's agent to promote the topology, so that it accepts writes. The promotion is final if the
    * returned phase is `active`. Repeat the call while the phase is `promoting`. If the call throws, the promotion may
    * still have happened.
    */
@@ -88,14 +111,14 @@ export class ReceivingTopology {
   async order(ordinal: number, { id, nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {
     const reply = await this.exchange(ordinal, JSON.stringify({ ...order, id, nonce }));
     // A refused order also changes the nonce.
-    if (ordinal === HEAD_ORDINAL && this.last?.nonce === nonce) this.last = reply;
+    if (this.last?.nonce === nonce) this.last = reply;
     if (reply.refusal !== undefined) throw new Error(reply.refusal);
     return reply;
   }
 
   private async orderHead(order: UnsignedOrder): Promise<IncarnationStatus> {
     this.last ??= await this.status();
-    return this.order(HEAD_ORDINAL, this.last, order);
+    return this.order(this.headOrdinal, this.last, order);
   }
 
   private async exchange(ordinal: number, body?: string): Promise<OrderReply> {

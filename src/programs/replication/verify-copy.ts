@@ -15,11 +15,16 @@ export interface ExpectedCopy {
    * @default - the servers' key counts are only compared with each other
    */
   readonly keys?: number;
-  /** The result of {@link errorCount} for server 0, from before the data was loaded. */
+  /** The result of {@link errorCount} for the head, from before the data was loaded. */
   readonly errors: number;
 }
 
 export interface VerifyCopyOptions {
+  /**
+   * The ordinal of the server that replicates from this program.
+   * @default 0
+   */
+  readonly head?: number;
   readonly signal?: AbortSignal;
   /** Called after each poll with the reason for waiting. */
   onWait?(reason: string): void;
@@ -41,10 +46,10 @@ export function errorCount(info: Info): number {
 
 /**
  * Waits until all servers have applied and persisted the data, and then checks it.
- * @param servers server 0, followed by its replicas
+ * @param servers the servers, by ordinal
  * @returns the number of keys
  * @throws InvalidCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
- * @throws LinkClosed - if server 0 no longer replicates from this program
+ * @throws LinkClosed - if the head no longer replicates from this program
  */
 export async function verifyCopy(
   servers: readonly Endpoint[],
@@ -54,7 +59,7 @@ export async function verifyCopy(
   const { signal, onWait } = options;
   for (let delay = FIRST_POLL_MS; ; delay = Math.min(2 * delay, MAX_POLL_MS)) {
     const infos = await Promise.all(servers.map((server) => queryInfo(server).catch((error: Error) => error)));
-    const [head] = infos;
+    const head = infos[options.head ?? 0];
     if (!head || head instanceof Error) throw head;
     if (!isLinked(head, expected.position)) throw new LinkClosed('The receiving server has lost its replication link.');
     const reasons = infos.map((info) => (info instanceof Error ? info.message : waitReason(info, expected.position)));
@@ -84,7 +89,9 @@ function waitReason(info: Info, position: ReplicationPosition): string | undefin
 function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): number {
   const failed = errorCount(head) - expected.errors;
   if (failed !== 0) {
-    throw new InvalidCopy(`${failed} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`);
+    throw new InvalidCopy(
+      `${failed} replicated commands failed. Search the log of server ${infos.indexOf(head)} for CRITICAL to see them.`,
+    );
   }
   const keys = totalKeys(head);
   if (expected.keys !== undefined && keys !== expected.keys) {
@@ -96,7 +103,7 @@ function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): 
     const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
     if (isComparable && counts(info) !== counts(head)) {
       throw new InvalidCopy(
-        `The key counts differ: server 0 has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`,
+        `The key counts differ: server ${infos.indexOf(head)} has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`,
       );
     }
     const problem = memoryProblem(dataMemory(info), info);

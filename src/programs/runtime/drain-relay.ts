@@ -14,13 +14,11 @@ const DRAIN_TIMEOUT_MS = 1000;
  * Before a switchover, asks the gateway of a `durable` master to deliver the replies that it still holds.
  *
  * Never rejects. If the request fails, the switchover continues, and clients get errors instead of the held replies.
- * @param token authorizes a request to a gateway in another pod. See `RELAY_CLIENT_PREFIX`.
  */
-export function drainRelay(gateway: Address, token?: string): Promise<void> {
-  const path = token === undefined ? DRAIN_PATH : `${DRAIN_PATH}/${token}`;
+export function drainRelay(gateway: Address): Promise<void> {
   const signal = AbortSignal.timeout(DRAIN_TIMEOUT_MS);
   return new Promise((resolve) => {
-    request({ ...gateway, path, method: 'POST', agent: false, signal }, (response) => response.resume())
+    request({ ...gateway, path: DRAIN_PATH, method: 'POST', agent: false, signal }, (response) => response.resume())
       .on('error', () => {})
       .once('close', resolve)
       .end();

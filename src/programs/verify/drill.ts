@@ -87,7 +87,7 @@ async function underLoad(
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
     if (drill.mode === 'switchover') {
       report(`${drill.writers} writers are running; switching over from the master ${from}`);
-      timeline = { ...timeline, ...(await switchOver(settings, survey, deadline, stop)) };
+      timeline = { ...timeline, ...(await switchOver(settings, survey, stop)) };
     } else {
       report(
         `${drill.writers} writers are running; now make the master fail (it is ${from}). The drill times out in ${drill.limitSeconds} s`,

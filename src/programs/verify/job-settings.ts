@@ -71,8 +71,8 @@ export interface ProgramSettings {
    * Undefined for other topologies.
    */
   readonly receiving?: {
-    /** The agent of server 0. */
-    readonly agent: Address;
+    /** The servers' agents, by ordinal. */
+    readonly agents: readonly Address[];
     /**
      * Whether the topology keeps receiving data until a user starts the cutover. If true, the topology counts as
      * healthy once it holds a complete copy of the data. False for a restore, which needs no cutover.
@@ -109,7 +109,7 @@ export function readSettings(environment: Environment): ProgramSettings {
       tls: read.has('TLS_CA_FILE') ? readTls(read) : undefined,
       externalHost: read.optional('EXTERNAL_HOST'),
       readyTimeoutSeconds: read.number('READY_TIMEOUT', 1),
-      receiving: read.has('HEAD_AGENT') ? readReceiving(read) : undefined,
+      receiving: read.has('AGENTS') ? readReceiving(read) : undefined,
       drill: mode === 'switchover' || mode === 'observe' ? readDrill(read, mode) : undefined,
     };
   });
@@ -135,8 +135,7 @@ function readServices(read: EnvironmentReader): ClientService[] {
 }
 
 function readReceiving(read: EnvironmentReader): ProgramSettings['receiving'] {
-  const [agent] = read.addresses('HEAD_AGENT');
-  return agent && { agent, awaitsCutover: read.oneOf('AWAITS_CUTOVER', ['yes', 'no']) === 'yes' };
+  return { agents: read.addresses('AGENTS'), awaitsCutover: read.oneOf('AWAITS_CUTOVER', ['yes', 'no']) === 'yes' };
 }
 
 function readDrill(read: EnvironmentReader, mode: DrillSettings['mode']): DrillSettings {

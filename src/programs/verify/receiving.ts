@@ -4,6 +4,7 @@ import { INCARNATION_PATH, type IncarnationStatus, isSyncedStandby } from '../..
 import { OPERATION_TIMEOUT_MS, POLL_INTERVAL_MS } from '../../contract/verification-limits.js';
 import type { Address } from '../../redis/address.js';
 import { sendRequest } from '../runtime/http.js';
+import { leadingStatus } from '../runtime/leading-status.js';
 import { Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { pause } from './readiness.js';
@@ -24,13 +25,13 @@ export async function waitWhileReceiving(
   deadline: number,
 ): Promise<string | undefined> {
   if (!settings.receiving) return undefined;
-  const { agent, awaitsCutover } = settings.receiving;
-  // If the agent of server 0 does not reply, the Sentinels show whether the topology is active. They do not run before
+  const { agents, awaitsCutover } = settings.receiving;
+  // If the agents do not reply, the Sentinels show whether the topology is active. They do not run before
   // the promotion.
   const isActive = async () => mastersOf(await takeSurvey(settings)).length > 0;
   let reported: string | undefined;
   for (;;) {
-    const status = await fetchStatus(agent).catch(() => undefined);
+    const status = await leadingStatus(agents.map(fetchStatus));
     if (status ? status.phase === 'active' : await isActive()) return undefined;
     const { load, attached } = status ?? {};
     if (load?.state === 'failed') {
@@ -45,7 +46,9 @@ export async function waitWhileReceiving(
       return `receiving data: the copy of ${load.source} is complete. The remaining checks run only after the cutover`;
     }
     const progress = load ? `the load from ${load.source} is ${load.state}` : 'the load has not started';
-    const text = status ? `receiving data: ${progress}` : 'the agent of server 0 does not reply';
+    const text = status
+      ? `receiving data: ${progress}`
+      : 'the agents do not reply, or have not elected a server to receive the data';
     if (Date.now() >= deadline) throw new Unknown(`not ready (READY_TIMEOUT): ${text}`);
     if (text !== reported) report(text);
     reported = text;

@@ -1,92 +1,91 @@
-// A switchover from outside the pods that loses no writes. A plain `SENTINEL FAILOVER` is not enough: the old master
-// would acknowledge writes until it is demoted, and those writes would be lost. The steps are therefore similar to the
-// agent's switchover:
-// 1. Pause writes on the master.
-// 2. Wait until all replicas have caught up, so that Sentinel may choose any of them.
-// 3. Send `SENTINEL FAILOVER` and wait for the promotion.
-// 4. Make the old master a replica before the pause ends.
-//
-// The pause also blocks Sentinel's own `PUBLISH`, so a pause longer than `down-after-milliseconds` would itself trigger
-// a failover. Before step 3, an attempt is therefore abandoned well within that time. From step 3 on, the pause lasts
-// until a replica is promoted or the Sentinel gives up, because a write acknowledged in between would be lost.
+// The drill's switchover. The master's agent performs it, exactly as it does for `cdkrs switchover`.
+
+import { createHash, randomUUID } from 'node:crypto';
+import { request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Address, formatAddress } from '../../redis/address.js';
-import { messageOf, Unhealthy, Unknown } from './finding.js';
+import { parseAgentStatus } from '../../contract/agent-status.js';
+import { signSwitchover } from '../../contract/order-signature.js';
+import { AGENT_PORT } from '../../contract/ports.js';
+import { SIGNATURE_HEADER } from '../../contract/receiving.js';
+import {
+  SWITCHOVER_PATH,
+  SWITCHOVER_POLL_MS,
+  SWITCHOVER_RESULT_TIMEOUT_MS,
+  type SwitchoverRequest,
+  type SwitchoverResult,
+} from '../../contract/switchover.js';
+import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
+import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
+import { sendRequest } from '../runtime/http.js';
+import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import type { Survey } from './survey.js';
-import { Participants } from './switchover-participants.js';
+import { mastersOf, type Survey, takeSurvey } from './survey.js';
 
 export interface DrillSwitchover {
-  readonly to: string;
-  /** The time at which writes were paused, by `performance.now()`. */
+  /** The time of the request, by `performance.now()`. */
   readonly orderedAt: number;
   readonly pausedMs: number;
 }
 
 /**
- * The timeout for two steps together: the replicas catch up, and the Sentinel accepts `SENTINEL FAILOVER`. Catching up
- * normally takes milliseconds.
- */
-const CATCH_UP_TIMEOUT_MS = 1500;
-const MAX_ATTEMPTS = 3;
-const ATTEMPT_DELAY_MS = 1000;
-
-/**
- * Switches the master of a healthy topology. Makes up to three attempts, and asks the Sentinels in turn.
- * @param deadline the time after which no further attempt starts, by `performance.now()`. Neither `deadline` nor `stop`
- * interrupts a running attempt.
- * @throws Unknown if a server or Sentinel does not reply
- * @throws Unhealthy if no Sentinel promoted a replica, or a replica lags. The master is then unchanged.
+ * Asks the master's agent for a switchover, and waits for the result. The agent refuses if the master has changed since
+ * `survey`.
+ * @throws Unknown if a server, a Sentinel or the agent does not reply, or the agent rejects the signature
+ * @throws Unhealthy if the agent refuses or aborts the switchover
  */
 export async function switchOver(
   settings: ProgramSettings,
   survey: Survey,
-  deadline: number,
   stop: AbortSignal,
 ): Promise<DrillSwitchover> {
-  const participants = new Participants(settings, survey);
-  const failures: string[] = [];
-  for (let attempt = 0; attempt < MAX_ATTEMPTS && (attempt === 0 || performance.now() < deadline); attempt++) {
-    if (attempt > 0) await sleep(ATTEMPT_DELAY_MS, undefined, { signal: stop });
-    const sentinel = settings.sentinels[attempt % settings.sentinels.length] as Address;
-    // A member may have failed since the survey, and a switchover needs full redundancy.
-    await participants.assertAllRespond();
-    const outcome = await attemptSwitch(participants, sentinel).catch((error) => {
-      throw new Unknown(`the master was not moved: ${messageOf(error)}`);
-    });
-    if (typeof outcome !== 'string') return outcome;
-    failures.push(`Sentinel ${formatAddress(sentinel)}: ${outcome}`);
+  // A member may have failed since the survey, and a drill needs full redundancy.
+  const { sentinels, servers } = await takeSurvey(settings);
+  const lacking = [...sentinels, ...servers].flatMap(({ address, failure }) =>
+    failure ? `${address}: ${failure}` : [],
+  );
+  if (lacking.length > 0) {
+    throw new Unknown(`the switchover was refused, and the master was not moved: ${listed(lacking)}`);
   }
+  stop.throwIfAborted();
+  const [master = ''] = mastersOf(survey);
+  const agent = { host: parseAddress(master)?.host ?? master, port: AGENT_PORT };
+  const epoch = Math.max(...survey.sentinels.map(({ view }) => view?.configEpoch ?? 0));
+  const id = randomUUID();
+  const orderedAt = performance.now();
+  await submit(settings, agent, { id, epoch }).catch((error) => {
+    throw new Unknown(`the switchover request to the agent at ${formatAddress(agent)} failed: ${messageOf(error)}`);
+  });
+  const result = await awaitResult(agent, id, stop);
+  if (result.outcome === 'switched') return { orderedAt, pausedMs: result.writesPausedMs };
   throw new Unhealthy(
-    `no switchover in ${failures.length} attempts (${failures.join('; ')}); the old master still accepts writes`,
-    'a Sentinel to promote a replica that has all writes',
-    'check the logs of this Sentinel and of the replicas for a broken link, priority 0 or a recent failover',
+    `the master's agent ${result.outcome} the switchover: ${result.reason}`,
+    'a replica that has all writes to be promoted',
+    "run cdk8s-redis-sentinel status, and read the log of the master's agent",
   );
 }
 
-/**
- * Makes one attempt at a switchover through the given Sentinel. Returns the result, or the reason why the master did
- * not change.
- */
-async function attemptSwitch(participants: Participants, sentinel: Address): Promise<DrillSwitchover | string> {
-  const downAfter = await participants.downAfter(sentinel);
-  const orderedAt = performance.now();
-  const since = () => performance.now() - orderedAt;
-  const inTime = () => since() < Math.min(CATCH_UP_TIMEOUT_MS, 0.4 * downAfter);
-  let mayUnpause = true;
-  try {
-    await participants.pause(0.9 * downAfter);
-    const behind = await participants.awaitCatchUp(inTime);
-    if (behind) return behind;
-    const refusal = await participants.requestFailover(sentinel, inTime);
-    if (refusal) return refusal;
-    mayUnpause = false;
-    const newMaster = await participants.awaitPromotion(sentinel, downAfter);
-    mayUnpause = newMaster === undefined || (await participants.demote(newMaster));
-    if (!newMaster) return 'gave up without promoting a replica';
-    return { to: formatAddress(newMaster), orderedAt, pausedMs: since() };
-  } finally {
-    // Leave the old master paused if it was not demoted and a new master may exist. Its writes would be lost.
-    if (mayUnpause) await participants.unpause();
+async function submit({ topology, password = '' }: ProgramSettings, agent: Address, asked: SwitchoverRequest) {
+  const body = JSON.stringify(asked);
+  const passwordHash = createHash('sha256').update(password).digest('hex');
+  const headers = { [SIGNATURE_HEADER]: signSwitchover(topology, body, passwordHash) };
+  const options = { ...agent, method: 'POST', path: SWITCHOVER_PATH, headers, timeout: OPERATION_TIMEOUT_MS };
+  const response = await sendRequest(request(options), body);
+  const reply = await text(response);
+  if (response.statusCode !== 202) throw new Error(reply.trim());
+}
+
+async function awaitResult(agent: Address, id: string, stop: AbortSignal): Promise<SwitchoverResult> {
+  const deadline = performance.now() + SWITCHOVER_RESULT_TIMEOUT_MS;
+  while (performance.now() < deadline) {
+    await sleep(SWITCHOVER_POLL_MS, undefined, { signal: stop });
+    const status = await sendRequest(request({ ...agent, path: '/status', timeout: OPERATION_TIMEOUT_MS }))
+      .then(text)
+      .then(parseAgentStatus, () => undefined);
+    const result = status?.switchovers?.find((each) => each.id === id);
+    if (result) return result;
   }
+  throw new Unknown(
+    `the agent at ${formatAddress(agent)} reported no result within ${SWITCHOVER_RESULT_TIMEOUT_MS / 1000} s. It may have been restarted`,
+  );
 }

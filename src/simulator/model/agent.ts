@@ -1,6 +1,7 @@
 import type { Clock } from '../../programs/agent/clock.js';
 import type { DurableMemory } from '../../programs/agent/decide/memory.js';
 import type {
+  AgentReport,
   EngineProcess,
   MemberAddress,
   ObservedState,
@@ -20,10 +21,12 @@ import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
 import type { ConfirmationResult, ConnectionPurpose, Transport } from '../../programs/agent/drive/transport.js';
 import { type AgentEvent, formatEvent } from '../../programs/agent/events.js';
+import type { EpochRecord } from '../../programs/agent/protocol/state.js';
 import { SimulatedConnection, type SimulatedQuery } from './connection.js';
 import type { ScheduledEvent } from './events.js';
 import { execute } from './execute.js';
 import { SimulatedIncarnation } from './incarnation.js';
+import { SimulatedPeerNetwork } from './peer-network.js';
 import type { ContainerState, SimulatedPod } from './pod.js';
 import type { Process } from './process.js';
 import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
@@ -54,6 +57,9 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
    * simulated topology imports data (`Setting.receives`).
    */
   readonly incarnation?: SimulatedIncarnation;
+  readonly peerNetwork: SimulatedPeerNetwork;
+  /** The factor by which this agent's clock stretches all of its timeouts. */
+  private readonly timerScale: number;
   dead = false;
   /** The agent's connections to the servers, by address. They carry both its queries and its commands. */
   private readonly toServers = new Map<MemberAddress, SimulatedConnection>();
@@ -73,7 +79,8 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     { decide, driver = (props) => new Driver(props), steps = {} }: Differences,
   ) {
     this.plan = pod.plan;
-    this.clock = world.newClock();
+    this.timerScale = world.setting.timerScales?.[host] ?? 1;
+    this.clock = world.newClock(this.timerScale);
     const { serverContainer, sentinelContainer, data, sentinelState } = pod;
     this.incarnation = world.feeder && new SimulatedIncarnation(this);
     this.driver = driver({
@@ -86,11 +93,14 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
         data,
         sentinelState,
         promoteOrdered: false,
+        agentId: `${this.name}@${world.events.now.toFixed(3)}`,
+        epochRecord: pod.volume.record,
       },
       savedMemory: pod.loadState(),
       incarnation: this.incarnation,
       decide,
     });
+    this.peerNetwork = new SimulatedPeerNetwork(this);
     this.unlogged = this.driver.memory.durable;
     this.steps = [
       new PasswordDriver(new SimulatedPassword(this), steps.password),
@@ -167,13 +177,18 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     this.world.events.after(ms, () => this.take(run));
   }
 
+  /** Calls `run` after `ms` milliseconds on this agent's clock. */
+  timeout(ms: number, run: () => void): void {
+    this.later(ms * this.timerScale, run);
+  }
+
   defer(run: () => void): void {
     this.later(this.world.isQuiet ? COALESCE_QUIET_MS : COALESCE_MS, run);
   }
 
   sleep(ms: number, run: () => void): void {
     this.timer?.cancel();
-    this.timer = this.world.events.after(ms, () => this.take(run));
+    this.timer = this.world.events.after(ms * this.timerScale, () => this.take(run));
   }
 
   /**
@@ -214,8 +229,10 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     };
   }
 
-  end(): void {
+  /** Terminates the agent. If `silently` is true, its peers do not see their connections close, as in a node loss. */
+  end(silently = false): void {
     this.dead = true;
+    if (!silently) this.peerNetwork.closeAll();
     // The agent's connections close, which cancels the lease commands pending on the server.
     this.pod.server?.receive(() => this.pod.server?.lease.end());
     this.timer?.cancel();
@@ -269,6 +286,20 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     execute(this, order);
   }
 
+  saveRecord(record: EpochRecord, done: (isSaved: boolean) => void): void {
+    const { volume } = this.pod;
+    const ms = this.world.disks[this.host]?.fsync() ?? 0;
+    // An agent that dies during the write may or may not have changed the record.
+    this.later(ms / 2, () => {
+      volume.record = record;
+      this.later(ms / 2, () => done(true));
+    });
+  }
+
+  publish(report: AgentReport): void {
+    this.peerNetwork.publish(report);
+  }
+
   persist(durable: DurableMemory, _known: ObservedState): void {
     if (durable !== this.unlogged) this.pod.saveState(durable);
     this.unlogged = durable;
@@ -289,7 +320,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     const seen = this.processes.get(container);
     if (seen?.change === container.changes) return seen;
     const { state, changes } = container;
-    const fresh = { state, since: this.now(), change: changes };
+    const fresh = { state, since: this.now(), change: changes, run: state === 'running' ? `${changes}` : undefined };
     this.processes.set(container, fresh);
     return fresh;
   }

@@ -38,11 +38,7 @@ interface MasterTerm {
  * for an election and a promotion.
  */
 const FAULT_AFTERMATH_MS = 12_000;
-/** The longest time that a pod needs after a stall to reply to its queued requests, in milliseconds. */
-const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
-/** The longest normal time from a Sentinel's election until it promotes a replica, in milliseconds. */
-const PROMPT_PROMOTION_MS = 2000;
 /** How long a server must have been unresponsive before killing it is justified, in milliseconds. */
 const MAX_UNRESPONSIVE_MS = 1000;
 
@@ -52,25 +48,18 @@ const MAX_UNRESPONSIVE_MS = 1000;
  */
 export class Checks {
   readonly violations: InvariantViolation[] = [];
-  /** The number of times that a server became master, not counting the first master. */
+  /** The number of times that a server became master, not counting the first master and re-elections. */
   failovers = 0;
   private newest = 0;
+  private newestEpoch = 0;
+  private lastMaster?: { readonly server: SimulatedServer; readonly life: number };
   private readonly masters = new Map<number, SimulatedServer>();
   private readonly currentTerms: MasterTerm[] = [];
   /** The time at which each pod's last fault ended, by pod index. */
   private readonly disturbedAt: number[];
   private readonly disturbances: number[];
-  /** The time at which each frozen pod last resumed, by pod index. */
-  private readonly thawedAt = new Map<number, number>();
-  /**
-   * The simulated time up to which writes are exempt from the checks. Losing a write that was accepted by then is not a
-   * violation.
-   */
-  excusedUntil = Number.NEGATIVE_INFINITY;
   /** Whether the latest command to promote a replica took longer than `LATE_ORDER_MS` to reach that replica. */
   private lateOrder = false;
-  /** Whether a whole pod, including its agent, has stalled. Split brain is then no longer a violation. */
-  stalled = false;
   /** The Sentinel that an agent most recently restarted for maintenance. */
   private restarted?: Sentinel;
 
@@ -118,8 +107,15 @@ export class Checks {
 
   termStarted(server: SimulatedServer, term: number): void {
     this.checkEmpty(server);
-    this.checkPresence(server);
-    if (term > 1) this.failovers++;
+    // A server whose agent was slow can be promoted after a later election. Such a master confirms nothing.
+    const { admittedEpoch = 0 } = server;
+    if (this.world.setting.policy.strict && admittedEpoch >= this.newestEpoch) {
+      this.newestEpoch = admittedEpoch;
+      this.lost(this.world.ledger.missing(server.dataset).confirmed);
+    }
+    const isReelected = this.lastMaster?.server === server && this.lastMaster.life === server.life;
+    this.lastMaster = { server, life: server.life };
+    if (term > 1 && !isReelected) this.failovers++;
     // Check only the most recent previous master. An even older master may still be running, but did not cause this
     // failover.
     for (const other of this.currentTerms) {
@@ -135,23 +131,6 @@ export class Checks {
     if (index >= 0) this.currentTerms.splice(index, 1);
   }
 
-  /**
-   * Allows all earlier writes to be lost if `newMaster` is promoted while most servers are unavailable. Those writes
-   * may exist only on the unavailable servers.
-   *
-   * Does nothing unless the run's faults exceed the guarantees (severity `beyond`).
-   */
-  private checkPresence(newMaster: SimulatedServer): void {
-    const { servers, setting } = this.world;
-    if (setting.severity !== 'beyond') return;
-    const reachable = servers.filter(
-      (other) =>
-        other === newMaster ||
-        (other.hasSynced && other.alive && !other.stopped && this.world.reaches(newMaster, other)),
-    );
-    if (reachable.length <= servers.length / 2) this.excusedUntil = this.now;
-  }
-
   private checkEmpty(server: SimulatedServer): void {
     // With `everysec`, a power loss discards up to a second of writes, which may be all the data there was.
     if (depthOf(server.dataset) > 0 || server.volume.aof?.isCut) return;
@@ -161,25 +140,17 @@ export class Checks {
   }
 
   /**
-   * Records that a Sentinel's promotion command has reached the selected replica. Relaxes the checks in two cases:
-   *
-   * - The command was delayed, for example by a partition. It cannot be recalled, so the resulting failover is not
-   *   reported as unnecessary.
-   * - The promotion comes long after the election, in a run whose faults exceed the guarantees (severity `beyond`).
-   *   Split brain and lost writes are then allowed, because Sentinel promotes the replica even if the master has
-   *   recovered.
+   * Records that a Sentinel's promotion command has reached the selected replica. A command that a partition has delayed
+   * cannot be recalled, so the resulting failover is not reported as unnecessary.
    */
-  promotes(orderedAt: number, electedAt: number): void {
+  promotes(orderedAt: number): void {
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
-    if (this.world.setting.severity !== 'beyond' || this.now - electedAt < PROMPT_PROMOTION_MS) return;
-    this.excusedUntil = this.now + REPLY_WITHIN_MS;
-    this.stalled = true;
   }
 
   private checkNeeded(old: SimulatedServer, newMaster: SimulatedServer): void {
     const { pods, events, setting, secrets } = this.world;
     // A Sentinel that connects while a certificate is expired considers a healthy server down.
-    if (setting.severity === 'beyond' || secrets.trustedForMs < FAULT_AFTERMATH_MS) return;
+    if (setting.severity === 'beyond' || setting.timerScales || secrets.trustedForMs < FAULT_AFTERMATH_MS) return;
     const pod = pods[old.host];
     if (!old.alive || old.stopped || pod?.state !== 'running' || this.wasDisturbed(old.host, FAULT_AFTERMATH_MS))
       return;
@@ -197,8 +168,13 @@ export class Checks {
       this.newest = server.term;
       return;
     }
-    if (!this.world.setting.policy.strict || this.stalled) return;
-    if (this.thawedAt.get(server.host) === this.now) return;
+    // Only `strict` fences a replaced master, and only while that master's agent runs on time. The other profiles either
+    // allow such a write or never acknowledge it. In every profile, the ledger still checks that no confirmed write is lost.
+    const { policy, timerScales } = this.world.setting;
+    const { agent, agentBackAt = 0 } = this.world.pods[server.host] ?? {};
+    const isFenceable =
+      agent !== undefined && !agent.stopped && this.now - agentBackAt > policy.downAfter && !timerScales;
+    if (!policy.strict || policy.holdsReplies || !isFenceable) return;
     this.violated('two servers accept writes', `${server.name} accepted a write after the new master had accepted one`);
   }
 
@@ -227,40 +203,9 @@ export class Checks {
     }
   }
 
-  /**
-   * Called when a server resumes after a stall. Relaxes the checks if the pod's agent was also stalled or down. The
-   * guarantees do not cover that case, because they rely on the agent to kill a stalled server.
-   */
-  onResume(server: SimulatedServer, stoppedAt: number): void {
-    if (this.thawedAt.get(server.host) === this.now) return;
-    const pod = this.world.pods[server.host];
-    if (!pod?.agent || pod.agent.stopped || pod.agentBackAt >= stoppedAt) this.excuseStall();
-  }
-
-  /**
-   * Records that a frozen node resumes. At that instant, its server may accept the writes that are queued in its
-   * sockets. These do not count as split brain, and may be lost unless a replica has confirmed them.
-   */
-  thawed(host: number): void {
-    this.thawedAt.set(host, this.now);
-  }
-
-  /**
-   * Relaxes the checks after a whole pod has stalled, because the guarantees do not cover that case.
-   *
-   * Split brain is allowed for the rest of the run. Even confirmed writes may be lost, if they were accepted earlier or
-   * are accepted within the next `REPLY_WITHIN_MS`.
-   */
-  excuseStall(): void {
-    this.stalled = true;
-    this.excusedUntil = this.now + REPLY_WITHIN_MS;
-  }
-
   /** Called when an agent kills its server. Records a violation if the server was healthy. */
   ends(server: SimulatedServer): void {
-    // While a newly loaded topology is promoted, the agent may kill server 0 if that server cannot serve as master, so
-    // that a replica takes over.
-    if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
+    if (!server.alive || server.loading || this.world.setting.timerScales) return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
     this.violated('a healthy server was killed', `${server.name} had replied only ${Math.round(silent)} ms earlier`);

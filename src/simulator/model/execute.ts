@@ -1,10 +1,10 @@
-import { masterToReplace } from '../../programs/agent/decide/election.js';
-import type { MemberAddress, OrderResult } from '../../programs/agent/decide/observed-state.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
 import type { HostOrder } from '../../programs/agent/drive/driver.js';
 import type { MutableSentinelState } from '../../programs/agent/drive/peer-state.js';
 import type { SimulatedAgent } from './agent.js';
 import type { Respond } from './connection.js';
+import { dataOn } from './inspect.js';
 import type { Sentinel } from './sentinel.js';
 import { voteFor } from './sentinel-replies.js';
 import type { SimulatedServer } from './server.js';
@@ -12,11 +12,6 @@ import { mark } from './server-commands.js';
 
 /** The timeout for a command, in milliseconds. A command that times out counts as failed, but may still be executed. */
 const COMMAND_TIMEOUT_MS = 1000;
-/**
- * The timeout for a command to all Sentinels, in milliseconds. It is longer than `COMMAND_TIMEOUT_MS`, because a
- * Sentinel writes its configuration file before it replies.
- */
-const ANNOUNCE_TIMEOUT_MS = 2000;
 /**
  * The time that a signal from the agent takes to reach another container through the pod's in-memory volume, in
  * milliseconds.
@@ -82,15 +77,17 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
       return;
     case 'free-sentinels':
       sendToLocal(agent, (server) => {
-        for (const sentinel of world.sentinels) sentinel.freedFrom(server);
+        for (const sentinel of world.sentinels) if (sentinel.alive) sentinel.freedFrom(server);
       });
       return;
     case 'unpause':
       sendToLocal(agent, (server) => server.unpause(), order.number);
       return;
-    case 'show-position':
-      sendToLocal(agent, (server) => {
-        server.position = order.position;
+    case 'read-position':
+      agent.later(world.loadMs() / 10, () => {
+        if (own?.alive) own.file.end();
+        pod.data = dataOn(pod.volume, agent.plan);
+        agent.driver.results.set(order.number, 'done');
       });
       return;
     case 'mark':
@@ -101,37 +98,37 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
         () => {},
       );
       return;
-    case 'follow':
-      follow(agent, order);
+    case 'set-role':
+      sendToLocal(agent, (server) => setRole(agent, server, order), order.number);
       return;
-    case 'follow-feeder':
-      sendToLocal(agent, (server) => server.follow(world.feeder?.server), order.number);
-      return;
-    case 'ask-failover':
-      sendToSentinel(agent, agent.plan.nearest, (sentinel) => sentinel.failoverAsked());
+    case 'set-feeder':
+      sendToLocal(
+        agent,
+        (server) => {
+          server.loginEpoch = undefined;
+          return server.follow(order.feeder ? world.feeder?.server : server);
+        },
+        order.number,
+      );
       return;
     case 'set-down-after':
-      for (const address of order.of === 'own' ? [agent.plan.nearest] : agent.plan.sentinels) {
-        sendToSentinel(agent, address, (sentinel) => {
-          sentinel.downAfter = order.ms;
-        });
-      }
+      sendToSentinel(agent, agent.plan.nearest, (sentinel) => {
+        sentinel.downAfter = order.ms;
+      });
       return;
     case 'announce': {
       const master = world.serverAt(order.master) as SimulatedServer;
       const hello = { currentEpoch: order.epoch, master, configEpoch: order.epoch };
       world.note(() => [agent.name, `announces ${order.master} in epoch ${order.epoch}`]);
-      sendToAll(agent, order.number, (sentinel) => sentinel.processHello(hello));
+      for (const address of agent.plan.sentinels)
+        sendToSentinel(agent, address, (sentinel) => sentinel.processHello(hello));
       return;
     }
-    case 'flush-sentinels':
-      sendToAll(agent, order.number, (sentinel) => sentinel.flush());
-      return;
     case 'ask-votes':
-      requestVotes(agent, order.number, order.old, order.epoch, agent.plan.electorId);
+      requestVotes(agent, order.number, order.epoch, agent.driver.observed.agentId);
       return;
     case 'ask-given-votes':
-      requestVotes(agent, order.number, order.old, 0, 'none');
+      requestVotes(agent, order.number, 0, 'none');
   }
 }
 
@@ -150,22 +147,27 @@ function sendToLocal(agent: SimulatedAgent, run: (server: SimulatedServer) => un
   send(agent, agent.plan.me, (respond) => respond(run(server) === false ? false : () => {}), number);
 }
 
-function follow(agent: SimulatedAgent, order: Extract<Order, { do: 'follow' }>): void {
-  const { world } = agent;
-  const server = world.serverAt(order.server);
-  const master = order.master === undefined ? undefined : world.serverAt(order.master);
-  if (!server || (order.master !== undefined && !master)) {
-    world.checks.violated(
-      'a password was sent to a non-member',
-      `${agent.name} makes ${order.server} replicate from ${order.master}`,
-    );
-    return;
-  }
-  const query = (respond: Respond) => {
-    if (master === undefined) world.promoting(server, agent.name);
-    respond(server.follow(master) ? () => {} : false);
-  };
-  send(agent, order.server, query, order.number);
+/** Changes the server's role like src/programs/agent/act/role-changer.ts. Returns false if the server refuses. */
+function setRole(
+  { world, plan, name }: SimulatedAgent,
+  server: SimulatedServer,
+  { role, master, wasMaster }: Extract<Order, { do: 'set-role' }>,
+): boolean {
+  if (server.loading) return false;
+  if (role.kind === 'leader') {
+    server.admittedEpoch = role.epoch;
+    if (role.isWritable && !wasMaster) world.promoting(server, name, role.epoch);
+    if (role.isWritable) return server.follow(undefined);
+    if (!wasMaster) return true;
+  } else if (role.kind === 'sealed') {
+    server.admittedEpoch = undefined;
+    server.feed.disconnectEpoch();
+    if (role.staysMaster) return true;
+  } else if (plan.strict) server.loginEpoch = role.epoch;
+  server.follow(world.serverAt(master ?? plan.me) as SimulatedServer);
+  // The delay lets the reply go out first, because the real command spares the connection that sent it.
+  if (wasMaster) server.later(0.1, server.life, () => server.dropClients());
+  return true;
 }
 
 /** Sends a command to a server, records the result, and marks the server's observed state as stale. */
@@ -183,51 +185,28 @@ function send(
   });
 }
 
-function sendToSentinel(
-  agent: SimulatedAgent,
-  address: MemberAddress,
-  run: (sentinel: Sentinel) => unknown,
-  done: (result: OrderResult) => void = () => {},
-  timeout = COMMAND_TIMEOUT_MS,
-): void {
+function sendToSentinel(agent: SimulatedAgent, address: MemberAddress, run: (sentinel: Sentinel) => unknown): void {
   const sentinel = agent.world.sentinelAt(address) as Sentinel;
-  agent
-    .sentinelConnection(address)
-    .order((respond) => respond(run(sentinel) === false ? false : () => {}), timeout, done);
+  agent.sentinelConnection(address).order(
+    (respond) => respond(run(sentinel) === false ? false : () => {}),
+    COMMAND_TIMEOUT_MS,
+    () => {},
+  );
 }
 
-/**
- * Sends a command to every Sentinel. The result is recorded once all have replied or failed, and is `done` only if all
- * succeeded.
- */
-function sendToAll(agent: SimulatedAgent, number: number | undefined, run: (sentinel: Sentinel) => unknown): void {
-  const ended = agent.driver.results.collector(number, agent.plan.sentinels.length);
-  for (const address of agent.plan.sentinels) sendToSentinel(agent, address, run, ended, ANNOUNCE_TIMEOUT_MS);
-}
-
-function requestVotes(
-  agent: SimulatedAgent,
-  number: number,
-  old: MemberAddress | undefined,
-  epoch: number,
-  candidate: string,
-): void {
-  const ended = agent.driver.results.collector(number, agent.plan.sentinels.length);
+function requestVotes(agent: SimulatedAgent, number: number, epoch: number, candidate: string): void {
   for (const address of agent.plan.sentinels) {
     const sentinel = agent.world.sentinelAt(address) as Sentinel;
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;
     agent.sentinelConnection(address).order(
       (respond) => {
-        const vote = voteFor(sentinel, number, masterToReplace(old, seen, agent.plan.me), epoch, candidate);
+        const vote = voteFor(sentinel, number, seen.view?.master ?? agent.plan.me, epoch, candidate);
         respond(() => {
           seen.vote = vote;
         });
       },
       COMMAND_TIMEOUT_MS,
-      (result) => {
-        agent.changed();
-        ended(result);
-      },
+      () => agent.changed(),
     );
   }
 }

@@ -262,6 +262,12 @@ export class Feed {
     this.refresh();
   }
 
+  /** Disconnects the replicas that logged in with an epoch's ACL user, as deleting that user does. */
+  disconnectEpoch(): void {
+    for (const slot of [...this.slots]) if (slot.replica.loginEpoch !== undefined) this.disconnect(slot);
+    this.refresh();
+  }
+
   /** Unblocks all clients in `WAIT` with an error, as happens when a master becomes a replica. */
   breakWaits(): void {
     const { waits } = this;

@@ -1,4 +1,4 @@
-import { HEAD_ORDINAL, type IncarnationStatus, type OrderReply, type ReceiveOrder } from '../../contract/receiving.js';
+import type { IncarnationStatus, OrderReply, ReceiveOrder } from '../../contract/receiving.js';
 import { requestAgent } from './incarnation.js';
 import type { SimulatedPod } from './pod.js';
 import type { HandshakeResult } from './process.js';
@@ -14,7 +14,7 @@ const WRITE_BYTES = 60;
 const SOURCE = 'the-source';
 
 /**
- * The external master from which server 0 of the topology loads data. This master takes no part in elections, and
+ * The external master from which the head of the topology loads data. This master takes no part in elections, and
  * accepts any password.
  */
 class FeedServer extends SimulatedServer {
@@ -51,13 +51,15 @@ export class Feeder {
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
   /**
-   * The one-time token (nonce) that server 0's agent returned with the last accepted order.
+   * The one-time token (nonce) that the head's agent returned with the last accepted order.
    *
    * If the agent later reports a different nonce, its state may have changed. The migration then repeats the `attach`
-   * order, which connects server 0 to the source.
+   * order, which connects the head to the source.
    */
   private nonce?: string;
   private isSourcePaused = false;
+  /** The ordinal of the server that this migration takes for the head. */
+  private head = 0;
 
   constructor(private readonly world: World) {
     const { seed, fsyncMs } = world.setting;
@@ -84,9 +86,10 @@ export class Feeder {
 
   private step(): void {
     const next = () => this.world.events.after(STEP_MS, () => this.step());
-    const head = this.world.pods[HEAD_ORDINAL] as SimulatedPod;
+    const head = this.world.pods[this.head] as SimulatedPod;
     this.getStatus(head, (status) => {
-      const order = status && this.nextOrder(status);
+      this.head = status?.head ?? (this.head + 1) % this.world.servers.length;
+      const order = status?.head === head.host ? this.nextOrder(status) : undefined;
       if (!order) return void next();
       if (order.order === 'promote') {
         this.isSourcePaused = true;
@@ -117,7 +120,7 @@ export class Feeder {
   private attack(): void {
     const { world, random, sent } = this;
     world.events.after(random.between(100, 1500), () => this.attack());
-    const pod = random.chance(0.7) ? (world.pods[HEAD_ORDINAL] as SimulatedPod) : random.pick(world.pods);
+    const pod = random.chance(0.7) ? (world.pods[this.head] as SimulatedPod) : random.pick(world.pods);
     if (sent.length > 0) this.send(pod, random.pick(sent), () => {});
     if (!world.receivingChecks?.isPromoted) return;
     this.getStatus(pod, (status) => {

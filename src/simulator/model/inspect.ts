@@ -25,19 +25,18 @@ export interface RunDir {
   switchover?: ReceivedSwitchover;
 }
 
-export const NO_VOLUME_DATA: VolumeData = { there: false, firstStart: false, position: NO_DATA };
+export const NO_VOLUME_DATA: VolumeData = { there: false, position: NO_DATA };
 export const NO_STATE: SavedSentinelState = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
 /** Describes the data on a volume, as the real agent would read it (src/programs/agent/observe/volume.ts). */
 export function dataOn(volume: SimulatedVolume, plan: PodConfig): VolumeData {
-  const firstStart = volume.facts.has('first-start');
   const { aof } = volume;
-  if (!plan.persistent || aof === undefined) return { there: false, firstStart, position: NO_DATA };
+  if (!plan.persistent || aof === undefined) return { there: false, position: NO_DATA };
   const there = volume.copied === 'written' || !volume.facts.has('incomplete');
-  if (volume.damaged) return { there, firstStart, position: NO_DATA, fault: 'a file is damaged' };
-  if (!there) return { there, firstStart, position: NO_DATA };
+  if (volume.damaged) return { there, position: NO_DATA, fault: 'a file is damaged' };
+  if (!there) return { there, position: NO_DATA };
   const position = lastMark(aof.written, Math.min(aof.base, depthOf(aof.written))) ?? UNKNOWN_POSITION;
-  return { there, firstStart, position, ...(volume.copied === 'outdated' && { outdated: true }) };
+  return { there, position, ...(volume.copied === 'outdated' && { outdated: true }) };
 }
 
 /**

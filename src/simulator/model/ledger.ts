@@ -1,5 +1,4 @@
 import { type Branch, type Dataset, holds } from './history.js';
-import type { SimulatedPod } from './pod.js';
 import type { SimulatedServer } from './server.js';
 import type { WriteReply } from './server-commands.js';
 import type { World } from './world.js';
@@ -15,8 +14,6 @@ class Entry {
   acceptedAt = -1;
   by?: SimulatedServer = undefined;
   acknowledgedAt?: number = undefined;
-  /** Whether all copies of the write were on volumes that have been lost. */
-  gone = false;
   confirmedAt?: number = undefined;
 
   constructor(readonly host: number) {}
@@ -64,26 +61,6 @@ export class WriteLedger {
     }
   }
 
-  /**
-   * Called when a pod loses its volume. Marks the writes that have no other copy, so that losing them is not a
-   * violation. This applies only to runs whose faults exceed the guarantees (severity `beyond`).
-   */
-  volumeLost(pod: SimulatedPod): void {
-    const { servers, pods, setting } = this.world;
-    if (setting.severity !== 'beyond') return;
-    const datasets: Dataset[] = [];
-    for (const server of servers) {
-      if (server === pod.server) continue;
-      if (server.alive) datasets.push(server.dataset);
-      const file = pods[server.host]?.volume.aof;
-      if (file) datasets.push(file.written);
-    }
-    for (const entry of this.entries) {
-      const { branch, index } = entry;
-      if (branch !== undefined && !datasets.some((dataset) => holds(dataset, branch, index))) entry.gone = true;
-    }
-  }
-
   /** The times at which writes were acknowledged to clients outside the pods, in ascending order. */
   get acknowledgedTimes(): number[] {
     const outside = this.entries.filter(({ host }) => host === this.world.clientHost);
@@ -92,7 +69,7 @@ export class WriteLedger {
 
   /**
    * Returns the lost writes, by number. `acknowledged` lists all acknowledged writes that `dataset` lacks. `confirmed`
-   * lists those among them that should have survived, because replicas had confirmed them and the guarantees apply.
+   * lists those among them that should have survived, because replicas had confirmed them .
    */
   missing(dataset: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];
@@ -101,8 +78,7 @@ export class WriteLedger {
       if (entry.acknowledgedAt === undefined || entry.branch === undefined) continue;
       if (holds(dataset, entry.branch, entry.index)) continue;
       acknowledged.push(write);
-      if (entry.confirmedAt !== undefined && !entry.gone && entry.acceptedAt > this.world.checks.excusedUntil)
-        confirmed.push(write);
+      if (entry.confirmedAt !== undefined) confirmed.push(write);
     }
     return { acknowledged, confirmed };
   }

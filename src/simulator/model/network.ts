@@ -28,9 +28,11 @@ interface Held {
 }
 
 /** The kind of connection between two hosts. Messages are ordered within a channel, but not across channels. */
-export type Channel = 0 | 1;
+export type Channel = 0 | 1 | 2;
 export const COMMANDS: Channel = 0;
 export const REPLICATION: Channel = 1;
+export const REPORTS: Channel = 2;
+const CHANNELS = 3;
 
 /** The latency between containers of one pod, in milliseconds. */
 const POD_LATENCY = 0.05;
@@ -81,7 +83,7 @@ export class SimulatedNetwork {
     this.cutAt = new Float64Array(hosts * hosts);
     this.healedAt = new Float64Array(hosts * hosts).fill(-1);
     this.resumesAt = new Float64Array(hosts * hosts);
-    this.lastArrival = new Float64Array(2 * hosts * hosts);
+    this.lastArrival = new Float64Array(CHANNELS * hosts * hosts);
     this.lives = new Uint32Array(hosts);
     this.lost = new Uint8Array(hosts);
   }
@@ -118,7 +120,7 @@ export class SimulatedNetwork {
       this.retransmitAt(resumes, pair, { run, order: this.sent++ });
       return;
     }
-    const queue = 2 * pair + channel;
+    const queue = CHANNELS * pair + channel;
     const last = this.lastArrival[queue] as number;
     const at = Math.max(now + this.drawLatency(from === to) + this.impaired(from, to, DATA_RTO_MS), last);
     this.lastArrival[queue] = at;
@@ -164,6 +166,12 @@ export class SimulatedNetwork {
     else list.push(held);
   }
 
+  /** Delays all messages on one connection for `ms` milliseconds. The other connections between the hosts keep working. */
+  stall(from: number, to: number, channel: Channel, ms: number): void {
+    const queue = CHANNELS * (from * this.hosts + to) + channel;
+    this.lastArrival[queue] = Math.max(this.lastArrival[queue] as number, this.events.now + ms);
+  }
+
   /** Blocks traffic in one direction. Each call must be undone by its own call of `heal()`. */
   cut(from: number, to: number): void {
     const pair = from * this.hosts + to;
@@ -180,7 +188,7 @@ export class SimulatedNetwork {
     for (const direction of [pair, to * this.hosts + from]) {
       this.healedAt[direction] = now;
       // Held messages must not overtake messages that are still in flight.
-      const inFlight = this.lastArrival.subarray(2 * direction, 2 * direction + 2);
+      const inFlight = this.lastArrival.subarray(CHANNELS * direction, CHANNELS * (direction + 1));
       this.resumesAt[direction] = Math.max(resumes, this.resumesAt[direction] as number, ...inFlight);
     }
     const held = this.held.get(pair);

@@ -123,7 +123,6 @@ export class SimulatedPod {
 
   loseVolume(): void {
     const empty = this.volume.aof === undefined && this.volume.sentinel === undefined;
-    if (this.plan.persistent) this.world.ledger.volumeLost(this);
     this.volume = new SimulatedVolume();
     this.world.receivingChecks?.volumeLost(this);
     if (empty) return;
@@ -184,8 +183,8 @@ export class SimulatedPod {
     this.later(backOff(this.world.random, this.agentRestarts++), () => this.startAgent());
   }
 
-  private endAgent(): void {
-    this.agent?.end();
+  private endAgent(silently = false): void {
+    this.agent?.end(silently);
     this.agent = undefined;
   }
 
@@ -202,10 +201,9 @@ export class SimulatedPod {
     this.set(serverContainer, 'running');
     serverContainer.timer = this.later(world.setting.launchMs * world.random.between(0.5, 2), () => {
       if (this.volume.damaged && this.volume.aof !== undefined) return this.serverEnded();
-      const master = order.master === undefined ? undefined : world.serverAt(order.master);
       server.setCredentials(this.active);
       world.secrets.certificateLoaded();
-      server.start(this.volume, { master, priority: world.startPriority, position: order.position });
+      server.start(this.volume, { master: server, priority: world.startPriority });
     });
   }
 
@@ -314,7 +312,7 @@ export class SimulatedPod {
     this.life++;
     this.state = 'gone';
     this.hookReleased = undefined;
-    this.endAgent();
+    this.endAgent(silently);
     this.server?.end(silently);
     this.sentinel?.end(silently);
     this.set(this.serverContainer, 'absent');

@@ -173,14 +173,10 @@ export abstract class Process {
       const stoppedAt = this.stoppedAt as number;
       this.stoppedAt = undefined;
       this.stalled = { since: stoppedAt, until: this.events.now };
-      this.onResume(stoppedAt);
       this.wake();
       this.resumed();
     };
   }
-
-  /** Called when a stall ends, before the queued input is handled. */
-  protected onResume(_stoppedAt: number): void {}
 
   /** Called when a stall ends, after the queued input is handled. */
   protected resumed(): void {}

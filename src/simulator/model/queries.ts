@@ -15,10 +15,7 @@ const CONFIRM_BYTES = 60;
 /**
  * Returns the queries that an agent sends to a server. Their replies update `seen`, the agent's view of that server.
  */
-export function serverQueries(
-  server: SimulatedServer,
-  seen: MutableServerState,
-): Record<'info' | 'position', SimulatedQuery> {
+export function serverQueries(server: SimulatedServer, seen: MutableServerState): Record<'info', SimulatedQuery> {
   return {
     info: (respond, askedAt) => {
       const info = infoOf(server);
@@ -27,13 +24,6 @@ export function serverQueries(
         seen.info = info;
         seen.infoAt = askedAt;
         return isSame && 'same';
-      });
-    },
-    position: (respond, askedAt) => {
-      const { position } = server;
-      respond(() => {
-        seen.position = position;
-        seen.positionAt = askedAt;
       });
     },
   };
@@ -102,7 +92,7 @@ function withLink(view: MasterView, hasLinkedReplica: boolean | undefined): Mast
     elected,
     met,
     heardMs,
-    pingPendingMs: view.pingPendingMs,
+    isForced: view.isForced,
     downAfter: view.downAfter,
     hasLinkedReplica,
   };

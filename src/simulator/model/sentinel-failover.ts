@@ -127,11 +127,12 @@ function promote(sentinel: Sentinel): void {
     if (hasTimedOut(sentinel)) abort(sentinel, '-failover-abort-slave-timeout');
     return;
   }
-  const { name, failoverEpoch, failoverStartAt, world, now } = sentinel;
+  const { name, failoverEpoch, world, now } = sentinel;
   replica.command(() => {
+    if (world.setting.policy.strict) return;
     const server = replica.target as SimulatedServer;
     world.promoting(server, name, failoverEpoch);
-    world.checks.promotes(now, failoverStartAt);
+    world.checks.promotes(now);
     slaveof(server, undefined);
   });
   setState(sentinel, 'wait-promotion');

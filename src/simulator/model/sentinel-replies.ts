@@ -1,12 +1,11 @@
 import type { MasterView, MemberAddress, Vote } from '../../programs/agent/decide/observed-state.js';
-import { REPORTED_MASTER } from '../../programs/agent/decide/observed-state.js';
 import type { Sentinel } from './sentinel.js';
 import { isMasterDown } from './sentinel-votes.js';
 
 /** Returns the reply to `SENTINEL MASTER`, as an agent parses it. */
 export function viewOf(sentinel: Sentinel): MasterView {
   const { now } = sentinel;
-  const { pongAt, pingPendingAt } = sentinel.master;
+  const { pongAt } = sentinel.master;
   return {
     master: sentinel.helloMessage().master.address,
     epoch: sentinel.configEpoch,
@@ -17,7 +16,7 @@ export function viewOf(sentinel: Sentinel): MasterView {
     met: sentinel.master.runId !== 0,
     downAfter: sentinel.downAfter,
     heardMs: now - pongAt,
-    pingPendingMs: pingPendingAt === 0 ? 0 : now - pingPendingAt,
+    isForced: sentinel.forced,
   };
 }
 
@@ -32,7 +31,6 @@ export function flagsOfReplicas(sentinel: Sentinel): Map<MemberAddress, string> 
     let flags = 'slave';
     if (instance.subjectivelyDown) flags += ',s_down';
     if (instance.disconnected) flags += ',disconnected';
-    if (instance.roleReported === 'master') flags += `,${REPORTED_MASTER}`;
     if (instance.promoted) flags += ',promoted';
     if (instance.reconf === 'sent') flags += ',reconf_sent';
     if (instance.reconf === 'inprog') flags += ',reconf_inprog';

@@ -116,6 +116,9 @@ export function infoOf(server: SimulatedServer): ServerInfo {
       .concat(server.world.hostileClient?.replicasOf(server) ?? []),
     changes: server.changes,
     rewriting: server.file.rewriting,
+    replicationId: `${server.branch.id}`,
+    streamOffset: server.hasBacklog ? server.offset : undefined,
+    isOnDisk: !server.file.rewriting,
   };
 }
 
@@ -138,7 +141,7 @@ export function shutDown(server: SimulatedServer): void {
   check();
 }
 
-/** Handles a Sentinel's `SLAVEOF`, which also disconnects the server's clients. */
+/** Handles a Sentinel's `SLAVEOF`, which also disconnects the server's clients. `strict` and `durable` deny it. */
 export function slaveof(server: SimulatedServer, master: SimulatedServer | undefined): void {
-  if (server.follow(master)) server.dropClients();
+  if (!server.world.setting.policy.strict && server.follow(master)) server.dropClients();
 }

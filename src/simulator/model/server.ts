@@ -1,4 +1,4 @@
-import type { DataPosition, MemberAddress } from '../../programs/agent/decide/observed-state.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { ScheduledEvent } from './events.js';
 import { Feed } from './feed.js';
 import { type Branch, type Dataset, depthOf } from './history.js';
@@ -15,7 +15,6 @@ import type { World } from './world.js';
 export interface StartAs {
   readonly master?: SimulatedServer;
   readonly priority: number;
-  readonly position?: DataPosition;
 }
 
 const PING_BYTES = 14;
@@ -32,7 +31,12 @@ export class SimulatedServer extends Process {
   readonly channel = REPLICATION;
   role: 'master' | 'replica' = 'master';
   priority = 0;
-  position?: DataPosition;
+  /** The epoch whose replicas this server accepts. It stands for the ACL user of that epoch. */
+  admittedEpoch?: number;
+  /** The epoch whose ACL user this server replicates with. Undefined for the login that every server accepts. */
+  loginEpoch?: number;
+  /** Whether the server has a replication backlog (`repl_backlog_active`). */
+  hasBacklog = false;
   branch!: Branch;
   count = 0;
   /** The replication offset. */
@@ -107,7 +111,9 @@ export class SimulatedServer extends Process {
     this.lease.start();
     this.file.start();
     this.priority = as.priority;
-    this.position = as.position;
+    this.admittedEpoch = undefined;
+    this.loginEpoch = undefined;
+    this.hasBacklog = false;
     this.copyMs = undefined;
     this.feed.forget();
     this.link.forget();
@@ -125,11 +131,7 @@ export class SimulatedServer extends Process {
     if (this.loading) this.later(loadMs, this.life, () => this.receive(ready));
     else ready();
     this.cronIn(loadMs + firstCron(loadMs), this.life);
-    this.world.note(() => [
-      this.name,
-      `starts as ${this.role}${as.position ? ' (a candidate for master)' : ''} with ${entries} entries`,
-      this.role === 'master' ? { name: 'started-as-master' } : undefined,
-    ]);
+    this.world.note(() => [this.name, `starts as ${this.role} with ${entries} entries`]);
   }
 
   get name(): string {
@@ -235,7 +237,7 @@ export class SimulatedServer extends Process {
     this.lease.end();
     this.role = 'replica';
     this.link.follow(master, wasMaster);
-    this.world.note(() => [this.name, `replicates from ${master.name}`]);
+    this.world.note(() => [this.name, master === this ? 'is sealed' : `replicates from ${master.name}`]);
     return true;
   }
 
@@ -264,10 +266,12 @@ export class SimulatedServer extends Process {
 
   syncAsked(replica: SimulatedServer, link: number, replicationId: number, offset: number): void {
     const isReady = !this.loading && (this.role === 'master' || this.link.state === 'up');
-    if (!isReady || this.handshake({ used: replica.passwords.used }) !== 'in') {
+    const isAdmitted = replica.loginEpoch === undefined || replica.loginEpoch === this.admittedEpoch;
+    if (!isReady || !isAdmitted || this.handshake({ used: replica.passwords.used }) !== 'in') {
       this.replicate(replica, () => replica.link.refused(link), this.now);
     } else {
       this.feed.accept(replica, link, replicationId, offset);
+      this.hasBacklog = true;
     }
   }
 
@@ -277,7 +281,7 @@ export class SimulatedServer extends Process {
       replicationId === this.branch.id ||
       (replicationId === this.previous?.replicationId && offset <= this.previous.offset);
     const from = Math.max(this.backlogFrom, this.offset - this.world.engine.backlogBytes);
-    return own && offset >= from && offset <= this.offset;
+    return this.hasBacklog && own && offset >= from && offset <= this.offset;
   }
 
   /** Applies the replication stream up to the given position. */
@@ -293,6 +297,7 @@ export class SimulatedServer extends Process {
   /** Replaces the server's data with the data received in a full sync. */
   loadFullSync(branch: Branch, count: number, offset: number, done: () => void): void {
     this.loading = true;
+    this.hasBacklog = false;
     this.file.leave();
     this.branch = this.world.newRoot();
     this.count = 0;
@@ -303,6 +308,7 @@ export class SimulatedServer extends Process {
         this.count = count;
         this.offset = offset;
         this.backlogFrom = offset;
+        this.hasBacklog = true;
         this.previous = undefined;
         this.file.rewrite();
         this.world.note(() => [
@@ -314,17 +320,12 @@ export class SimulatedServer extends Process {
     );
   }
 
-  protected override onResume(stoppedAt: number): void {
-    this.world.checks.onResume(this, stoppedAt);
-  }
-
   protected ended(): void {
     if (this.role === 'master') this.world.termEnded(this);
     this.file.end();
     this.pauses.end();
     this.feed.forget();
     this.link.forget();
-    this.position = undefined;
     this.world.note(() => [this.name, 'has exited']);
   }
 

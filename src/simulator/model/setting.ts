@@ -9,7 +9,7 @@ export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
  *
  * - `few`: one or two faults in sequence. All guarantees must hold.
  * - `many`: several faults at once, affecting a minority of the pods.
- * - `beyond`: more faults than the guarantees cover. Only the safety checks must hold, and recovery is not required.
+ * - `beyond`: any number of faults at once. The topology must recover unless a pod or a volume is lost for good.
  */
 export type FaultSeverity = 'few' | 'many' | 'beyond';
 
@@ -77,6 +77,11 @@ export interface Setting {
    * @default false
    */
   readonly receives?: boolean;
+  /**
+   * The factor by which each pod's agent stretches all of its timeouts. Only the safety checks apply to such a run.
+   * @default - 1 for each pod
+   */
+  readonly timerScales?: readonly number[];
   /** Whether a hostile client attacks the topology. */
   readonly hostile?: boolean;
   /** Whether switchovers are requested just before or after the faults. @default false */
@@ -108,6 +113,11 @@ const PROFILES = {
 export interface SettingOptions {
   readonly profile?: ProfileName;
   readonly severity?: FaultSeverity;
+  /**
+   * Whether the timers of each agent, and the Sentinels' down-after, are scaled by random factors from 0.1 to 10.
+   * @default false
+   */
+  readonly scalesTimers?: boolean;
   /** The number of servers, each with a Sentinel in its pod. */
   readonly servers?: number;
   /**
@@ -132,12 +142,15 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
   const { detectNodeLoss = false } = options;
   const profile = options.profile ?? (detectNodeLoss && drawnProfile === 'cache' ? 'strict' : drawnProfile);
   const strict = profile === 'strict' || profile === 'durable';
-  const separate = shape >= 0.9 && options.servers === undefined && !detectNodeLoss && profile !== 'durable';
+  const separate = shape >= 0.9 && options.servers === undefined && !detectNodeLoss && !strict;
   const servers = options.servers ?? (separate ? 2 : shape >= 0.75 && shape < 0.9 ? 5 : 3);
   const values = PROFILES[profile];
   const sentinels = separate ? 3 : servers;
   const strictMinimum = strict ? Math.floor(servers / 2) : 0;
-  const { downAfter, maxLag } = values;
+  const scales = new Random(seed, 'timers');
+  const scale = () => (options.scalesTimers ? scales.scaled(0.1, 10) : 1);
+  const downAfter = Math.round(values.downAfter * scale());
+  const { maxLag } = values;
   const minReplicas = Math.max(values.minReplicas, strictMinimum);
   const policy: Policy = {
     downAfter,
@@ -146,12 +159,13 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     whenEmpty: profile === 'cache' ? 'start' : 'stay-down',
     // The real delays are 30 s and two minutes. The simulated delays are shorter, so that they expire within a run.
     whenEmptyAfter: 8000,
-    whenAbandoned: strict ? 'promote-if-certain' : 'promote',
     whenAbandonedAfter: 12_000,
     minReplicas,
     maxLag,
     strict,
-    detectNodeLoss: detectNodeLoss && minReplicas > 0,
+    holdsReplies: profile === 'durable',
+    syncsWrites: values.fsync === 'always',
+    detectNodeLoss: (detectNodeLoss || profile === 'durable') && minReplicas > 0,
     grace: 60_000,
   };
   return {
@@ -167,7 +181,7 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
       backlogBytes: random.chance(0.2) ? Math.round(random.scaled(500, 20_000)) : 64 * 2 ** 20,
       replTimeout: REPL_TIMEOUT,
       shutdownTimeout: SHUTDOWN_TIMEOUT,
-      quorum: strict ? sentinels : Math.floor(sentinels / 2) + 1,
+      quorum: Math.floor(sentinels / 2) + 1,
       downAfter,
       failoverTimeout: FAILOVER_TIMEOUT,
       tiltPeriod: values.tiltPeriod,
@@ -192,6 +206,7 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     writeEveryMs: random.scaled(60, 250),
     waitShare: random.pick([0.3, 0.7, 1]),
     isProxied: new Random(seed, 'access').chance(PROXIED_SHARE),
+    ...(options.scalesTimers && { timerScales: Array.from({ length: servers }, scale) }),
     ...(options.receives && { receives: true }),
     ...(options.hostile && { hostile: true }),
     ...(options.switchovers && { switchovers: true }),
@@ -230,7 +245,6 @@ export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: num
     servers: serverAddresses,
     sentinels: sentinelAddresses,
     nearest: sentinelAddresses[ordinal % sentinelAddresses.length] as string,
-    electorId: `agent-${hasServer ? '' : 'sentinel-'}${ordinal}`,
     sentinelIds: sentinelAddresses.map((_, place) => `sentinel-${place}`),
     persistent: engine.fsync !== 'none',
   };
@@ -248,6 +262,7 @@ export function describeSetting(setting: Setting): string {
     `agent requests +${round(setting.queryMs)}`,
     `full sync ${round(setting.copyMs)}, load ${round(setting.loadMs)}, rewrite ${round(setting.rewriteMs)}`,
     ...(setting.policy.detectNodeLoss ? ['detectNodeLoss'] : []),
+    ...(setting.timerScales ? [`timers scaled by ${setting.timerScales.map((one) => one.toFixed(2)).join(', ')}`] : []),
     ...(setting.receives ? ['receives data'] : []),
     ...(setting.hostile ? ['hostile client'] : []),
     ...(setting.isProxied ? ['behind proxies'] : []),

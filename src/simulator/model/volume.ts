@@ -1,5 +1,6 @@
 import type { IncarnationRecord } from '../../contract/receiving.js';
 import type { VolumeFact } from '../../programs/agent/decide/orders.js';
+import type { EpochRecord } from '../../programs/agent/protocol/state.js';
 import { type Dataset, depthOf } from './history.js';
 import type { Random } from './random.js';
 
@@ -31,6 +32,7 @@ export class SimulatedVolume {
   damaged = false;
   sentinel?: SentinelFile;
   incarnation?: IncarnationRecord;
+  record?: EpochRecord;
   readonly facts = new Set<VolumeFact>();
   /** The append-only file that the agent flagged as outdated. If `aof` differs, a rewrite has replaced that file. */
   private outdated?: AppendOnlyFile;

@@ -59,7 +59,7 @@ export interface Differences {
 
 /** A named event from a simulated server, Sentinel or fault. Events from agents have the type `AgentEvent` instead. */
 export interface ModelEvent {
-  readonly name: 'started-as-master' | 'promotion-ordered' | 'became-master' | 'considered-down' | 'node-isolated';
+  readonly name: 'promotion-ordered' | 'became-master' | 'considered-down' | 'node-isolated';
   readonly fields?: EventFields;
 }
 
@@ -176,8 +176,8 @@ export class World {
     return new SimulatedAgent(this, pod, pod.host, this.differences);
   }
 
-  newClock(): Clock {
-    const clock = new Clock(() => this.events.now);
+  newClock(timerScale: number): Clock {
+    const clock = new Clock(() => this.events.now / timerScale);
     if (this.differences.ignoresStalls) clock.expect = () => {};
     return clock;
   }

@@ -9,7 +9,7 @@ export interface Arguments extends SettingOptions {
 }
 
 export const USAGE =
-  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|default|cache] [--severity few|many|beyond] [--node-loss] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
+  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|default|cache] [--severity few|many|beyond] [--scale-timers] [--node-loss] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
 
 const PROFILES: readonly ProfileName[] = ['strict', 'durable', 'default', 'cache'];
 const SEVERITIES: readonly FaultSeverity[] = ['few', 'many', 'beyond'];
@@ -26,6 +26,7 @@ export function parseArguments(args: readonly string[]): Arguments {
       profile: { type: 'string' },
       severity: { type: 'string' },
       'node-loss': { type: 'boolean' },
+      'scale-timers': { type: 'boolean' },
       receive: { type: 'boolean' },
       hostile: { type: 'boolean' },
       switchovers: { type: 'boolean' },
@@ -40,6 +41,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     profile: oneOf('--profile', PROFILES, values.profile),
     severity: oneOf('--severity', SEVERITIES, values.severity),
     detectNodeLoss: values['node-loss'],
+    scalesTimers: values['scale-timers'],
     receives: values.receive,
     hostile: values.hostile,
     switchovers: values.switchovers,

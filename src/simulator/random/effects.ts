@@ -1,5 +1,5 @@
 import { bothWays } from '../model/fault-injector.js';
-import type { Impairment } from '../model/network.js';
+import { COMMANDS, type Impairment, REPLICATION, REPORTS } from '../model/network.js';
 import { detailsOf, type Random } from '../model/random.js';
 import { SimulatedWriter } from '../model/writer.js';
 import { FAULTS_END, type Fault, type FaultKind, type SecretChange } from './faults.js';
@@ -49,7 +49,7 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     schedule.disturb(host, 1);
     for (const part of PARTS) schedule.kill(part, host);
   },
-  'freeze-pod': (schedule, host, { lasts }) => freeze(schedule, host, lasts, () => schedule.world.checks.excuseStall()),
+  'freeze-pod': (schedule, host, { lasts }) => freeze(schedule, host, lasts),
   'starve-pod'(schedule, host, { lasts, chance }) {
     schedule.disturb(host, lasts);
     starve(schedule, host, schedule.now + lasts, detailsOf(chance, 'starve'));
@@ -63,10 +63,11 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
   },
   'delete-pod': (schedule, host, { chance }) => deletePod(schedule, host, 1000 + 4000 * chance),
   'kill-pod': (schedule, host, { chance }) => killPod(schedule, host, 1000 + 4000 * chance),
-  'lose-volume': (schedule, host, { chance }) => killPod(schedule, host, 300 + 4000 * chance, true),
+  'lose-volume': (schedule, host, { chance }) =>
+    killPod(schedule, host, 300 + 4000 * chance, schedule.victims.mayLoseData(host)),
   'damage-file'(schedule, host) {
     const { volume } = schedule.pod(host);
-    if (volume.aof) volume.damaged = true;
+    if (volume.aof && schedule.victims.mayLoseData(host)) volume.damaged = true;
     killServer(schedule, host);
   },
   'crash-node': crashNode,
@@ -75,7 +76,7 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
   'pause-node'(schedule, host, fault) {
     const lasts = NODE_PAUSE_MS * (0.5 + fault.chance);
     isolateNode(schedule, host, { ...fault, lasts });
-    freeze(schedule, host, lasts, () => schedule.world.checks.thawed(host));
+    freeze(schedule, host, lasts);
   },
   'pause-agents'(schedule, _, { lasts }) {
     const pause = () => {
@@ -100,6 +101,19 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     if (close) schedule.after(lasts, close);
   },
   switchover: requestSwitchover,
+  'sentinel-failover'({ world }, _, { chance }) {
+    const sentinel = detailsOf(chance, 'sentinel-failover').pick(world.sentinels);
+    for (const { host } of world.servers) world.checks.plannedSwitchover(host);
+    sentinel.receive(() => sentinel.failoverAsked());
+  },
+  'stall-connection'(schedule, host, { lasts, chance }) {
+    const random = detailsOf(chance, 'stall-connection');
+    const other = random.pick(schedule.world.pods.filter((pod) => pod.host !== host)).host;
+    const [from, to] = random.pick(bothWays(host, other));
+    schedule.world.network.stall(from, to, random.pick([REPLICATION, REPLICATION, REPORTS, COMMANDS]), lasts);
+    schedule.disturb(host, lasts);
+    schedule.disturb(other, lasts);
+  },
   'stop-all': stopAll,
   'roll-all': (schedule) => rollOut(schedule, schedule.world.setting.servers - 1),
   'kill-sentinels'(schedule) {
@@ -128,11 +142,10 @@ function requestSwitchover(schedule: FaultSchedule, host: number, { at, chance }
   if (random.chance(0.3)) schedule.after(random.scaled(1, 1000), () => send(`${at} again`));
 }
 
-function freeze(schedule: FaultSchedule, host: number, ms: number, thawed: () => void): void {
+function freeze(schedule: FaultSchedule, host: number, ms: number): void {
   schedule.disturb(host, ms);
   const resumes = PARTS.map((part) => schedule.pod(host)[part]?.stop());
   schedule.after(ms, () => {
-    thawed();
     for (const resume of resumes) resume?.();
   });
 }
@@ -171,7 +184,7 @@ function crashNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fau
   if (lasts === Number.POSITIVE_INFINITY) schedule.victims.lost.add(host);
   schedule.after(Math.max(lasts, 2000), () => {
     heal();
-    if (chance < 0.1) pod.loseVolume();
+    if (chance < 0.1 && schedule.victims.mayLoseData(host)) pod.loseVolume();
     pod.create();
   });
 }
@@ -223,7 +236,7 @@ function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fau
   for (const pod of pods) {
     const awayMs = 500 + random.between(0, Math.min(lasts, 6000));
     const isMaster = pod.host === master && pod.server !== undefined;
-    const volumeLost = isMaster && draw < 0.15 && setting.profile !== 'cache';
+    const volumeLost = isMaster && draw < 0.15 && setting.profile !== 'cache' && schedule.victims.mayLoseData(pod.host);
     if (isGraceful) deletePod(schedule, pod.host, awayMs, volumeLost);
     else if (isMaster && draw > 0.85) {
       schedule.disturb(pod.host, Number.POSITIVE_INFINITY);

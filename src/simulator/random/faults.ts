@@ -29,6 +29,8 @@ const FAILURES = [
   'stop-all',
   'roll-all',
   'kill-sentinels',
+  'stall-connection',
+  'sentinel-failover',
 ] as const;
 
 /** Faults that could make `detectNodeLoss` mistake a running node for a lost one. */
@@ -89,6 +91,8 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   'stop-all': 2,
   'roll-all': 1,
   'kill-sentinels': 1,
+  'stall-connection': 5,
+  'sentinel-failover': 3,
   'pause-node': 4,
   'pause-agents': 3,
   'lose-packets': 4,

@@ -130,7 +130,9 @@ class RecoveryTracker {
     // A newly loaded topology needs all servers to begin its promotion, but not to finish it.
     const isActive = pods.some(({ host, volume }) => !lost.has(host) && volume.incarnation?.phase === 'active');
     if (setting.receives && lost.size > 0 && !isActive) return false;
-    return setting.severity !== 'beyond' && !this.schedule.needsOperator;
+    if (setting.timerScales || this.schedule.needsOperator) return false;
+    // After unlimited faults, the only proof of the newest data may be on a pod or a volume that is gone for good.
+    return setting.severity !== 'beyond' || (lost.size === 0 && !this.schedule.victims.hasLostData);
   }
 
   get what(): string {

@@ -1,4 +1,4 @@
-import { HEAD_ORDINAL } from '../../contract/receiving.js';
+import type { AppendOnlyFile } from '../model/volume.js';
 import type { World } from '../model/world.js';
 import type { Fault, FaultKind } from './faults.js';
 
@@ -20,6 +20,9 @@ export class Victims {
    */
   spareUntil = 0;
   private seed = 0;
+  /** The pod that last lost its data, and the file that it had. */
+  private emptied?: number;
+  private destroyed?: AppendOnlyFile;
 
   constructor(private readonly world: World) {}
 
@@ -34,7 +37,8 @@ export class Victims {
   private hostOf({ victim }: Fault): number | undefined {
     const { servers, pods, setting } = this.world;
     if (typeof victim === 'number') return victim < pods.length ? victim : undefined;
-    const withoutMaster = setting.receives ? HEAD_ORDINAL : setting.seed % setting.servers;
+    const withoutMaster =
+      servers.find(({ alive, admittedEpoch }) => alive && admittedEpoch)?.host ?? setting.seed % setting.servers;
     if (victim === 'master') return this.world.newestMaster()?.host ?? withoutMaster;
     const replicas = servers.filter((server) => server.alive && server.role === 'replica');
     return replicas[this.seed++ % Math.max(1, replicas.length)]?.host;
@@ -49,7 +53,6 @@ export class Victims {
     if (setting.severity === 'beyond') return true;
     if (kind === 'announce-replica' || kind === 'switchover') return true;
     if (this.world.events.now < this.spareUntil) return false;
-    if (kind === 'freeze-pod' && setting.policy.strict) return false;
     if (kind === 'stop-all' || kind === 'roll-all' || kind === 'kill-sentinels' || kind === 'forge-hello')
       return pods.every((_, other) => this.isHealthy(other));
     const group = (other: number) => other < setting.servers;
@@ -59,6 +62,27 @@ export class Victims {
     ).length;
     if (setting.severity === 'few') return broken === 0 && this.isHealthy(host);
     return broken + 1 <= Math.floor((members.length - 1) / 2) || (members.length === 2 && broken === 0);
+  }
+
+  /**
+   * Whether the pod's data may be destroyed. `strict` and `durable` promise to survive one lost volume, so the previous one
+   * must first have received a full sync. If so, records the loss.
+   */
+  mayLoseData(host: number): boolean {
+    const { setting, pods } = this.world;
+    const { volume } = pods[this.emptied ?? -1] ?? {};
+    const isRestored =
+      !volume ||
+      (volume.aof !== undefined && !volume.damaged && !volume.facts.has('incomplete') && volume.aof !== this.destroyed);
+    if (setting.policy.strict && host !== this.emptied && !isRestored) return false;
+    this.emptied = host;
+    this.destroyed = pods[host]?.volume.aof;
+    return true;
+  }
+
+  /** Whether a pod has lost its data in this run. */
+  get hasLostData(): boolean {
+    return this.emptied !== undefined;
   }
 
   /** Whether the pod is fully operational and has no active fault. */
@@ -74,8 +98,8 @@ export class Victims {
     if (!server) return true;
     if (!server.alive || server.stopped || server.loading) return false;
     if (server.role === 'master') return !server.isPaused;
-    // Server 0 has no replication link while it waits for the migration or for its own promotion.
-    if (host === HEAD_ORDINAL && (phase === 'receiving' || phase === 'promoting')) return true;
+    // The head has no replication link while it waits for the migration or for its own promotion.
+    if (server.admittedEpoch !== undefined && (phase === 'receiving' || phase === 'promoting')) return true;
     if (phase === 'receiving' && !world.receivingChecks?.isOrdered) return true;
     return server.link.state === 'up' && server.priority > 0;
   }

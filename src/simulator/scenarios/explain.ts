@@ -21,7 +21,7 @@ export function explainRun(shape: Shape, result: FaultResult, notes: readonly Ti
   const began = after[0]?.at ?? 0;
   const promotion = findPromotion(after);
   const parts = [
-    promotion ? explainFailover(shape, after, promotion, began) : explainNoFailover(shape, result, after, began),
+    promotion ? explainFailover(shape, after, promotion, began) : explainNoFailover(shape, result, after),
     ...(promotion ? explainRecovery(shape, result, promotion.at - began) : []),
     ...explainLoss(shape, result, after),
   ];
@@ -51,29 +51,29 @@ function explainFailover(
 ): string {
   const took = seconds(at - began);
   const before = notes.filter((one) => one.at <= at);
-  const paused = eventsIn(notes, 'switchover-completed').find(({ who }) => who === by)?.fields.writesPausedMs;
-  if (paused !== undefined) return `${by} switched over to ${server}: writes were paused for ${paused} ms.`;
+  const moved = eventsIn(notes, 'switchover-completed').find((one) => one.at >= at);
+  if (moved)
+    return `${moved.who} switched over to ${server}: writes were paused for ${moved.fields.writesPausedMs} ms.`;
+  const hasRestarted = eventsIn(before, 'start-master').some(({ who }) => who === by);
+  if (hasRestarted) return `No replica was promoted. ${server} came back as master ${took} after the fault.`;
   const [ended] = eventsIn(before, 'server-killed');
   if (ended)
     return `${ended.who} killed its server, which had not replied for ${seconds(ended.fields.silentMs ?? 0)}. The election followed, and ${server} was promoted ${took} after the fault.`;
-  const switched = eventsIn(notes, 'failover-completed').find((one) => one.at >= at && one.who === by);
+  const switched = eventsIn(before, 'election-started').at(-1);
   if (switched?.fields.reason === 'server-exited')
-    return `${by} detected that its server had exited, and promoted ${server} immediately, ${took} after the fault.`;
+    return `${switched.who} detected that its server had exited, and started an election. ${server} was promoted ${took} after the fault.`;
   if (eventsIn(before, 'node-lost').length > 0)
-    return `The master's lease expired and its node did not respond, so the failover did not wait for downAfter. ${by} promoted ${server} ${took} after the fault.`;
+    return `The master's node did not respond, so the failover did not wait for downAfter. ${by} promoted ${server} ${took} after the fault.`;
   if (eventsIn(before, 'considered-down').length > 0)
     return `The master stopped replying, with no sign of a crash. The Sentinels therefore marked it as down only after downAfter (${shape.downAfter / 1000} s). ${by} then promoted ${server}, ${took} after the fault.`;
   return `${by} promoted ${server} ${took} after the fault.`;
 }
 
-function explainNoFailover(shape: Shape, result: FaultResult, notes: readonly TimedNote[], began: number): string {
+function explainNoFailover(shape: Shape, result: FaultResult, notes: readonly TimedNote[]): string {
   if (result.gap === Number.POSITIVE_INFINITY) {
     const waiting = eventsIn(notes, 'waiting').at(-1);
     return `No server accepts writes any more${waiting ? `: ${waiting.who} is ${waiting.what}` : ''}.`;
   }
-  const [back] = eventsIn(notes, 'started-as-master');
-  if (back)
-    return `No replica was promoted. ${back.who} came back as master ${seconds(back.at - began)} after the fault.`;
   if (result.refused > 0)
     return `There was no failover, but the master refused writes while fewer than ${shape.minReplicas} of its replicas were in sync.`;
   if (result.gap > LONG_GAP_MS) return 'There was no failover. Writes stalled until the master replied again.';

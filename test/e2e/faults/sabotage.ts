@@ -12,24 +12,18 @@ export interface Sabotage {
   readonly to: string | AgentPatch;
 }
 
-const GUARD = 'function asReportedMaster(context: StartContext): Step<StartMemory> {\n';
+const RANKING = '  const [best] = ranked;\n';
 
-/** Starts the server that the Sentinels report as master without checking that it still has its data. */
-export const NO_GUARD: Sabotage = {
-  name: 'the guard',
+/** Lets an empty server win an election. */
+export const NO_POSITIONS: Sabotage = {
+  name: 'the comparison of positions',
   file: 'agent.cjs',
   to: {
-    source: 'decide/start.ts',
-    from: GUARD,
-    to: `${GUARD}  if (context.observed.now > 0) return startMaster(context, context.memory, { reason: 'sabotage' });\n`,
+    source: 'decide/selection.ts',
+    from: RANKING,
+    to: `${RANKING}  const empty = ranked.find(({ position }) => position.epoch === 0 && position.maxEpoch > 0);
+  if (empty) return { choice: choiceOf(empty), isCertain: false };\n`,
   },
-};
-
-/** Makes a replica eligible for promotion before its first sync. */
-export const NO_PRIORITY_RULE: Sabotage = {
-  name: 'the priority rule',
-  file: 'agent.cjs',
-  to: { source: 'render/redis-conf.ts', from: "'replica-priority 0'", to: "'replica-priority 100'" },
 };
 
 /** Replaces the switchover with a plain SENTINEL FAILOVER, which does not pause writes. */

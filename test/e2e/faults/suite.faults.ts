@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faultNamed } from './catalogue.js';
 import type { ProfileName } from './facts.js';
-import { NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER, type Sabotage, sabotaged } from './sabotage.js';
+import { NO_POSITIONS, NO_SWITCHOVER, type Sabotage, sabotaged } from './sabotage.js';
 import { isChosen, testOfSuite } from './selection.js';
 import { Stage } from './stage.js';
 import { tryFault } from './trial.js';
@@ -14,9 +14,9 @@ interface Case {
 
 /** Each safeguard, with a fault that loses writes without it. */
 const cases: readonly Case[] = [
-  { sabotage: NO_GUARD, profile: 'default', fault: 'all pods deleted and the volume of the master lost' },
-  { sabotage: NO_PRIORITY_RULE, profile: 'default', fault: 'master killed while its only replica synchronises' },
-  { sabotage: NO_SWITCHOVER, profile: 'strict', fault: 'pod of the master deleted' },
+  { sabotage: NO_POSITIONS, profile: 'default', fault: 'all pods deleted and the volume of the master lost' },
+  { sabotage: NO_POSITIONS, profile: 'default', fault: 'master killed while its only replica synchronises' },
+  { sabotage: NO_SWITCHOVER, profile: 'default', fault: 'pod of the master deleted' },
 ];
 
 const chosen = cases.filter(({ fault }) => isChosen(fault));

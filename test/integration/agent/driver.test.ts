@@ -1,13 +1,19 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { RecordFile } from '../../../src/programs/agent/act/record-file.js';
+import { newLocalUser } from '../../../src/programs/agent/act/role-changer.js';
 import { Agent } from '../../../src/programs/agent/agent.js';
 import { WaitTracker } from '../../../src/programs/agent/report/log.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { RUN, recordOf } from '../../support/agent/protocol.js';
 import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
+
+/** Kept until the process exits, because Node reports an error if it collects an open file handle. */
+let recordFile: RecordFile;
 
 // Decisions account for most of an idle agent's CPU usage. The agent stops when this file's process exits.
 it('an idle agent does not run a decision for every reply, but reacts promptly to a change', async () => {
@@ -20,15 +26,17 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
   let decisions = 0;
   let agent: Agent | undefined;
   const context = {
-    ...testContext(hosts, { MIN_REPLICAS: '1', FENCE: 'yes' }),
+    ...testContext(hosts, { MIN_REPLICAS: '1', FENCE: 'yes', BIND: server.host }),
     changed: () => agent?.changed(),
   };
-  for (const part of ['redis', 'sentinel'])
-    writeFileSync(join(context.settings.runDir, `${part}.running`), 'a-token\n');
+  for (const part of ['redis', 'sentinel']) writeFileSync(join(context.settings.runDir, `${part}.running`), `${RUN}\n`);
+  recordFile = new RecordFile(context.settings.dataDir);
+  await recordFile.write(recordOf(1, 0, 2));
+  await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.runDir).split(' ').slice(1));
   agent = new Agent(context, new WaitTracker(() => context.clock.realNow()), () => {
     decisions++;
   });
-  agent.start();
+  await agent.start();
   await until(
     () => agent?.observed.sentinels.get(server.host)?.view?.hasLinkedReplica === true,
     'the replica is known',

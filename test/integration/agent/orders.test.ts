@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Engines } from '../../../src/programs/agent/act/engines.js';
 import { Executor } from '../../../src/programs/agent/act/executor.js';
+import { newLocalUser, RoleChanger } from '../../../src/programs/agent/act/role-changer.js';
 import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
 import { MARK_CHANGES } from '../../../src/programs/agent/decide/maintenance.js';
@@ -16,7 +17,7 @@ import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
 const NOBODY = '127.0.0.99';
-const START: Order = { do: 'start-server', as: 'master' };
+const START = { do: 'start-server' } as const;
 
 /** Creates an Actor that talks to real servers. Orders to start or kill an engine are only recorded. */
 function acting(hosts: readonly string[], askEveryMs = 20) {
@@ -28,10 +29,21 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
     startSentinel: async (order: Order) => void begun.push(order.do),
     killServer: () => void begun.push('end-server'),
   } as unknown as Engines;
-  const orders = new SentinelOrders(context, transport.sentinels, peers.sentinels, results);
+  const orders = new SentinelOrders(context, transport.sentinels, peers.sentinels, 'agent');
   const facts = new VolumeFacts(context.settings.dataDir);
   const expire = (server: string) => peers.expireServer(server);
-  const actor = new Executor(context, transport.servers, orders, engines, facts, results, expire);
+  const roles = new RoleChanger(context, () => 1);
+  const actor = new Executor(
+    context,
+    transport.servers,
+    orders,
+    engines,
+    facts,
+    results,
+    roles,
+    async () => {},
+    expire,
+  );
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);
     return results.map.get(number);
@@ -41,7 +53,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
 }
 
 describe('orders to the local server', () => {
-  it('set the replica priority and the published position', async () => {
+  it('set the replica priority', async () => {
     const server = await startServer();
     const { actor } = acting([server.host]);
     const has = (setting: string, value: string) =>
@@ -51,10 +63,6 @@ describe('orders to the local server', () => {
       );
     actor.execute({ do: 'set-priority', value: 42 });
     await has('replica-priority', '42');
-    actor.execute({ do: 'show-position', position: { epoch: 1, offset: 2, bytes: 3 } });
-    await has('cluster-announce-hostname', 'position.1.2.3');
-    actor.execute({ do: 'show-position' });
-    await has('cluster-announce-hostname', '');
   });
 
   /** Starts a master with a replica that is in sync, and an Actor for the master. */
@@ -145,7 +153,7 @@ describe('orders to the local server', () => {
     const { actor, ended } = acting([server.host]);
     const waiting = async () =>
       Number(/blocked_clients:(\d+)/.exec(String(await server.redis('INFO', 'clients')))?.[1] ?? Number.NaN);
-    actor.execute({ do: 'pause', ms: 60_000, number: 1 });
+    actor.execute({ do: 'pause', ms: 60_000, drains: false, number: 1 });
     expect(await ended(1)).toBe('done');
     actor.execute({ do: 'mark', epoch: 3, offset: 100 });
     await until(async () => (await waiting()) > 0, 'the mark waits');
@@ -155,9 +163,16 @@ describe('orders to the local server', () => {
 
   it("poll the server's role immediately after changing it", async () => {
     const server = await startServer();
-    const { actor, seen } = acting([server.host], 60_000);
+    const { actor, seen, context } = acting([server.host], 60_000);
+    await server.redis('ACL', 'SETUSER', ...newLocalUser(context.settings.runDir).split(' ').slice(1));
     await until(() => seen()?.info?.role === 'master', 'master');
-    actor.execute({ do: 'follow', server: server.host, master: NOBODY });
+    actor.execute({
+      do: 'set-role',
+      role: { kind: 'follower', epoch: 2, master: 1 },
+      master: NOBODY,
+      wasMaster: false,
+      number: 1,
+    });
     await until(() => seen()?.info?.role === 'replica', 'a replica');
     expect(seen()?.info?.master).toBe(NOBODY);
   });
@@ -221,37 +236,28 @@ describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
 
 describe('the result of an order', () => {
   it.each([
-    ['is "done" if the server executed it', async (other: EngineServer) => other.host, 'done'],
+    ['is "done" if the server executed it', async (server: EngineServer) => server.host, 'done'],
     ['is "refused" if the port is closed, because it was certainly not executed', async () => NOBODY, 'refused'],
     [
       'is "failed" if there is no reply, because it may still be executed',
-      async (other: EngineServer) => {
-        other.process.kill('SIGSTOP');
-        return other.host;
+      async (server: EngineServer) => {
+        server.process.kill('SIGSTOP');
+        return server.host;
       },
       'failed',
     ],
     [
       'is "refused" if the password is rejected',
-      async (other: EngineServer) => {
-        await other.redis('CONFIG', 'SET', 'requirepass', 'another');
-        return other.host;
+      async (server: EngineServer) => {
+        await server.redis('CONFIG', 'SET', 'requirepass', 'another');
+        return server.host;
       },
       'refused',
     ],
   ])('%s', async (_, prepare, result) => {
-    const [own, other] = [await startServer(), await startServer()];
-    const { actor, ended } = acting([own.host, other.host, NOBODY]);
-    actor.execute({ do: 'follow', server: await prepare(other), number: 3 });
+    const { actor, ended } = acting([await prepare(await startServer())]);
+    actor.execute({ do: 'unpause', number: 3 });
     expect(await ended(3)).toBe(result);
-  });
-
-  it('is "refused" for a non-member, to which the agent does not connect', async () => {
-    const [own, stranger] = [await startServer(), await startServer()];
-    const { actor, ended } = acting([own.host]);
-    actor.execute({ do: 'follow', server: stranger.host, master: own.host, number: 3 });
-    expect(await ended(3)).toBe('refused');
-    expect(await stranger.redis('ROLE')).toContain('master');
   });
 });
 

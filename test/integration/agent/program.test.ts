@@ -159,12 +159,14 @@ it('accepts a manual promotion only if the server can be promoted', async () => 
     status: 1,
     stderr: expect.stringContaining(`${master.address} is master, so there is nothing to promote`),
   });
-  for (const pod of [master, replica]) await pod.agent.kill();
+  // Without the master's agent and a majority of the Sentinels, no election starts.
+  for (const program of [master.agent, master.sentinel, replica.sentinel]) await program.kill();
   await master.redis.kill();
   expect(promoted(replica)).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('neither waiting to start nor a candidate'),
   });
+  await replica.agent.kill();
   writeFileSync(join(replica.runDir, 'redis.waiting'), 'token\nversion\n');
   expect(promoted(replica)).toMatchObject({
     status: 0,

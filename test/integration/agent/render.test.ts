@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { authDirectives } from '../../../src/programs/agent/render/auth-directives.js';
-import { parsePosition, redisConf } from '../../../src/programs/agent/render/redis-conf.js';
+import { redisConf } from '../../../src/programs/agent/render/redis-conf.js';
 import { identity, readSentinelConf, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
 import type { TlsConfig } from '../../../src/programs/agent/tls/tls-store.js';
 import { ask } from '../../../src/redis/connection.js';
@@ -24,13 +24,12 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
   const options = { engine, skip: !hasEngine(engine) };
 
   it.skipIf(options.skip)(
-    'a server accepts the rendered config, with special characters in passwords and a position',
+    'a server accepts the rendered config, with special characters in passwords, and starts sealed',
     async () => {
       const me = freshAddress();
       const dir = join(temporary(), 'a "folder"');
       mkdirSync(dir);
       const passwords = { used: AWKWARD, accepted: 'other' };
-      const position = { epoch: 4, offset: 4711, bytes: 23 };
       const text = redisConf({
         busyReplyMs: 1500,
         common: 'databases 16\n',
@@ -41,8 +40,6 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
         me,
         authLines: authDirectives(passwords),
         login: { password: AWKWARD },
-        position,
-        master: '127.0.0.99',
       });
       const { config } = written(text);
       const server = await startServer({ engine, host: me, config, password: AWKWARD });
@@ -53,9 +50,7 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
       expect(await server.redis('CONFIG', 'GET', 'masterauth')).toEqual(['masterauth', AWKWARD]);
       expect(await server.redis('CONFIG', 'GET', 'dir')).toEqual(['dir', dir]);
       expect(await server.redis('CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '0']);
-      expect(await server.redis('ROLE')).toContain('127.0.0.99');
-      const [, shown] = (await server.redis('CONFIG', 'GET', 'cluster-announce-hostname')) as string[];
-      expect(parsePosition(shown as string)).toEqual(position);
+      expect(await server.redis('ROLE')).toEqual(['slave', me, 1, expect.any(String), -1]);
       // The default user must keep all its permissions.
       expect(String(await server.redis('ACL', 'LIST'))).toContain('~* &* +@all');
     },
@@ -121,13 +116,6 @@ describe('the state in sentinel.conf', () => {
       readSentinelConf('sentinel monitor other 10.0.0.1 6379 2\nsentinel config-epoch other 5', 'mymaster'),
     ).toEqual(nothing);
   });
-});
-
-it('a position must be three numbers separated by dots', () => {
-  expect(parsePosition('position.1.2.3')).toEqual({ epoch: 1, offset: 2, bytes: 3 });
-  for (const text of ['', 'position.1.2', 'position.1.2.x', 'cache-0.example', 'position.1.2.3.4']) {
-    expect(parsePosition(text)).toBeUndefined();
-  }
 });
 
 const TLS_CONFIG = { dir: '/run/tls.0123456789abcdef', clients: 'optional' } as const;

@@ -10,16 +10,18 @@ import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
+const AGENT_ID = 'a'.repeat(40);
+
 /** Starts a master and its Sentinels, and polls them as the agent of the first Sentinel does. */
 async function topology({ count = 3, engine = 'redis', needs = {} as PollNeeds } = {}) {
   const master = await startServer({ engine });
   const processes = await startSentinels(master.host, count, { engine });
   const context = testContext(processes.map(({ host }) => host));
-  const { transport, peers, results } = startPolling(context, needs);
+  const { transport, peers } = startPolling(context, needs);
   const { sentinels } = transport;
-  const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
+  const orders = new SentinelOrders(context, sentinels, peers.sentinels, AGENT_ID);
   const seen = (place: number) => observedPeer(peers.sentinels, processes[place]?.host ?? '');
-  return { master, processes, context, sentinels, results, orders, seen };
+  return { master, processes, context, sentinels, orders, seen };
 }
 
 const fields = async (sentinel: EngineServer) => fieldsOf(await sentinel.redis('SENTINEL', 'MASTER', 'mymaster'));
@@ -116,68 +118,58 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
   const skip = !hasEngine(engine);
 
   it.skipIf(skip)('Sentinels vote once per epoch, and return that vote to later queries', async () => {
-    const { orders, results, seen, processes, context, master } = await topology({ engine });
-    orders.readVotes(master.host, 1);
-    await until(() => results.map.has(1), 'all have answered');
+    const { orders, seen, processes, master } = await topology({ engine, needs: { sentinels: 50 } });
+    const haveVoted = (order: number) => [0, 1, 2].every((place) => seen(place).vote?.order === order);
+    await until(() => [0, 1, 2].every((place) => seen(place).view), 'connected');
+    orders.readVotes(1);
+    await until(() => haveVoted(1), 'all have answered');
     expect([0, 1, 2].map((place) => seen(place).vote?.leader)).toEqual(['*', '*', '*']);
-    orders.requestVotes(master.host, 2, 2);
-    await until(() => results.map.has(2), 'all have voted');
-    expect(results.map.get(2)).toBe('done');
+    orders.requestVotes(2, 2);
+    await until(() => haveVoted(2), 'all have voted');
     for (const place of [0, 1, 2]) {
-      expect(seen(place).vote).toEqual({ order: 2, leader: context.plan.electorId, epoch: 2 });
+      expect(seen(place).vote).toEqual({ order: 2, leader: AGENT_ID, epoch: 2 });
     }
-    orders.readVotes(master.host, 3);
-    await until(() => results.map.has(3), 'all have answered');
-    expect(seen(1).vote).toEqual({ order: 3, leader: context.plan.electorId, epoch: 2 });
+    orders.readVotes(3);
+    await until(() => haveVoted(3), 'all have answered');
+    expect(seen(1).vote).toEqual({ order: 3, leader: AGENT_ID, epoch: 2 });
     // Another candidate in the same epoch receives the earlier vote as its reply.
     const another = processes[2] as EngineServer;
     const request = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master.host, '6379', '2', 'f'.repeat(40)];
-    expect(await another.redis(...request)).toContain(context.plan.electorId);
+    expect(await another.redis(...request)).toContain(AGENT_ID);
   });
 
-  it.skipIf(skip)(
-    'all Sentinels adopt a master that is announced on behalf of a peer, and flush their config',
-    async () => {
-      const { orders, results, processes } = await topology({ engine });
-      const heir = await startServer({ engine });
-      orders.announce(heir.host, 2, 1);
-      await until(() => results.map.has(1), 'all were told');
-      expect(results.map.get(1)).toBe('done');
-      for (const sentinel of processes) {
-        const observed = await fields(sentinel);
-        expect({ ip: observed.get('ip'), epoch: observed.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
-        expect(observed.get('num-other-sentinels')).toBe('2');
-      }
-      orders.flush(2);
-      await until(() => results.map.get(2) === 'done', 'all have written');
-    },
-  );
+  it.skipIf(skip)('all Sentinels adopt a master that is announced on behalf of a peer', async () => {
+    const { orders, processes } = await topology({ engine });
+    const heir = await startServer({ engine });
+    orders.announce(heir.host, 2);
+    for (const sentinel of processes) {
+      await until(async () => (await fields(sentinel)).get('config-epoch') !== '1', 'a new epoch');
+      const observed = await fields(sentinel);
+      expect({ ip: observed.get('ip'), epoch: observed.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
+      expect(observed.get('num-other-sentinels')).toBe('2');
+    }
+  });
 });
 
 describe('orders to Sentinels', () => {
-  it('are not blocked by a hung Sentinel, and report the failure', async () => {
-    const { orders, results, processes, seen, master } = await topology({ needs: { sentinels: 50 } });
-    await until(() => seen(2).contact === 'answered', 'connected');
+  it('are not blocked by a hung Sentinel', async () => {
+    const { orders, processes, seen } = await topology({ needs: { sentinels: 50 } });
+    await until(() => [0, 1, 2].every((place) => seen(place).view), 'connected');
     processes[2]?.process.kill('SIGSTOP');
-    orders.requestVotes(master.host, 5, 7);
+    orders.requestVotes(5, 7);
     await until(() => seen(0).vote !== undefined && seen(1).vote !== undefined, 'two votes');
-    expect(results.map.has(7)).toBe(false);
-    await until(() => results.map.has(7), 'the limit', 3000);
-    expect(results.map.get(7)).toBe('failed');
     expect(seen(2).vote).toBeUndefined();
   });
 
-  it('set down-after on the local Sentinel or on all Sentinels', async () => {
+  it('set down-after only on the local Sentinel', async () => {
     const { orders, processes, seen } = await topology({ needs: { sentinels: 50 } });
     await until(() => [0, 1, 2].every((place) => seen(place).contact === 'answered'), 'connected');
     const limits = async () =>
       Promise.all(processes.map(async (one) => (await fields(one)).get('down-after-milliseconds')));
-    orders.setDownAfter(4000, 'own');
+    orders.setDownAfter(4000);
     await until(async () => (await limits())[0] === '4000', 'the own one');
     await sleep(100);
     expect(await limits()).toEqual(['4000', '60000', '60000']);
-    orders.setDownAfter(5000, 'all');
-    await until(async () => (await limits()).every((limit) => limit === '5000'), 'all');
   });
 
   it('make the local Sentinel reconnect to the master', async () => {

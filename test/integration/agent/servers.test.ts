@@ -229,17 +229,6 @@ describe('another server', () => {
     await until(() => seen(hung.host).contact === 'answered', 'answers');
     await until(() => seen(hung.host).pendingSince === undefined, 'owes nothing');
   });
-
-  it('publishes its position', async () => {
-    const own = await startServer();
-    const candidate = await startServer({}, '--cluster-announce-hostname', 'position.4.4711.23');
-    const { seen } = watched(testContext([own.host, candidate.host]), { positions: 50 });
-    await until(() => seen(candidate.host).positionAt > 0 && seen().positionAt > 0, 'both were asked');
-    expect(seen(candidate.host).position).toEqual({ epoch: 4, offset: 4711, bytes: 23 });
-    expect(seen().position).toBeUndefined();
-    await candidate.redis('CONFIG', 'SET', 'cluster-announce-hostname', '');
-    await until(() => seen(candidate.host).position === undefined, 'it takes it back');
-  });
 });
 
 it('a server in another pod is silent if its connections are accepted and closed, as by a proxy', async () => {

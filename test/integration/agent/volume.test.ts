@@ -83,7 +83,6 @@ describe('a volume', () => {
     await volume.ensureWritable();
     expect((await volume.inspect(VERSION, undefined)).data).toEqual({
       there: false,
-      firstStart: false,
       position: { epoch: 0, offset: 0, bytes: 0 },
     });
   });
@@ -100,8 +99,7 @@ describe('a volume', () => {
   it('has no usable data if its first sync is incomplete', async () => {
     const { volume, dataDir } = await written();
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
-    writeFileSync(join(dataDir, 'redis.first-start'), '');
-    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ there: false, firstStart: true });
+    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ there: false });
   });
 
   it('reports a snapshot that a first full sync left behind and that the server could not load', async () => {
@@ -134,7 +132,7 @@ describe('a volume', () => {
     await facts.write('outdated', true);
     expect(await data()).toMatchObject({ there: false, outdated: true });
     await volume.setAside();
-    expect(await data()).toEqual({ there: false, firstStart: false, position: { epoch: 0, offset: 0, bytes: 0 } });
+    expect(await data()).toEqual({ there: false, position: { epoch: 0, offset: 0, bytes: 0 } });
     await facts.write('outdated', false);
     expect(existsSync(join(dataDir, 'redis.outdated'))).toBe(false);
   });

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { SOON, startSites } from './sites.js';
 
-it('a forced promotion keeps the data if server 0 has failed to load a dump', { timeout: 300_000 }, async () => {
+it('a forced promotion keeps the data if the head has failed to load a dump', { timeout: 300_000 }, async () => {
   const [east, west] = await startSites();
   const { view } = west.rehearsal;
   await expect.poll(() => view.redis('cache-2', 'GET', 'first'), SOON).toBe('value');

@@ -61,14 +61,14 @@ it('a standby stays read-only when it loses pods and volumes, and can be backed 
   await expect.poll(() => read(west, 'second', 'cache-2'), SOON).toBe('value');
   expect(west.acknowledged.size).toBe(0);
 
-  const head = west.server('cache-0');
+  const { password } = west.server('cache-0');
   const { agentPort, masterName } = west.rehearsal.endpoints;
   const source = new SentinelSource({
     masterName,
     sentinels: [],
     agentPort,
-    standbyHead: head,
-    login: () => ({ password: head.password }),
+    standbyServers: west.rehearsal.servers.map((pod) => west.server(pod)),
+    login: () => ({ password }),
   });
   await expect.poll(() => source.replicas().then(({ length }) => length), SOON).toBe(2);
   expect(await source.incarnation()).toBe((await incarnationOf(west.rehearsal)).id);
@@ -171,9 +171,9 @@ it('a standby can be promoted while a full sync is being transferred', TIMEOUT, 
   // The dump is sent in small pieces, and takes 50 s.
   const slowly = ['CONFIG', 'SET', 'rdb-key-save-delay', '100000', 'rdbcompression', 'no'];
   for (const pod of east.rehearsal.servers) await east.rehearsal.view.redis(pod, ...slowly);
-  // A restarted server has lost its replication ID, and needs a full sync.
-  await west.rehearsal.crashPod('cache-0');
-  west.rehearsal.start(['cache-0']);
+  // Restarted servers have lost their replication ID, and need a full sync.
+  await west.crash();
+  west.rehearsal.start();
   west.startBridge();
   await west.until('syncing', 'A full sync is running');
   await east.crash();

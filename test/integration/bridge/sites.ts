@@ -12,7 +12,7 @@ import type { Endpoint } from '../../../src/redis/endpoint.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { freePort } from '../../support/free-port.js';
 import { Link } from '../mover/support/link.js';
-import { rehearsed } from '../topology/support/rehearsed.js';
+import { type AgentContext, rehearsed } from '../topology/support/rehearsed.js';
 
 export const SOON = { timeout: 60_000, interval: 50 };
 
@@ -38,8 +38,8 @@ export class Site implements SiteBridge {
     });
   }
 
-  static async create(name: string, props: RedisSentinelProps): Promise<Site> {
-    const rehearsal = await rehearsed({ standbyOf: { server: 'other.example.com' }, ...props });
+  static async create(name: string, props: RedisSentinelProps, context?: AgentContext): Promise<Site> {
+    const rehearsal = await rehearsed({ standbyOf: { server: 'other.example.com' }, ...props }, context);
     const port = await freePort();
     return new Site(name, rehearsal, await Link.to({ endpoint: { host: '127.0.0.1', port } }), port);
   }
@@ -167,8 +167,11 @@ export async function switchTo(target: SiteBridge, source: SiteBridge, timeoutMs
 }
 
 /** Starts two new sites, promotes the first one, and waits until the second one follows it. */
-export async function startSites(props: RedisSentinelProps = {}): Promise<[east: Site, west: Site]> {
-  const [east, west] = await Promise.all([Site.create('east', props), Site.create('west', props)]);
+export async function startSites(
+  props: RedisSentinelProps = {},
+  context?: AgentContext,
+): Promise<[east: Site, west: Site]> {
+  const [east, west] = await Promise.all([Site.create('east', props, context), Site.create('west', props, context)]);
   east.connectTo(west);
   west.connectTo(east);
   for (const site of [east, west]) site.start();

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import { NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
+import { NO_POSITIONS, NO_SWITCHOVER, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
 import { topologyOf } from '../../e2e/faults/topologies.js';
 import { closeAfterTest } from '../../support/test-cleanup.js';
 import { ALL, fill, kept } from '../topology/support/data.js';
@@ -22,8 +22,8 @@ async function healthyWithout(sabotage: Sabotage) {
   return { rehearsal, master };
 }
 
-it('without the guard, all data is lost when all pods crash and the master restarts empty', async () => {
-  const { rehearsal, master } = await healthyWithout(NO_GUARD);
+it('without the comparison of positions, all data is lost when all pods crash and the master restarts empty', async () => {
+  const { rehearsal, master } = await healthyWithout(NO_POSITIONS);
   await Promise.all(rehearsal.servers.map((server) => rehearsal.crashPod(server)));
   rehearsal.loseVolume(master);
   rehearsal.start();
@@ -31,8 +31,8 @@ it('without the guard, all data is lost when all pods crash and the master resta
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(0);
 });
 
-it("without the priority rule, all data is lost when the master dies during its only replica's full sync", async () => {
-  const { rehearsal, master } = await healthyWithout(NO_PRIORITY_RULE);
+it("without the comparison of positions, all data is lost when the master dies during its only replica's full sync", async () => {
+  const { rehearsal, master } = await healthyWithout(NO_POSITIONS);
   // Slow the dump down to eight seconds, so that the master dies during the full sync.
   await rehearsal.view.redis(master, 'EVAL', "for i = 1, 2000 do redis.call('SET', 'f:' .. i, i) end", '0');
   await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '4000');

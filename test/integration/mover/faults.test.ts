@@ -93,7 +93,7 @@ test('the cutover is undone if the source or the head is killed during the pause
   tags: 'long',
   timeout: TIMEOUT_MS,
 }, async () => {
-  const { source, target, rehearsal, link, mover, application, expectWriter, cutOver } = await scene();
+  const { source, rehearsal, link, mover, application, expectWriter, cutOver } = await scene();
   link.onCommand(FENCE, () => rehearsal.killServer('cache-0'));
   expect((await cutOver('target'))?.event).toBe('failed');
   await expectWriter('source');
@@ -103,14 +103,14 @@ test('the cutover is undone if the source or the head is killed during the pause
   await trap;
   await source.end();
   expect((await cutover)?.event).toBe('failed');
-  expect(await acceptsWrites(target)).toBe(false);
+  for (const pod of rehearsal.servers) expect(await acceptsWrites(podOf(rehearsal, pod))).toBe(false);
   await source.start();
   link.heal();
   // A restart gives the source a new replication ID, so the mover cannot know that it has kept its data.
   await expect.poll(() => mover.send({ command: 'discard', side: 'target' }), SOON).toMatchObject({ event: 'done' });
   await expectWriter('source');
   expect(await cutOver('target')).toMatchObject({ event: 'done' });
-  expect(await application.lostOn(target)).toEqual([]);
+  expect(await application.lostOn(podOf(rehearsal, await rehearsal.healthy()))).toEqual([]);
 });
 
 test('nothing is lost when the mover is killed at any moment, in either direction', {

@@ -85,7 +85,11 @@ test(
     await first.until('moved');
     const second = await new RunningMover(c, topologySide('source', b)).until('following');
     expect(await podOf(b).ask('APPEND', 'key', 'b')).toBe(2);
-    expect(await podOf(b).ask('ACL', 'USERS')).toEqual(['default']);
+    expect(await podOf(b).ask('ACL', 'USERS')).toEqual([
+      'agent:local',
+      'default',
+      expect.stringMatching(/^replica:epoch-/),
+    ]);
 
     await second.cutOver();
     await podOf(c).ask('APPEND', 'key', 'c');

@@ -107,7 +107,7 @@ test('the copy survives a crash of the head and a failover of the source', {
   await expect.poll(() => acceptsWrites(replica), SOON).toBe(true);
   await expect.poll(() => migration.check().then(() => 'ready', String), SOON).toBe('ready');
   await migration.cutOver();
-  expect(await application.lostOn(podOf(rehearsal))).toEqual([]);
+  expect(await application.lostOn(podOf(rehearsal, await rehearsal.healthy()))).toEqual([]);
 });
 
 test('a topology with ACL users is opened and fenced for those users', { tags: 'long', timeout: 180_000 }, async () => {

@@ -22,13 +22,13 @@ it('the topology keeps running while the agents are down, and restarted agents r
   rehearsal.killServer(master);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
-  await untilLogged(rehearsal, 'reason=server-exited', [master]);
-  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
+  await untilLogged(rehearsal, 'reason=server-exited oldMaster=', [master]);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
 });
 
-it('Sentinel replaces a killed master whose agent is down or hung, and no confirmed write is lost', async () => {
+it('the other agents replace a killed master whose agent is down or hung, and no confirmed write is lost', async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT });
   const writer = rehearsal.writer({ confirm: true });
   await acknowledged(rehearsal, writer, 100);

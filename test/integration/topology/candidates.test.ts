@@ -13,7 +13,7 @@ it('strict promotes the most up-to-date server if the last master does not retur
   await stoppedWithOneBehind(rehearsal, master, ahead, behind);
   rehearsal.start([behind, ahead]);
   await rehearsal.until(async () => (await rehearsal.view.role(ahead)) === 'master', 'nobody is promoted');
-  await untilLogged(rehearsal, 'reason=most-up-to-date', [ahead]);
+  await untilLogged(rehearsal, 'elected epoch=', [ahead]);
   expect(await rehearsal.view.redis(ahead, 'GET', 'counter')).toBe('3');
   expect(await kept(rehearsal, ahead)).toBe(ALL);
   rehearsal.start([master]);

@@ -1,6 +1,8 @@
 // @module-tag slow
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
@@ -25,11 +27,9 @@ it('restores and reports the settings that a client has changed, except in a pod
   const keepFile = join(rehearsal.container(keeping, 'agent').plan.env.RUN_DIR ?? '', 'keep-settings');
   const setting = async (pod: string, name: string) => String(await view.redis(pod, 'CONFIG', 'GET', name));
   writeFileSync(keepFile, '');
-  // Ten seconds after its server starts, each agent resets down-after once without a report (see decide/stuck-failover.ts).
-  for (const pod of rehearsal.servers) {
-    const uptime = async () => /uptime_in_seconds:(\d+)/.exec(String(await view.redis(pod, 'INFO', 'server')))?.[1];
-    await expect.poll(async () => Number(await uptime()), { timeout: 30_000, interval: 500 }).toBeGreaterThan(13);
-  }
+  // A Sentinel starts with a longer down-after, which its agent then lowers without a report.
+  await expect.poll(async () => (await view.sentinelView(master)).view?.downAfterMs, { timeout: 30_000 }).toBe(3000);
+  await sleep(2000);
 
   await view.redis(keeping, 'CONFIG', 'SET', 'appendfsync', 'no');
   await view.redis(master, 'CONFIG', 'SET', 'min-replicas-to-write', '0', 'appendfsync', 'no');
@@ -47,7 +47,7 @@ it('restores and reports the settings that a client has changed, except in a pod
     ]);
   expect(await setting(master, 'min-replicas-to-write')).toMatch(/\b1$/);
   expect(await setting(master, 'appendfsync')).toMatch(/always$/);
-  expect((await view.sentinelView(master)).view).toMatchObject({ quorum: 3, downAfterMs: 3000 });
+  expect((await view.sentinelView(master)).view).toMatchObject({ quorum: 2, downAfterMs: 3000 });
   expect(await changesIn(rehearsal, untouched)).toEqual([]);
   expect(await changesIn(rehearsal, keeping)).toEqual(['appendfsync no false']);
   expect(await setting(keeping, 'appendfsync')).toMatch(/no$/);

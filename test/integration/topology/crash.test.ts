@@ -17,8 +17,8 @@ it('fails over immediately after a kill and switches over before a planned stop,
   const second = await rehearsal.masterOtherThan(first);
   expect(await rehearsal.healthy()).toBe(second);
   // The master's agent runs a single failover, without waiting for the Sentinels' down-after.
-  await untilLogged(rehearsal, 'reason=server-exited', [first]);
-  expect(timesLogged(rehearsal, first, 'reason=server-exited')).toBe(1);
+  await untilLogged(rehearsal, 'reason=server-exited oldMaster=', [first]);
+  expect(timesLogged(rehearsal, first, 'reason=server-exited oldMaster=')).toBe(1);
   expect(await epochOf(rehearsal, second)).toBe(epoch + 1);
 
   await acknowledged(rehearsal, writer, 500);

@@ -79,7 +79,7 @@ it('treats a last master with a damaged AOF as having lost its data after a full
   await crashAll(rehearsal);
   cut(appendOnlyFile(rehearsal, master, 'base'), (size) => Math.floor(size / 2));
   rehearsal.start();
-  await untilLogged(rehearsal, 'waiting this master has lost its data', [master]);
+  await untilLogged(rehearsal, 'data-unreadable', [master]);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

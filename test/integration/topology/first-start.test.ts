@@ -1,24 +1,18 @@
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { httpGet, timesLogged, untilLogged } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
-import { onVolume } from './support/volume.js';
 
-it('makes the first server master in any start order, once a majority of the Sentinels has persisted that', async () => {
+it('makes the first server master in any start order, once a majority of the Sentinels replies', async () => {
   const rehearsal = await rehearsed();
   rehearsal.container('cache-2', 'sentinel').hold();
   rehearsal.start(['cache-2', 'cache-1']);
   await untilLogged(rehearsal, 'waiting 1 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
   rehearsal.start(['cache-0']);
   await rehearsal.until(async () => (await rehearsal.view.role('cache-0')) === 'master', 'no master');
-  const noted = ['cache-0', 'cache-1'].map((pod) =>
-    readFileSync(onVolume(rehearsal, pod, 'sentinel/sentinel.conf'), 'utf8'),
-  );
-  expect(noted.map((state) => /^sentinel config-epoch mymaster (\d+)$/m.exec(state)?.[1])).toEqual(['1', '1']);
   rehearsal.container('cache-2', 'sentinel').release();
   expect(await rehearsal.healthy()).toBe('cache-0');
-  expect((await rehearsal.view.sentinelView('cache-2')).configEpoch).toBe(1);
+  await rehearsal.until(async () => (await rehearsal.view.sentinelView('cache-2')).configEpoch === 1, 'not announced');
 });
 
 it('starts no server without a Sentinel majority or without the first server, and logs what it waits for', {
@@ -34,7 +28,7 @@ it('starts no server without a Sentinel majority or without the first server, an
   expect(await httpGet(rehearsal, 'cache-1', '/livez')).toBe(200);
   expect(await httpGet(rehearsal, 'cache-1', '/readyz?of=redis')).toBe(503);
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').release();
-  await untilLogged(rehearsal, 'waiting the last master', ['cache-1', 'cache-2']);
+  await untilLogged(rehearsal, 'waiting for server 0 to start', ['cache-1', 'cache-2']);
   expect(await roles()).toEqual(['down', 'down']);
   rehearsal.start(['cache-0']);
   expect(await rehearsal.healthy()).toBe('cache-0');
@@ -51,5 +45,5 @@ it('runs with separate Sentinel pods and two servers', { tags: 'long' }, async (
   rehearsal.killServer(master);
   expect(await rehearsal.masterOtherThan(master)).toBe('cache-1');
   expect(await rehearsal.healthy()).toBe('cache-1');
-  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
 });

@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { promote, untilLogged } from './support/agent.js';
+import { promote } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -20,7 +20,7 @@ it('restores the last master and all data after a full outage, even if a replica
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('does not start the first server empty if it lost its volume in a full outage, and allows a manual promotion', async () => {
+it('does not start the first server empty if it lost its volume in a full outage', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   expect(master).toBe('cache-0');
   await fill(rehearsal, master);
@@ -29,10 +29,6 @@ it('does not start the first server empty if it lost its volume in a full outage
   await crashAll(rehearsal);
   rehearsal.loseVolume(master);
   rehearsal.start();
-  await untilLogged(rehearsal, 'waiting this master has lost its data', [master]);
-  expect(await Promise.all(rehearsal.servers.map((pod) => rehearsal.view.role(pod)))).toEqual(['down', 'down', 'down']);
-  // A manual promotion accepts the loss of writes that only the lost volume had. The chosen server keeps its own data.
-  expect(await promote(rehearsal, 'cache-1')).toMatchObject({ code: 0 });
-  expect(await rehearsal.healthy()).toBe('cache-1');
+  expect(await rehearsal.healthy()).not.toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });

@@ -25,7 +25,7 @@ it('kills a hung strict master before the failover, but not one that stalls for 
   expect(await rehearsal.healthy()).toBe(heir);
   // A killed master cannot resume, so its agent fails over before the Sentinels have marked it as down.
   expect(timesLogged(rehearsal, master, 'server-killed')).toBe(1);
-  expect(timesLogged(rehearsal, master, 'reason=server-exited')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-exited oldMaster=')).toBe(1);
   expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });

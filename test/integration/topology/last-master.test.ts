@@ -18,14 +18,11 @@ it('promotes an up-to-date server if the last master has lost its volume in a fu
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-// Regression test: the others had started as its replicas. They had all the data, but kept priority 0 and never became
-// candidates.
 it('promotes another server after the timeout if the last master dies permanently while loading', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
   await populate(rehearsal, master, 5000);
   await rewrite(rehearsal, master);
   await fill(rehearsal, master);
-  const replicas = rehearsal.servers.filter((pod) => pod !== master);
   await sleep(1500); // Wait for a mark after the last write.
   await crashAll(rehearsal);
   rehearsal.start();
@@ -37,11 +34,6 @@ it('promotes another server after the timeout if the last master dies permanentl
     async () => (await rehearsal.view.info(master, 'persistence')).loading === '1',
     'it does not load',
   );
-  await rehearsal.until(async () => {
-    const roles = await Promise.all(replicas.map((pod) => rehearsal.view.role(pod)));
-    return roles.every((role) => role === 'replica');
-  }, 'the others do not start as its replicas');
-  expect((await rehearsal.view.info(master, 'persistence')).loading).toBe('1');
   await rehearsal.crashPod(master);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await kept(rehearsal, heir)).toBe(ALL);

@@ -29,8 +29,7 @@ it('strict does not count a replica that crashed before persisting a full sync, 
 
   await crashAll(rehearsal);
   rehearsal.start([copied, healthy]);
-  await untilLogged(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [healthy]);
-  await untilLogged(rehearsal, 'position=0/0/1 ', [copied]);
+  await untilLogged(rehearsal, 'provably has every confirmed write. Waiting for server 0', [healthy]);
   rehearsal.start([master]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

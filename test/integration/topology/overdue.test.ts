@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { timesLogged, untilLogged } from './support/agent.js';
+import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -36,8 +36,9 @@ it('replaces a master whose whole pod hangs or crashes soon after a failed failo
   const frozen = performance.now();
   const second = await rehearsal.masterOtherThan(first);
   expect(performance.now() - frozen).toBeLessThan(15_000);
-  await untilLogged(rehearsal, 'reason=master-down', [second]);
-  expect(timesLogged(rehearsal, second, 'reason=master-down')).toBe(1);
+  const failovers = () =>
+    rehearsal.servers.reduce((sum, pod) => sum + timesLogged(rehearsal, pod, 'reason=master-down oldMaster='), 0);
+  await rehearsal.until(() => failovers() === 1, 'no agent has logged the failover');
   // The agents demote the resumed master before Sentinel does, which would take about ten seconds.
   rehearsal.thaw(first);
   expect(await rehearsal.healthy()).toBe(second);
@@ -48,7 +49,7 @@ it('replaces a master whose whole pod hangs or crashes soon after a failed failo
   const gone = performance.now();
   const third = await rehearsal.masterOtherThan(second);
   expect(performance.now() - gone).toBeLessThan(15_000);
-  await untilLogged(rehearsal, 'reason=master-down', [third]);
+  await rehearsal.until(() => failovers() === 2, 'no agent has logged the second failover');
   rehearsal.start([second]);
   expect(await rehearsal.healthy()).toBe(third);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

@@ -82,7 +82,7 @@ it('waits for lagging replicas despite repeated SIGTERMs, and logs that no repli
     rehearsal.servers.map((pod) => rehearsal.log(pod, 'sentinel').split('+sdown master').length - 1);
   const before = consideredDown();
   const gone = rehearsal.deletePod(master);
-  await rehearsal.until(() => timesLogged(rehearsal, master, 'no-eligible-replica') > 0, 'it hands over');
+  await rehearsal.until(() => timesLogged(rehearsal, master, 'switchover-failed') > 0, 'it hands over');
   // The launcher repeats SIGTERM every second. Meanwhile, the Sentinels could mark the master as down after 3 s,
   // because the write pause blocks their PUBLISH.
   await sleep(7000);

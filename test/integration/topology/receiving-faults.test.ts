@@ -8,7 +8,7 @@ import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { MASTER_PROXY_PORT } from '../../../src/contract/ports.js';
 import { derivedPassword } from '../../../src/redis/internal-users.js';
-import { incarnationOf, RECEIVING, sendOrder, untilPhase } from '../../support/feeder-client.js';
+import { headOf, incarnationOf, RECEIVING, sendOrder, untilPhase } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { promote, untilLogged } from './support/agent.js';
@@ -26,10 +26,10 @@ it('elects another server if the head loses its volume in the middle of the prom
 }, async () => {
   const rehearsal = await receivingRehearsal({ profile: Profile.STRICT });
   const offset = await load(rehearsal, await startFeeder(rehearsal));
-  // Without a majority of the Sentinels, the promotion stalls just before REPLICAOF NO ONE.
+  // Without a majority of the Sentinels, the promotion stalls before the election.
   const stalled = ['cache-1', 'cache-2'].map((pod) => rehearsal.container(pod, 'sentinel'));
   for (const container of stalled) for (const { pid } of container.processes) process.kill(pid, 'SIGSTOP');
-  expect(await sendOrder(rehearsal, { order: 'promote', offset })).toMatchObject({ code: 202, phase: 'promoting' });
+  expect(await sendOrder(rehearsal, { order: 'promote', offset })).toMatchObject({ code: 200, phase: 'active' });
   const { id } = await incarnationOf(rehearsal);
   await rehearsal.crashPod('cache-0');
   rehearsal.loseVolume('cache-0');
@@ -58,9 +58,11 @@ it('can be promoted manually after the head lost its data, with no volumes, no p
   await rehearsal.replacePod('cache-0');
   await untilPhase(rehearsal, 'receiving');
   expect(await keyCounts(rehearsal)).toEqual([0, LOADED_KEYS, LOADED_KEYS]);
-  expect((await promote(rehearsal, 'cache-1', '--incomplete')).code).toBe(1);
-  expect((await promote(rehearsal, 'cache-0')).code).toBe(1);
-  expect((await promote(rehearsal, 'cache-0', '--incomplete')).code).toBe(0);
+  await expect.poll(() => headOf(rehearsal), { timeout: 30_000 }).not.toBe('cache-0');
+  const head = await headOf(rehearsal);
+  expect((await promote(rehearsal, 'cache-0', '--incomplete')).code).toBe(1);
+  expect((await promote(rehearsal, head)).code).toBe(1);
+  expect((await promote(rehearsal, head, '--incomplete')).code).toBe(0);
   expect(await rehearsal.healthy()).not.toBe('cache-0');
   expect(await keyCounts(rehearsal)).toEqual(ALL_LOADED);
 });
@@ -105,8 +107,8 @@ it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only aft
   proxy.start();
   const offset = await load(rehearsal, await startFeeder(rehearsal));
   const isChecked = async () =>
-    (await proxy.checks('receiving', 'head')).passing && (await proxy.states('master'))['cache-0'] === 'DOWN';
-  await rehearsal.until(isChecked, 'the proxy has not checked the head');
+    (await proxy.checks('receiving', 'cache-1')).passing && (await proxy.states('master'))['cache-0'] === 'DOWN';
+  await rehearsal.until(isChecked, 'the proxy has not checked the servers');
   expect((await proxy.get('/startedz')).status).toBe(200);
   const write = async () =>
     (await proxy.ask(['SET', 'a', '1'], MASTER_PROXY_PORT, rehearsal.endpoints.password)).kind === 'reply';

@@ -58,7 +58,7 @@ it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them
   expect(await kept(rehearsal, heir)).toBe(ALL);
 });
 
-it('a Sentinel that reports the wrong master in the current epoch is corrected without affecting any server', {
+it('a Sentinel that reports the wrong master in the current epoch is corrected without moving the master', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
@@ -73,7 +73,7 @@ it('a Sentinel that reports the wrong master in the current epoch is corrected w
   await rehearsal.until(async () => (await named()) === master, 'it is not settled', { timeoutMs: 30_000 });
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, wrong)).toBe(epoch + 2);
-  expect(timesLogged(rehearsal, master, 'disagreement-resolved')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=sentinels-report-wrong-master')).toBe(1);
   expect(await kept(rehearsal, master)).toBe(ALL);
   for (const pod of rehearsal.servers) {
     for (const word of ['failover-completed', 'demote', 'promotion-announced'])

@@ -13,10 +13,10 @@ it('strict waits for a manual promotion unless a majority of the servers has an 
   await stoppedWithOneBehind(rehearsal, master, ahead, rest);
   rehearsal.loseVolume(rest);
   rehearsal.start([rest, ahead]);
-  await untilLogged(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [ahead]);
+  await untilLogged(rehearsal, 'It is waiting for server 0', [rest]);
   // Wait well beyond the time that a promotion takes if the position is certain.
   await sleep(12_000);
-  expect(await Promise.all([rest, ahead].map((pod) => rehearsal.view.role(pod)))).toEqual(['replica', 'replica']);
+  expect(await Promise.all([rest, ahead].map((pod) => rehearsal.view.role(pod)))).toEqual(['down', 'down']);
   expect(await promote(rehearsal, ahead)).toMatchObject({ code: 0 });
   await rehearsal.until(async () => (await rehearsal.view.role(ahead)) === 'master', 'the order is not carried out');
   expect(await kept(rehearsal, ahead)).toBe(ALL);

@@ -1,8 +1,7 @@
 // @module-tag slow
 // Tests drills that fail, on real servers and Sentinels.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { ask } from '../../../src/redis/connection.js';
-import { LiveTopology, PASSWORD, until } from './live-topology.js';
+import { LiveTopology, until } from './live-topology.js';
 import { runProgram } from './run-program.js';
 import { verifyLive } from './verify-live.js';
 
@@ -37,72 +36,14 @@ afterEach(() => live.stop());
 
 const masters = () => live.servers.filter((one) => one.running && one.ask('ROLE').startsWith('master'));
 
-describe('a switchover', () => {
-  test('is unhealthy if the topology does not recover in time, but deletes its keys and leaves writes enabled', {
-    tags: 'long',
-  }, async () => {
-    const fault = async () => {
-      // Poll without spawning redis-cli, because the kill must happen in the few seconds before the topology recovers.
-      const replicas = live.servers.slice(1);
-      const isMaster = async ({ address }: (typeof replicas)[0]) =>
-        JSON.stringify(await ask({ ...address, password: PASSWORD }, ['ROLE'])).includes('"master"');
-      let promoted = -1;
-      const look = async () => {
-        promoted = (await Promise.all(replicas.map(isMaster))).indexOf(true);
-        return promoted >= 0;
-      };
-      await until(look, 'a replica is promoted');
-      await replicas[1 - promoted]?.kill();
-    };
-    const { of } = await verifyLive(live, 'drill', () => void fault(), NEVER, SWITCHOVER);
-    expect(of('drill')).toMatchObject({
-      verdict: 'unhealthy',
-      found: expect.stringMatching(
-        /^the topology did not recover within 10 s; the drill's limit of 10 s has expired; still waiting for: .*; from 127\.\S+ to 127\.\S+, no/,
-      ),
-      fix: expect.stringContaining("raise the drill's 'limit'"),
-      figures: { lost: 0, healthyMs: null },
-    });
-    const [master] = masters();
-    expect(master?.ask('DBSIZE')).toBe('0');
-    expect(master?.ask('SET', 'key', 'value')).toBe('OK');
+test("a switchover is unknown if the master's agent does not reply, and changes nothing", async () => {
+  const { of } = await verifyLive(live, 'none', () => {}, NEVER, SWITCHOVER);
+  expect(of('drill')).toMatchObject({
+    verdict: 'unknown',
+    found: expect.stringMatching(/^the switchover request to the agent at 127\.\S+:8379 failed: .*ECONNREFUSED/),
   });
-
-  test('is unhealthy if a replica does not catch up, and leaves the master in place and unpaused', {
-    tags: 'long',
-  }, async () => {
-    const replica = live.servers[2];
-    const astray = () => void replica?.ask('REPLICAOF', `127.17.${net}.99`, '6379');
-    const { of } = await verifyLive(live, 'drill', astray, NEVER, SWITCHOVER);
-    expect(of('drill')).toMatchObject({
-      verdict: 'unhealthy',
-      found: expect.stringMatching(
-        /^no switchover in 3 attempts \(Sentinel \S+: the switchover timed out; lagging replicas: 127\.17\.\d+\.3:6379; /,
-      ),
-      figures: { to: null, lost: 0 },
-    });
-    // Each attempt gives up after 1.5 s, and lifts its pause of 5 s early.
-    expect(of('drill')?.figures?.outageMs).toBeLessThan(3000);
-    expect(masters()).toEqual([live.master]);
-    expect(live.master.ask('DBSIZE')).toBe('0');
-    expect(live.master.ask('SET', 'key', 'value')).toBe('OK');
-  });
-
-  test('exits with 2 on SIGTERM, and leaves no keys and no write pause', { tags: 'long' }, async () => {
-    let end = () => {};
-    const told = (line: string) => {
-      if (line.includes('writers are running')) end();
-    };
-    const settings = { ...live.settings, drill: { ...SWITCHOVER, limitSeconds: 60 } };
-    const { code, lines } = await runProgram(settings, {}, (kill) => (end = () => kill('SIGTERM')), told);
-    expect(code, lines.join('\n')).toBe(2);
-    expect(lines.at(-1)).toContain('unknown: the verification was terminated by SIGTERM');
-    // A switchover that has started is completed.
-    const [master, ...others] = masters();
-    expect(others).toEqual([]);
-    expect(master?.ask('DBSIZE')).toBe('0');
-    await until(() => master?.ask('SET', 'key', 'value') === 'OK', 'writes resume');
-  });
+  expect(masters()).toEqual([live.master]);
+  expect(live.master.ask('DBSIZE')).toBe('0');
 });
 
 describe('an observed failover', () => {
@@ -117,6 +58,18 @@ describe('an observed failover', () => {
     });
     expect(drill?.figures?.lost).toBeGreaterThanOrEqual(drill?.figures?.lostConfirmed as number);
     expect(masters().map((one) => one.ask('DBSIZE'))).toEqual(['0']);
+  });
+
+  test('exits with 2 on SIGTERM, and leaves no keys', { tags: 'long' }, async () => {
+    let terminate = () => {};
+    const onLine = (line: string) => {
+      if (line.includes('writers are running')) terminate();
+    };
+    const settings = { ...live.settings, drill: OBSERVE };
+    const { code, lines } = await runProgram(settings, {}, (kill) => (terminate = () => kill('SIGTERM')), onLine);
+    expect(code, lines.join('\n')).toBe(2);
+    expect(lines.at(-1)).toContain('unknown: the verification was terminated by SIGTERM');
+    expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
   test('is unknown if no failover happens', { tags: 'long' }, async () => {

@@ -1,40 +1,11 @@
 // @module-tag long
 // Tests drills on a rehearsed topology, with its agents and its verification Job.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { Chart, Testing } from 'cdk8s';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Duration } from 'cdk8s';
 import { expect, test } from 'vitest';
-import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
-import { Drill } from '../../../src/constructs/verification/drill.js';
-import type { VerificationReport } from '../../../src/contract/verification.js';
-import { Auth, Profile, SentinelAuth } from '../../../src/index.js';
-import { closeAfterTest } from '../../support/test-cleanup.js';
-
-async function rehearsed(props: RedisSentinelProps, drill: Drill) {
-  const chart = new Chart(Testing.app(), 'test');
-  new RedisSentinel(chart, 'cache', { name: 'cache', ...props }).addVerification({ drill });
-  const rehearsal = await Rehearsal.create(chart.toJson() as KubeObject[]);
-  closeAfterTest(rehearsal);
-  rehearsal.start();
-  return { rehearsal, master: await rehearsal.healthy() };
-}
-
-async function verdict(rehearsal: Rehearsal) {
-  const { code, output } = (await rehearsal.verify()) ?? { code: -1, output: 'no Job' };
-  const { report }: { report: VerificationReport } = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
-  return { code, output, figures: report.checks.at(-1)?.figures };
-}
-
-/** Returns the verification's log so far. */
-function logOf({ folder }: Rehearsal): string {
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-  const log = files.find((file) => file.endsWith('logs/verify.log'));
-  return log === undefined ? '' : readFileSync(join(folder, log), 'utf8');
-}
+import { Auth, Drill, Profile, SentinelAuth, Sentinels } from '../../../src/index.js';
+import { awaitLog, rehearsed, verdict } from './rehearsed-drill.js';
 
 test.each([
   ['strict', Profile.STRICT],
@@ -55,12 +26,46 @@ test('a switchover logs in to the Sentinels with their own password', async () =
   expect(await rehearsal.healthy()).not.toBe(master);
 });
 
+test('a switchover works with two servers and three Sentinels', async () => {
+  const { rehearsal, master } = await rehearsed(
+    { servers: 2, sentinels: Sentinels.separate({ count: 3 }) },
+    Drill.switchover(),
+  );
+  const { code, output } = await verdict(rehearsal);
+  expect(code, output).toBe(0);
+  expect(await rehearsal.healthy()).not.toBe(master);
+});
+
+test('a switchover that the agent refuses is unhealthy, and leaves the master in place and writable', async () => {
+  const { rehearsal, master } = await rehearsed({}, Drill.switchover());
+  for (const pod of rehearsal.servers) if (pod !== master) rehearsal.signalAgent(pod, 'SIGSTOP');
+  // The last reports of the stopped agents must expire.
+  await sleep(3000);
+  const { code, output, figures } = await verdict(rehearsal);
+  expect(code, output).toBe(1);
+  expect(output).toMatch(/the master's agent refused the switchover: the agent of server \d does not reply/);
+  expect(figures).toMatchObject({ to: null, lost: 0 });
+  expect(await rehearsal.view.redis(master, 'DBSIZE')).toBe(0);
+  expect(await rehearsal.view.redis(master, 'SET', 'key', 'value')).toBe('OK');
+});
+
+test('a drill is unhealthy if the topology does not recover in time, but deletes its keys', async () => {
+  const { rehearsal, master } = await rehearsed({}, Drill.observe({ limit: Duration.seconds(10) }));
+  const verification = verdict(rehearsal);
+  await awaitLog(rehearsal, 'now make the master fail');
+  await rehearsal.deletePod(master);
+  const { code, output, figures } = await verification;
+  expect(code, output).toBe(1);
+  expect(output).toMatch(/the topology did not recover within 10 s; .*raise the drill's 'limit'/);
+  expect(figures).toMatchObject({ lost: 0, healthyMs: null });
+  expect(await rehearsal.view.redis(await rehearsal.masterOtherThan(master), 'DBSIZE')).toBe(0);
+});
+
 test('an observed crash of the master is measured, and loses no confirmed write', async () => {
   const { rehearsal, master } = await rehearsed({ profile: Profile.STRICT }, Drill.observe());
   const verification = verdict(rehearsal);
   // The checks take a second or two. The drill then waits for minutes.
-  const waits = () => logOf(rehearsal).includes('now make the master fail');
-  await rehearsal.until(waits, 'the drill does not wait for the failover');
+  await awaitLog(rehearsal, 'now make the master fail');
   rehearsal.killServer(master);
   const { code, output, figures } = await verification;
   expect(code, output).toBe(0);

@@ -1,79 +1,65 @@
-// Runs the bundled program's switchover drill on real servers and Sentinels.
+// Tests the switchover drill, and the signed request with which it asks the master's agent.
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DrillMeasurements } from '../../../src/contract/verification.js';
-import { LiveTopology } from './live-topology.js';
-import { type Outcome, runProgram } from './run-program.js';
+import { expect, test } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { signSwitchover } from '../../../src/contract/order-signature.js';
+import { AGENT_PORT } from '../../../src/contract/ports.js';
+import { SIGNATURE_HEADER } from '../../../src/contract/receiving.js';
+import { SWITCHOVER_PATH } from '../../../src/contract/switchover.js';
+import { Drill } from '../../../src/index.js';
+import { hashOf } from '../../../src/programs/agent/auth/accounts.js';
+import { SECRET, startWithUsers } from '../topology/support/users.js';
+import { rehearsed, verdict } from './rehearsed-drill.js';
 
-const DRILL = { mode: 'switchover', limitSeconds: 40, writers: 4 } as const;
-const drilled = (live: LiveTopology) => ({ ...live.settings, drill: DRILL });
-
-describe('a switchover of a healthy topology', () => {
-  let live: LiveTopology;
-  let outcome: Outcome;
-  beforeAll(async () => {
-    live = await LiveTopology.start(40);
-    outcome = await runProgram(drilled(live));
+test('a switchover drill moves the master, reports its measurements, and leaves no keys', async () => {
+  const { rehearsal, master } = await rehearsed({}, Drill.switchover());
+  const { code, output, figures } = await verdict(rehearsal);
+  expect(code, output).toBe(0);
+  expect(output).toMatch(
+    /ok {4}drill {10}from \S+ to \S+, no write acknowledged for \d+ ms, healthy after \d+\.\d s, \d+ writes acknowledged, 0 lost, \d+ confirmed by WAIT, 0 of them lost/,
+  );
+  const newMaster = await rehearsal.healthy();
+  expect(newMaster).not.toBe(master);
+  expect(figures).toMatchObject({
+    from: `${rehearsal.endpoints.addressOf(master)}:6379`,
+    to: `${rehearsal.endpoints.addressOf(newMaster)}:6379`,
+    writers: 4,
+    lost: 0,
+    lostConfirmed: 0,
   });
-  afterAll(() => live?.stop());
-
-  test('exits with 0, and prints the old and new master, the outage and the lost writes in one line', () => {
-    expect(outcome.code, outcome.lines.join('\n')).toBe(0);
-    expect(outcome.lines.at(-1)).toMatch(
-      /^ok {4}drill {10}from 127\.17\.40\.1:6379 to 127\.17\.40\.[23]:6379, no write acknowledged for \d+ ms, healthy after \d\.\d s, \d+ writes acknowledged, 0 lost, \d+ confirmed by WAIT, 0 of them lost$/,
-    );
-  });
-
-  test('reports its measurements', () => {
-    const figures = outcome.report.checks.at(-1)?.figures as DrillMeasurements;
-    expect(figures).toEqual({
-      from: live.master.id,
-      to: expect.stringMatching(/^127\.17\.40\.[23]:6379$/),
-      outageMs: expect.any(Number),
-      healthyMs: expect.any(Number),
-      pausedMs: expect.any(Number),
-      writers: 4,
-      acknowledged: expect.any(Number),
-      lost: 0,
-      confirmed: expect.any(Number),
-      lostConfirmed: 0,
-      refused: expect.any(Number),
-      unanswered: expect.any(Number),
-    });
-    expect(outcome.report.mode).toBe('switchover');
-    // The load runs for at least two seconds, at 200 writes per second.
-    expect(figures.acknowledged).toBeGreaterThan(200);
-    expect(figures.confirmed).toBeGreaterThan(200);
-    expect(figures.outageMs).toBeGreaterThan(100);
-  });
-
-  test('leaves one writable master that all Sentinels and replicas agree on, and no keys', () => {
-    const to = outcome.report.checks.at(-1)?.figures?.to as string;
-    const [host] = to.split(':') as [string];
-    for (const sentinel of live.sentinels) {
-      expect(sentinel.ask('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toBe(`${host}\n6379`);
-    }
-    for (const server of live.servers) {
-      expect(server.ask('ROLE').split('\n').slice(0, 2)).toEqual(
-        server.id === to ? ['master', expect.any(String)] : ['slave', host],
-      );
-      expect(server.ask('DBSIZE')).toBe('0');
-    }
-    expect(live.servers.find(({ id }) => id === to)?.ask('SET', 'key', 'value')).toBe('OK');
-  });
+  // The load runs for at least two seconds, at 200 writes per second.
+  expect(figures?.confirmed).toBeGreaterThan(200);
+  expect(figures?.pausedMs).toBeGreaterThan(0);
+  for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'DBSIZE')).toBe(0);
+  expect(await rehearsal.view.redis(newMaster, 'SET', 'key', 'value')).toBe('OK');
 });
 
-test('a switchover works with two servers and three Sentinels', async () => {
-  const live = await LiveTopology.start(41, 2, 30_000, 3);
-  try {
-    const { code, lines, report } = await runProgram(drilled(live));
-    expect(code, lines.join('\n')).toBe(0);
-    expect(report.checks.at(-1)?.figures).toMatchObject({
-      from: live.servers[0]?.id,
-      to: live.servers[1]?.id,
-      lost: 0,
-    });
-  } finally {
-    await live.stop();
-  }
+/** Sends a signed switchover request to a pod's agent, and returns the HTTP status. */
+async function post(rehearsal: Rehearsal, pod: string, request: unknown, password: string, topology = 'cache') {
+  const body = JSON.stringify(request);
+  const headers = { [SIGNATURE_HEADER]: signSwitchover(topology, body, hashOf(password)) };
+  const url = `http://${rehearsal.endpoints.addressOf(pod)}:${AGENT_PORT}${SWITCHOVER_PATH}`;
+  return (await fetch(url, { method: 'POST', headers, body })).status;
+}
+
+test("an agent accepts a switchover request from the drill's user, but not from an application or as a replay", async () => {
+  const { rehearsal, master } = await startWithUsers();
+  const request = { id: 'first', epoch: (await rehearsal.view.sentinelView(master)).configEpoch };
+  expect(await post(rehearsal, master, request, '')).toBe(401);
+  expect(await post(rehearsal, master, request, SECRET.shop)).toBe(401);
+  expect(await post(rehearsal, master, request, SECRET.verification, 'other')).toBe(401);
+  expect(await post(rehearsal, master, { id: 'no epoch' }, SECRET.verification)).toBe(400);
+  expect(await post(rehearsal, master, request, SECRET.verification)).toBe(202);
+  const newMaster = await rehearsal.masterOtherThan(master);
+  await rehearsal.healthy();
+
+  expect(await post(rehearsal, newMaster, request, SECRET.verification)).toBe(202);
+  const isRefused = () => rehearsal.log(newMaster, 'agent').includes('since the request was made');
+  await rehearsal.until(isRefused, 'the replay has not been refused');
+  expect(await rehearsal.healthy()).toBe(newMaster);
+});
+
+test('the verification user cannot request a switchover unless the topology has that drill', async () => {
+  const { rehearsal, master } = await startWithUsers({ verification: { drill: Drill.observe() } });
+  expect(await post(rehearsal, master, { id: 'first', epoch: 1 }, SECRET.verification)).toBe(401);
 });

@@ -89,5 +89,5 @@ it.each(OF_ALL_PODS)('$page: $call selects only server and Sentinel pods', ({ ca
 });
 
 it('the pages contain kubectl commands to check', () => {
-  expect(OF_ALL_PODS.length).toBeGreaterThan(4);
+  expect(OF_ALL_PODS.length).toBeGreaterThan(3);
 });

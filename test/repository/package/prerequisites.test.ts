@@ -63,6 +63,7 @@ test('does nothing if all prerequisites are installed', () => {
     'busybox',
     'valkey-server',
     'shellcheck',
+    'spin',
     'strace',
     'haproxy',
     'openssl',
@@ -138,7 +139,7 @@ test('in CI, tries to install the optional tools and continues if that fails', (
   fakeInstaller('apt-cache', '');
   const { status, calls } = run({ CI: 'true' });
   expect(status).toBe(0);
-  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(13);
+  expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(14);
 });
 
 test('leaves an existing policy-rc.d unchanged', () => {

@@ -65,6 +65,8 @@ function recordedDriver(props: DriverProps<SimulatedQuery>, recorder: Recorder):
   driver.runOnce = recorder.input('pass', driver.runOnce.bind(driver));
   driver.changed = recorder.input('changed', driver.changed.bind(driver));
   driver.leaseRenewed = recorder.input('leaseRenewed', driver.leaseRenewed.bind(driver));
+  driver.reportReceived = recorder.input('report', driver.reportReceived.bind(driver));
+  driver.agentDisconnected = recorder.input('agentDisconnected', driver.agentDisconnected.bind(driver));
   peers.expireServer = recorder.input('expireServer', peers.expireServer.bind(peers));
   peers.expireNearest = recorder.input('expireNearest', peers.expireNearest.bind(peers));
   results.set = recorder.input('result', results.set.bind(results));
@@ -84,11 +86,15 @@ function recordedHost(host: DriverHost, recorder: Recorder): DriverHost {
     observe: (observed, now) =>
       recorder.call('observe', now, (): Observation => {
         const due = host.observe(observed, now);
-        const { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered } = observed;
-        const facts = { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered };
+        const { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered, switchover } =
+          observed;
+        const facts = { server, sentinel, isProxied, data, sentinelState, stopRequestedAt, promoteOrdered, switchover };
         return { due, facts, votes: [...observed.sentinels.values()].map(({ vote }) => vote) };
       }).due,
     execute: (order) => recorder.call('execute', order, () => host.execute(order)),
+    saveRecord: (record, done) =>
+      recorder.call('saveRecord', record, () => host.saveRecord(record, recorder.input('saved', done))),
+    publish: (report) => recorder.call('publish', report, () => host.publish(report)),
     persist: (durable, observed) => recorder.call('persist', durable, () => host.persist(durable, observed)),
     log: (event) => host.log(event),
     decided: () => host.decided(),
@@ -128,8 +134,7 @@ function recordedWire(transport: Transport<SimulatedQuery>, recorder: Recorder):
       line(`${purpose} ${address}`, events, (recorded) => transport.toServer(address, purpose, recorded)),
     toSentinel: (address, events) =>
       line(`sentinel ${address}`, events, (recorded) => transport.toSentinel(address, recorded)),
-    serverQueries: (address, seen) =>
-      named(transport.serverQueries(address, seen), () => ({ info: seen.info, position: seen.position })),
+    serverQueries: (address, seen) => named(transport.serverQueries(address, seen), () => ({ info: seen.info })),
     sentinelQueries: (address, seen) =>
       named(transport.sentinelQueries(address, seen), () => ({ view: seen.view, replicas: seen.replicas })),
     confirmQuery: (confirmed) => {

@@ -39,6 +39,8 @@ export function replay({ plan, observed, savedMemory, tape }: Recording, pod: Tr
   player.input('pass', driver.runOnce.bind(driver));
   player.input('changed', driver.changed.bind(driver));
   player.input('leaseRenewed', driver.leaseRenewed.bind(driver));
+  player.input('report', driver.reportReceived.bind(driver));
+  player.input('agentDisconnected', driver.agentDisconnected.bind(driver));
   player.input('expireServer', peers.expireServer.bind(peers));
   player.input('expireNearest', peers.expireNearest.bind(peers));
   player.input('result', results.set.bind(results));
@@ -67,6 +69,11 @@ function playedHost(player: Player, driver: () => Driver<RespQuery>): DriverHost
       return due;
     },
     execute: (order) => player.call('execute', order),
+    saveRecord: (record, done) => {
+      player.input('saved', done);
+      player.call('saveRecord', record);
+    },
+    publish: (report) => player.call('publish', report),
     persist: (durable) => player.call('persist', durable),
     log: () => {},
     decided: () => {},
@@ -102,8 +109,8 @@ function playedWire(player: Player, pod: Transport<RespQuery>): Transport<RespQu
     // The other requests are omitted, because the models do not simulate disconnected clients or a Sentinel's CPU
     // usage.
     serverQueries: (address, seen) => {
-      const { info, position } = pod.serverQueries(address, seen);
-      return named({ info, position });
+      const { info } = pod.serverQueries(address, seen);
+      return named({ info });
     },
     sentinelQueries: (address, seen) => {
       const { view, replicas } = pod.sentinelQueries(address, seen);

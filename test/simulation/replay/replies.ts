@@ -1,30 +1,18 @@
-import {
-  type DataPosition,
-  type MasterView,
-  type ObservedSentinel,
-  REPORTED_MASTER,
-  type ServerInfo,
-} from '../../../src/programs/agent/decide/observed-state.js';
-import { encodePosition } from '../../../src/programs/agent/render/redis-conf.js';
+import type { MasterView, ObservedSentinel, ServerInfo } from '../../../src/programs/agent/decide/observed-state.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 
 /** The content of a simulated server's or Sentinel's reply. */
 export interface RecordedReply {
   readonly info?: ServerInfo;
-  readonly position?: DataPosition;
   readonly confirmedBy?: number;
   readonly view?: MasterView;
   readonly replicas?: ObservedSentinel['replicas'];
 }
 
 /** Encodes the recorded content as the reply that a real server or Sentinel sends to `command`. */
-export function replyTo(
-  command: readonly string[],
-  { info, position, confirmedBy, view, replicas }: RecordedReply,
-): Reply {
-  const [name, what, setting = ''] = command;
+export function replyTo(command: readonly string[], { info, confirmedBy, view, replicas }: RecordedReply): Reply {
+  const [name, what] = command;
   if (name === 'INFO' && info) return infoText(info);
-  if (name === 'CONFIG') return [setting, position ? encodePosition(position) : ''];
   if (name === 'WAIT' && confirmedBy !== undefined) return confirmedBy;
   if (what === 'GET-MASTER-ADDR-BY-NAME' && view) return [view.master, '6379'];
   if (what === 'MASTER' && view) return masterFields(view);
@@ -49,7 +37,10 @@ function infoText(info: ServerInfo): string {
     loading: Number(info.loading),
     rdb_changes_since_last_save: info.changes,
     aof_rewrite_in_progress: Number(info.rewriting),
-    ...(info.role === 'master' ? { role: 'master', master_repl_offset: info.offset } : ofReplica),
+    ...(info.role === 'master' ? { role: 'master' } : ofReplica),
+    master_replid: info.replicationId,
+    master_repl_offset: info.streamOffset ?? info.offset,
+    repl_backlog_active: Number(info.streamOffset !== undefined),
   };
   const replicas = info.replicas.map(({ address, online, offset, lagMs }, index) => {
     const state = online ? 'online' : 'wait_bgsave';
@@ -69,6 +60,7 @@ function masterFields(view: MasterView): Reply {
     view.objectivelyDown && 'o_down',
     'master',
     view.failoverInProgress && 'failover_in_progress',
+    view.isForced && 'force_failover',
   ];
   return flat({
     ip: view.master,
@@ -76,18 +68,15 @@ function masterFields(view: MasterView): Reply {
     flags: flags.filter(Boolean).join(','),
     ...(view.failoverInProgress && { 'failover-state': view.elected ? 'select_slave' : 'wait_start' }),
     'last-ok-ping-reply': view.heardMs,
-    'last-ping-sent': view.pingPendingMs ?? 0,
     'down-after-milliseconds': view.downAfter,
     'config-epoch': view.epoch,
   });
 }
 
 function replicaFields(address: string, flags: string, isLinked: boolean): Reply {
-  const all = flags.split(',');
   return flat({
     ip: address,
-    flags: all.filter((flag) => flag !== REPORTED_MASTER).join(','),
-    'role-reported': all.includes(REPORTED_MASTER) ? 'master' : 'slave',
+    flags,
     'master-link-status': isLinked ? 'ok' : 'err',
   });
 }

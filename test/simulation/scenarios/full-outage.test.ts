@@ -104,13 +104,13 @@ describe('after a full outage in which the master is lost, one replica is stale 
     for (const seed of SEEDS) {
       const topology = story(seed, {});
       expect(topology.master?.name, topology.lines.join('\n')).toBeUndefined();
-      expect(topology.logged('unknown which server has every confirmed write')).toBeGreaterThan(0);
+      expect(topology.logged('provably has every confirmed write. Waiting for server 0')).toBeGreaterThan(0);
     }
   });
 
   it('promoting a server anyway loses confirmed writes', () => {
     const lost = SEEDS.map((seed) => {
-      const topology = story(seed, { plan: (plan) => ({ ...plan, whenAbandoned: 'promote' }) });
+      const topology = story(seed, { plan: (plan) => ({ ...plan, strict: false }) });
       return topology.master ? topology.lost.confirmed : 0;
     });
     expect(lost.filter((writes) => writes > 0).length).toBeGreaterThan(SEEDS.length / 2);

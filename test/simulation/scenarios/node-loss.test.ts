@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
+import { LEASE_MS } from '../../../src/programs/agent/decide/lease.js';
 import type { Decide } from '../../../src/programs/agent/drive/driver.js';
+import type { Differences } from '../../../src/simulator/model/world.js';
 import type { Fault } from '../../../src/simulator/random/faults.js';
 import { runSeed, type SeedOptions } from '../../../src/simulator/random/run.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
@@ -23,38 +25,35 @@ const endlessLease: Decide = (observed, memory) => {
 };
 
 describe('with detectNodeLoss', () => {
-  it.each(['strict', 'default'] as const)('a master whose node crashes is replaced within 1.5 s, in %s', (profile) => {
-    for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile, detectNodeLoss: true }, { queryMs: 0 });
-      topology.run(5000);
-      topology.crash(0);
-      topology.run(1500);
-      expect(topology.failovers, topology.lines.join('\n')).toBe(1);
-    }
-  });
+  it.each(['durable', 'strict', 'default'] as const)(
+    'a master whose node crashes is replaced within 1.5 s, in %s',
+    (profile) => {
+      for (const seed of SEEDS) {
+        const topology = SimulatedTopology.healthy(seed, { profile, detectNodeLoss: true }, { queryMs: 0 });
+        topology.run(5000);
+        topology.crash(0);
+        topology.run(1500);
+        expect(topology.failovers, topology.lines.join('\n')).toBe(1);
+      }
+    },
+  );
 
   it('only the lease stops writes on a master that is isolated while its agent hangs', () => {
-    const faults = [ofMaster('isolate-node', 15_000, 8000), ofMaster('hang-agent', 15_001, 4000)];
-    const broken = (options: SeedOptions) =>
-      SEEDS.flatMap((seed) => runSeed(seed, { ...STRICT, faults, ...options }).violations.map((one) => one.invariant));
-    expect(broken({})).toEqual([]);
-    expect(broken({ differences: { decide: endlessLease } })).toContain('two servers accept writes');
-  });
-
-  it('a Sentinel with a stale role for the new master does not demote it when a short partition heals', () => {
-    const keepingSentinel: Decide = (observed, memory) =>
-      decide(observed, { ...memory, staleRole: { hasRestarted: true } });
-    const broken = (differences = {}) =>
-      runSeed(2_005_297, { severity: 'few', detectNodeLoss: true, differences }).violations.map((one) => one.invariant);
-    expect(broken()).toEqual([]);
-    expect(broken({ decide: keepingSentinel })).toEqual(['a confirmed write is lost']);
-  });
-
-  it.each([
-    ['an agent hangs just after fencing a master that the Sentinels can reach', 2_024_873],
-    ['the only replica lags and the certificate of the master has expired', 2_021_887],
-  ])('no confirmed write is lost when %s', (_, seed) => {
-    expect(runSeed(seed, { severity: 'many', detectNodeLoss: true }).violations).toEqual([]);
+    const longestWriteMs = (differences: Differences) =>
+      Math.max(
+        ...SEEDS.map((seed) => {
+          const topology = SimulatedTopology.healthy(seed, STRICT, { waitShare: 0, writeEveryMs: 60 }, differences);
+          topology.run(5000);
+          const cutAt = topology.now;
+          topology.cutFromOthers(0, 8000);
+          topology.starveAgent(0, 4000);
+          topology.run(4000);
+          const last = topology.world.ledger.entries.findLast(({ by }) => by === topology.server(0));
+          return (last?.acceptedAt ?? 0) - cutAt;
+        }),
+      );
+    expect(longestWriteMs({})).toBeLessThanOrEqual(LEASE_MS);
+    expect(longestWriteMs({ decide: endlessLease })).toBeGreaterThan(2 * LEASE_MS);
   });
 
   it.each(['pause-agents', 'delay-packets'] as const)('%s causes no failover', (kind) => {

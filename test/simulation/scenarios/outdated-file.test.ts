@@ -56,20 +56,16 @@ describe('between a full sync and the end of the AOF rewrite', () => {
     }
   });
 
-  it('if all pods are killed, the replica with a complete file is promoted instead of the new master', () => {
-    let tried = 0;
+  it('a server is not promoted until its data is on disk, so a full outage after a failover loses nothing', () => {
     for (const seed of SEEDS) {
       const topology = healthy(seed, 'strict');
       const before = topology.lines.filter(copies).length;
-      // Server 1 does a full sync and may be promoted before its AOF rewrite ends. Seeds that promote server 2 are
-      // skipped.
       topology.killPod(1, 500);
       topology.until('it has a copy', () => topology.lines.filter(copies).length > before);
       topology.becomesHealthy();
       topology.crash(0, 8000);
       topology.becomesHealthy(30_000, [0]);
-      if (topology.master !== topology.server(1)) continue;
-      tried++;
+      expect(topology.master?.file.rewriting).toBe(false);
       // Wait until the new master has written a mark in its epoch.
       topology.run(2000);
       for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
@@ -77,6 +73,5 @@ describe('between a full sync and the end of the AOF rewrite', () => {
       expect(topology.lost.confirmed, topology.lines.join('\n')).toBe(0);
       expect(topology.violations).toEqual([]);
     }
-    expect(tried).toBeGreaterThan(SEEDS.length / 4);
   });
 });

@@ -4,6 +4,7 @@ import type { MasterView, ObservedState, ServerInfo } from '../../../src/program
 import { NO_DATA } from '../../../src/programs/agent/decide/position.js';
 import { podConfigOf } from '../../../src/programs/agent/observe/pod-config.js';
 import { environment } from './environment.js';
+import { RUN, recordOf } from './protocol.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 export const [OTHER = '', ME = ''] = ADDRESSES;
@@ -22,6 +23,9 @@ const INFO: ServerInfo = {
   replicas: [],
   changes: 0,
   rewriting: false,
+  replicationId: 'stream-4',
+  streamOffset: 4711,
+  isOnDisk: true,
 };
 export const REPLICA: Partial<ServerInfo> = { role: 'replica', master: OTHER, linkUp: true, priority: 100 };
 
@@ -68,7 +72,7 @@ export function observedState({
     now: NOW,
     realNow: NOW,
     plan,
-    servers: new Map([[ME, { contact, askedAt: infoAt, info: { ...INFO, ...info }, infoAt, positionAt: -Infinity }]]),
+    servers: new Map([[ME, { contact, askedAt: infoAt, info: { ...INFO, ...info }, infoAt }]]),
     sentinels: new Map(
       ADDRESSES.map((address, place) => {
         const names = views[place];
@@ -81,9 +85,13 @@ export function observedState({
         return [address, names ? { ...seen, view: view(names) } : seen];
       }),
     ),
-    server: { state: 'running', since: 0 },
+    agents: new Map(),
+    agentId: 'agent-1',
+    epochRecord: recordOf(4, info.role === 'replica' ? 0 : 1),
+    isSavingRecord: false,
+    server: { state: 'running', run: RUN, since: 0 },
     sentinel: { state: 'running', since: 0 },
-    data: { there: true, firstStart: false, position: NO_DATA },
+    data: { there: true, position: NO_DATA },
     sentinelState: { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: true },
     promoteOrdered: false,
     results: new Map(),

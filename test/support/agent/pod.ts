@@ -14,7 +14,7 @@ import { sleep, until } from './wait.js';
 const REDIS_CONF = `protected-mode no
 save ""
 appendonly yes
-appendfsync everysec
+appendfsync always
 aof-use-rdb-preamble yes
 repl-diskless-sync yes
 repl-diskless-sync-delay 0
@@ -84,6 +84,7 @@ export class Pod {
       SENTINEL_PORT: '26379',
       AGENT_PORT: '8379',
       ROLE_PORT: '8380',
+      PEER_PORT: '8381',
       BIND: address,
       LOCAL: address,
       SERVERS: addresses.join(' '),
@@ -94,7 +95,8 @@ export class Pod {
       SENTINEL_DEBUG: 'TILT-PERIOD 5000 INFO-PERIOD 1000 ASK-PERIOD 500 PING-PERIOD 500',
       WHEN_EMPTY: 'stay-down',
       WHEN_EMPTY_AFTER: '30',
-      WHEN_ABANDONED: 'promote-if-certain',
+      HOLDS_REPLIES: 'no',
+      SYNCS_WRITES: 'yes',
       WHEN_ABANDONED_AFTER: '5',
       PERSISTENT: 'yes',
       MIN_REPLICAS: '1',

@@ -5,7 +5,7 @@ import { type Outcome, outcomeOf } from '../../e2e/faults/outcome.js';
 import { pagesOf } from '../../e2e/faults/pages.js';
 import { plot } from '../../e2e/faults/plot.js';
 import { daysOf, filled, table } from '../../e2e/faults/report.js';
-import { NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER, sabotaged } from '../../e2e/faults/sabotage.js';
+import { NO_POSITIONS, NO_SWITCHOVER, sabotaged } from '../../e2e/faults/sabotage.js';
 import { randomOrder } from '../../e2e/faults/selection.js';
 import { factsOf, topologyOf } from '../../e2e/faults/topologies.js';
 import { brokenGuarantees } from '../../e2e/faults/verdict.js';
@@ -127,7 +127,7 @@ describe('the fault catalogue', () => {
 });
 
 describe('a sabotage', () => {
-  it.each([NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER])('disables $name in the manifest', async (sabotage) => {
+  it.each([NO_POSITIONS, NO_SWITCHOVER])('disables $name in the manifest', async (sabotage) => {
     const manifest = topologyOf('default', 'redis');
     const before = JSON.stringify(manifest.objects);
     expect(JSON.stringify((await sabotaged(manifest, sabotage)).objects)).not.toBe(before);
@@ -135,8 +135,8 @@ describe('a sabotage', () => {
   });
 
   it("fails if the agent's source lacks the text to replace", async () => {
-    const changed = { ...NO_GUARD, to: { source: 'decide/start.ts', from: 'no such line', to: '' } };
-    const refusal = /the guard cannot be switched off/;
+    const changed = { ...NO_POSITIONS, to: { source: 'decide/start.ts', from: 'no such line', to: '' } };
+    const refusal = /the comparison of positions cannot be switched off/;
     await expect(sabotaged(topologyOf('default', 'redis'), changed)).rejects.toThrow(refusal);
   });
 });

@@ -32,7 +32,7 @@ test('a switch is refused at once if both contexts lead to the same site', () =>
   expect(planSwitch(status, status)).toEqual({ do: 'refuse', reason: expect.stringContaining('same site') });
 });
 
-test('a forced promotion warns that the lag does not cover a restart of server 0', () => {
+test('a forced promotion warns that the lag does not cover a restart of the servers', () => {
   const restarted = siteStatus('west', { position: undefined });
   expect(describeLoss(bridge('disconnected', restarted))).toContain('more writes may be missing');
   expect(describeLoss(bridge('disconnected', west))).not.toContain('more writes may be missing');

@@ -7,7 +7,7 @@ import type { BridgeStatus } from '../../../src/contract/site.js';
 import { siteStatus } from '../programs/bridge/status.js';
 import { type Deviation, observed } from './support/observed.js';
 
-const RECEIVING: IncarnationStatus = { version: 1, phase: 'receiving', id: 'a', nonce: 'n', attached: true };
+const RECEIVING: IncarnationStatus = { version: 1, phase: 'receiving', id: 'a', nonce: 'n', head: 0, attached: true };
 const HEAD = { role: 'replica', master: '10.0.0.99', linkUp: true } as const;
 
 function judged(head: Partial<IncarnationStatus>, servers: Deviation['servers'] = {}, last = RECEIVING) {
@@ -28,6 +28,7 @@ test.each([
     'unhealthy',
     "the load of old failed: key 'a' was refused",
   ],
+  ['a missing head', judged({ head: undefined }), 'healthy', 'no server has been elected'],
   ['a missing feeder', judged({ attached: false }), 'healthy', 'no mover or restore Job is connected'],
   ['a server that is down', judged({}, { 1: null }), 'unhealthy', 'The server of cache-1 is down'],
   [

@@ -94,7 +94,19 @@ describe('the NetworkPolicies of a topology with all components', () => {
     ['server', [...members, ...proxies, 'dns:53']],
     ['sentinel', [...members, ...proxies, 'dns:53']],
     ['proxy', ['server:6379', 'sentinel:6379', 'server:8379', 'sentinel:8379', 'dns:53']],
-    ['verification', ['server:6379', 'sentinel:6379', 'server:26379', 'sentinel:26379', ...proxies, 'dns:53']],
+    [
+      'verification',
+      [
+        'server:6379',
+        'sentinel:6379',
+        'server:8379',
+        'sentinel:8379',
+        'server:26379',
+        'sentinel:26379',
+        ...proxies,
+        'dns:53',
+      ],
+    ],
   ])('%s can reach only the ports that it needs', (from, expected) => {
     expect(flows(manifest, from).sort()).toEqual([...expected].sort());
   });

@@ -57,15 +57,9 @@ describe('the durable profile', () => {
       expect([ports(file, 'master'), ports(file, 'read')], file).toEqual([['6380'], ['6381']]);
   });
 
-  it('lets the verification drain the relay, but no client', () => {
+  it("lets neither the verification nor a client reach the gateway's HTTP port", () => {
     const topology = durable({ verification: {} });
-    const rules = ({ spec }: PlainObject, direction: string) =>
-      JSON.stringify(spec[direction].filter((rule: PlainObject) => JSON.stringify(rule.ports).includes(':8385')));
-    const policies = topology.all('NetworkPolicy');
-    const ofJob = policies.find(({ spec }) => JSON.stringify(spec.podSelector).includes('verification'));
-    expect(rules(topology.one('NetworkPolicy', 'cache'), 'ingress')).toContain('verification');
-    expect(rules(ofJob as PlainObject, 'egress')).toContain('server');
-    expect(reached(topology, topology, 8385)).toBe('blocked');
+    expect(JSON.stringify(topology.all('NetworkPolicy'))).not.toContain(':8385');
   });
 
   it('kills a hung gateway within 20 seconds, although it cannot handle SIGTERM', () => {

@@ -56,7 +56,6 @@ describe('a topology that sets every prop', () => {
       FAILOVER_TIMEOUT_MS: '20000',
       SENTINEL_DEBUG: 'TILT-PERIOD 7000 ELECTION-TIMEOUT 1000 INFO-PERIOD 700 ASK-PERIOD 600 PING-PERIOD 800',
       WHEN_EMPTY: 'stay-down',
-      WHEN_ABANDONED: 'promote',
       PERSISTENT: 'yes',
       MIN_REPLICAS: '2',
       MAX_LAG: '4',

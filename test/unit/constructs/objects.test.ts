@@ -237,7 +237,6 @@ describe('profiles', () => {
         MIN_REPLICAS: '1',
         MAX_LAG: '3',
         WHEN_EMPTY: 'stay-down',
-        WHEN_ABANDONED: 'promote',
       },
     },
     {
@@ -247,12 +246,11 @@ describe('profiles', () => {
         MIN_REPLICAS: '1',
         MAX_LAG: '2',
         WHEN_EMPTY: 'stay-down',
-        WHEN_ABANDONED: 'promote-if-certain',
       },
     },
     {
       profile: Profile.CACHE,
-      told: { DOWN_AFTER_MS: '1000', MIN_REPLICAS: '0', MAX_LAG: '0', WHEN_EMPTY: 'start', WHEN_ABANDONED: 'promote' },
+      told: { DOWN_AFTER_MS: '1000', MIN_REPLICAS: '0', MAX_LAG: '0', WHEN_EMPTY: 'start' },
     },
   ])('$profile.values.name: $told', ({ profile, told }) => {
     expect(environment({ profile })).toMatchObject(told);
@@ -327,16 +325,19 @@ describe('the NetworkPolicy', () => {
     for (const network of [Network.clients(), Network.open()]) {
       const { spec } = synth({ network }).one('NetworkPolicy');
       const rules = spec.ingress.filter(({ ports }: PlainObject) =>
-        ports.some((port: PlainObject) => port.port === 8379),
+        ports.some((port: PlainObject) => port.port === 8381),
       );
-      expect(rules).toEqual([{ from: [{ podSelector: spec.podSelector }], ports: [{ protocol: 'TCP', port: 8379 }] }]);
+      expect(rules).toEqual([{ from: [{ podSelector: spec.podSelector }], ports: [{ protocol: 'TCP', port: 8381 }] }]);
+      const api = spec.ingress.filter(({ ports }: PlainObject) => ports.some(({ port }: PlainObject) => port === 8379));
+      const verification = { podSelector: { matchExpressions: [{ values: ['verification'] }] } };
+      expect(api).toMatchObject([{ from: [{ podSelector: spec.podSelector }, verification] }]);
     }
   });
 
   test("allows egress to the topology's pods and DNS", () => {
     const { spec } = synth().one('NetworkPolicy');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
-      [6379, 26379, 8379],
+      [6379, 26379, 8379, 8381],
       [53, 53, 5353, 5353],
     ]);
     expect(spec.egress[0].to).toEqual([{ podSelector: spec.podSelector }]);
@@ -358,7 +359,7 @@ describe('the NetworkPolicy', () => {
 });
 
 describe('the NetworkPolicies of Jobs', () => {
-  test('allow the verification egress to servers, Sentinels and DNS, and no ingress', () => {
+  test('allow the verification egress to servers, Sentinels, agents and DNS, and no ingress', () => {
     const { one } = synth({ verification: true });
     const { spec } = one('NetworkPolicy', 'cache-verify');
     expect(one('Job').spec.template.metadata.labels).toMatchObject(spec.podSelector.matchLabels);
@@ -366,6 +367,7 @@ describe('the NetworkPolicies of Jobs', () => {
     expect(spec).not.toHaveProperty('ingress');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
       [6379, 26379],
+      [8379],
       [53, 53, 5353, 5353],
     ]);
   });
@@ -449,6 +451,7 @@ describe('separate Sentinels', () => {
       'redis',
       'role',
       'agent',
+      'peer',
     ]);
   });
 

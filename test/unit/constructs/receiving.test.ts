@@ -46,9 +46,9 @@ test('the NetworkPolicies connect the members with a feeder in both directions, 
   expect(allowed(one('NetworkPolicy', 'cache-verify').spec.egress, AGENT_PORT)).toEqual(['server', 'sentinel']);
 });
 
-test('without a feeder, only the members reach the agents', () => {
+test('without a feeder, only the members and the verification reach the agents', () => {
   const { ingress, egress } = synth().one('NetworkPolicy', 'cache').spec;
-  expect(allowed(ingress, AGENT_PORT)).toEqual(['server', 'sentinel']);
+  expect(allowed(ingress, AGENT_PORT)).toEqual(['server', 'sentinel', 'verification']);
   expect(allowed(egress, FEED_PORT)).toEqual([]);
 });
 

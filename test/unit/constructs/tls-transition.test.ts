@@ -42,8 +42,8 @@ describe('during a TLS transition', () => {
       const { agent } = made(stage);
       expect(agent).toMatchObject({ TLS_TRANSITION: stage, REDIS_PORT: '6379', SENTINEL_PORT: '26379' });
       const ports = Object.entries(agent).filter(([name]) => name.endsWith('_PORT'));
-      expect(ports).toHaveLength(9);
-      expect(new Set(ports.map(([, port]) => port)).size).toBe(9);
+      expect(ports).toHaveLength(10);
+      expect(new Set(ports.map(([, port]) => port)).size).toBe(10);
       // Linux assigns ports from 32768 up to outgoing connections.
       for (const [name, port] of ports) expect(Number(port), name).toBeLessThan(32_768);
       expect(only.agent).not.toHaveProperty('TLS_TRANSITION');

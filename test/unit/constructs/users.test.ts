@@ -56,7 +56,7 @@ describe('ACL permissions', () => {
     };
     expect(of()).toEqual([]);
     expect(of(Drill.observe())).toEqual(['+mget']);
-    expect(of(Drill.switchover())).toEqual(['+mget', '+replicaof', '+client|pause', '+sentinel|failover']);
+    expect(of(Drill.switchover())).toEqual(['+mget']);
     expect(rights(withUsers().config, 'users.acl')).not.toHaveProperty('verification');
   });
 

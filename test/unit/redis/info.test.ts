@@ -47,6 +47,7 @@ const master: ServerInfo = {
     { address: '10.96.0.2', offset: 157, lagMs: 1000, online: true },
     { address: 'fd00::3', offset: 0, lagMs: 0, online: false },
   ],
+  replicationId: '5105e8c5f7a77983e06a3955501d18f157280e92',
   changes: 12,
   rewriting: false,
 };
@@ -62,6 +63,7 @@ const replica: ServerInfo = {
   heardMs: 4000,
   linkDownMs: 0,
   replicas: [],
+  replicationId: '',
   changes: 3,
   rewriting: false,
 };
@@ -72,6 +74,7 @@ const unlinked = REPLICA.replace('status:up', 'status:down').replace('ago:4', 'a
 test.each<[name: string, text: string, expected: ServerInfo]>([
   ['a master', MASTER, master],
   ['a replica', REPLICA, replica],
+  ['a replica with a backlog', `${REPLICA}repl_backlog_active:1\n`, { ...replica, streamOffset: 157 }],
   ['a replica during an AOF rewrite', `${REPLICA}aof_rewrite_in_progress:1\n`, { ...replica, rewriting: true }],
   [
     'a replica with a scheduled AOF rewrite',

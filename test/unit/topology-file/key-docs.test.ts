@@ -45,7 +45,7 @@ describe('omitting a key gives the same manifests as its documented default', ()
   test.each(cases.map((each) => [`${each.key}: ${each.value} ${each.profile ?? ''}`, each] as const))(
     '%s',
     (_, { key, value, profile }) => {
-      const topology = { profile, ...topologyThatSets(key) };
+      const topology = { ...topologyThatSets(key), ...(profile && { profile }) };
       const omitted = manifestsOf(withValue(topology, key.split('.'), undefined));
       expect(manifestsOf(withValue(topology, key.split('.'), parse(value)))).toBe(omitted);
       // The comparison proves nothing unless the key affects this topology.

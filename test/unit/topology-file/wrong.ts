@@ -606,12 +606,6 @@ export const WRONG: readonly Wrong[] = [
       "1:38: 'persistence.claim.labels' must have values of at most 63 letters, digits, hyphens, dots and underscores, got 'b c'. Change the value, or make it an annotation.",
   },
   {
-    topology: `profile: strict\nquorum: 2`,
-    by: 'rules',
-    message:
-      "2:9: 'quorum' must be all 3 Sentinels in the strict profile, got 2. Remove it. With a lower quorum, the Sentinels could fail over on their own and lose confirmed writes. In this profile, the agents run failovers, and they need only a majority.",
-  },
-  {
     topology: `profile: strict\npersistence: { snapshots: {} }`,
     by: 'rules',
     message:

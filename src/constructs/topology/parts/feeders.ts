@@ -13,7 +13,7 @@ import { connectionProps, type Mounts, serverHosts, type TopologyContext } from 
 import { addPolicy } from './network-policies.js';
 
 /**
- * The port on which a migration, bridge or restore pod acts as a master. Server 0 loads the topology's data by
+ * The port on which a migration, bridge or restore pod acts as a master. The head loads the topology's data by
  * replicating from that pod.
  */
 const FEED_LISTENER: Listener = { port: FEED_PORT, audience: ['members'] };

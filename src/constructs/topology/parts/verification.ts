@@ -1,5 +1,4 @@
 import type { Construct } from 'constructs';
-import { HEAD_ORDINAL } from '../../../contract/receiving.js';
 import { proxyEgress } from '../../access/proxies.js';
 import { VerificationJob } from '../../verification/verification-job.js';
 import type { VerificationOptions } from '../../verification/verification-options.js';
@@ -21,16 +20,15 @@ export function addVerification(context: TopologyContext, mounts: Mounts, option
   const violations = [...verificationRules({ verification: options }), ...lateAdditionRules(context, options)];
   if (violations.length > 0) throw new TopologyValidationError(scope.node.path, violations);
 
-  const receiving = mayReceive(settings)
-    ? { head: names.server(HEAD_ORDINAL), awaitsCutover: settings.migrateFrom !== undefined }
-    : undefined;
+  const receiving = mayReceive(settings) ? { awaitsCutover: settings.migrateFrom !== undefined } : undefined;
   const { holdsReplies } = settings.profile.values;
   addPolicy(context, 'VerificationPolicy', {
     name: names.verification,
     components: ['verification'],
     reaches: [
       'as-client',
-      ...(receiving || holdsReplies ? (['as-feeder'] as const) : []),
+      // The agents are reachable even without a drill, so that `cdkrs verify` can run one without a redeployment.
+      holdsReplies ? 'as-feeder' : 'as-verification',
       ...proxyEgress(settings.name, proxyRoles),
       'dns',
     ],

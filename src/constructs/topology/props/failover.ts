@@ -57,7 +57,7 @@ export interface FailoverOptions {
    * Fails over after one second instead of after `downAfter` if the master's node is lost. With this option, the master
    * accepts writes only while its agent renews a lease, so it briefly rejects writes if the agent stalls for 0.7 s.
    * Requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
-   * @default false
+   * @default false - `true` with the durable profile
    */
   readonly detectNodeLoss?: boolean;
   /**
@@ -110,7 +110,7 @@ export function resolveFailover({ failover = {} }: FailoverProps, { profile }: P
     downAfter,
     failoverTimeout: failover.failoverTimeout ?? Duration.seconds(10),
     tiltPeriod: failover.tiltPeriod ?? Duration.millis(Math.min(5000, 3 * milliseconds(downAfter))),
-    detectNodeLoss: failover.detectNodeLoss ?? false,
+    detectNodeLoss: failover.detectNodeLoss ?? profile.values.holdsReplies,
     parallelSyncs: failover.parallelSyncs ?? 1,
     pollPeriods: {
       info: failover.pollPeriods?.info ?? Duration.seconds(1),

@@ -20,8 +20,8 @@ export interface MemberProps {
   readonly sentinels?: Sentinels;
   /**
    * The number of Sentinels that must agree that the master is down before they start a failover. It must be a
-   * majority.
-   * @default - the smallest majority, or all Sentinels with the strict or durable profile
+   * majority. The agents start an election once any majority agrees.
+   * @default - the smallest majority
    */
   readonly quorum?: number;
   /**
@@ -84,7 +84,7 @@ export function majorityOfReplicas(servers: number): number {
   return Math.floor(servers / 2);
 }
 
-export function resolveMembers(props: MemberProps, { profile }: ProfileSettings): MemberSettings {
+export function resolveMembers(props: MemberProps): MemberSettings {
   const servers = props.servers ?? 3;
   const separate = props.sentinels?.separate;
   const sentinels = separate?.count ?? servers;
@@ -93,11 +93,7 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
     sentinels,
     stopped: props.stopped,
     hasSeparateSentinels: separate !== undefined,
-    // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, a failover
-    // by Sentinel could therefore lose the writes that were confirmed in that second. The strict and durable profiles
-    // prevent this with a quorum of all Sentinels, which cannot be reached while the master's pod is cut off. An agent
-    // starts the failover instead, after it has queried the replicas (programs/agent/decide/failover.ts).
-    quorum: props.quorum ?? (profile.values.fence ? sentinels : majority(sentinels)),
+    quorum: props.quorum ?? majority(sentinels),
   };
 }
 

@@ -109,12 +109,6 @@ export function* strictRules(
       message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the default or cache profile. Separate Sentinels could promote a replica that lacks confirmed writes.`,
     };
   }
-  if (!settings.hasSeparateSentinels && settings.quorum < settings.sentinels) {
-    yield {
-      path: ['quorum'],
-      message: `'quorum' must be all ${settings.sentinels} Sentinels in the ${name} profile, got ${settings.quorum}. Remove it. With a lower quorum, the Sentinels could fail over on their own and lose confirmed writes. In this profile, the agents run failovers, and they need only a majority.`,
-    };
-  }
   if (!settings.storage) {
     yield {
       path: ['persistence'],

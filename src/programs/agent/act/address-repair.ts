@@ -17,6 +17,8 @@ export interface AddressRepairHooks {
   /** Whether this agent takes part in a switchover or an election, or has observed a failover. */
   isChangingMaster(): boolean;
   restartSentinel(): void;
+  /** Makes the agent give the server its role again, which uses the master's current address. */
+  reapplyRole(): void;
 }
 
 /**
@@ -59,7 +61,7 @@ export class AddressRepair {
       log(event('address-repair', { order, master }));
       if (order === 'restart-sentinel') this.hooks.restartSentinel();
       else if (order === 'reconnect-to-master') await send(own, 'CLIENT', 'KILL', 'TYPE', 'master');
-      else if (master !== undefined) await send(own, 'REPLICAOF', master, String(settings.redisPort));
+      else this.hooks.reapplyRole();
     }
   }
 
@@ -72,7 +74,6 @@ export class AddressRepair {
     const master = upstreamOf(await ownInfo()) ?? sentinel?.master;
     const listed = master === undefined ? undefined : (await this.info(master))?.replicas;
     const former = listed?.map(({ address }) => address).filter(isFormer);
-    // The role is read last, so that an order cannot demote a server that was promoted during the other requests.
     const own = await ownInfo();
     const isReplica = own !== undefined && master !== plan.me && upstreamOf(own) === master && master !== undefined;
     const usage: FormerAddressUse = {

@@ -5,7 +5,7 @@ import { versionIn } from '../../../contract/versions/version.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
 import { pidFilePath, serverAddressesPath } from '../config/paths.js';
-import { busyReplyMs } from '../decide/busy.js';
+import { busyReplyMs } from '../decide/down-after.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import { event } from '../events.js';
@@ -14,10 +14,11 @@ import { markSentinelCurrent } from '../observe/address-watch.js';
 import type { EngineContainer } from '../observe/container.js';
 import type { DataDirectory } from '../observe/volume.js';
 import { commonAclRules, serverBindOf } from '../relay.js';
-import { CLOSED_PORT, redisConf } from '../render/redis-conf.js';
+import { redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
 import { ownName } from '../tls/tls-store.js';
 import { bindOf } from '../tls/transition.js';
+import { newLocalUser } from './role-changer.js';
 
 type OrderOf<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
@@ -38,7 +39,7 @@ export class Engines {
     private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
   ) {}
 
-  async startServer({ master, position, setAside }: OrderOf<'start-server'>): Promise<void> {
+  async startServer({ setAside }: OrderOf<'start-server'>): Promise<void> {
     const run = this.redis.waitingRun;
     if (!run) return;
     const { settings, plan, passwords, accounts, tlsStore, log } = this.context;
@@ -57,12 +58,9 @@ export class Engines {
       // The server announces its host name as soon as TLS starts to be turned on. Otherwise a Sentinel that already
       // uses TLS would list it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
-      authLines: accounts.lines('server', passwords, commonAclRules(settings)),
+      authLines: [...accounts.lines('server', passwords, commonAclRules(settings)), newLocalUser(settings.runDir)],
       login: loginOf(settings, 'replication', passwords.used),
       tls: tlsStore?.config,
-      master,
-      ...(master === plan.me && { masterPort: CLOSED_PORT }),
-      position,
     });
     replaceFile(join(settings.runDir, 'redis.conf'), config);
     this.serverStarted({ token: run.token, aside: setAside === true });

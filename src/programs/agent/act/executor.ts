@@ -2,7 +2,7 @@ import { link as hardLink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
-import type { MemberAddress } from '../decide/observed-state.js';
+import type { MemberAddress, OrderResult } from '../decide/observed-state.js';
 import type { Order, VolumeFact } from '../decide/orders.js';
 import type { HostOrder } from '../drive/driver.js';
 import type { OrderResults } from '../drive/results.js';
@@ -10,13 +10,13 @@ import { event } from '../events.js';
 import { remove, syncDirectory, writePrivate } from '../files.js';
 import { Link } from '../observe/link.js';
 import { type Mark, markCommands } from '../observe/marks.js';
-import { POSITION_SETTING, type ServerConnections, serverLink } from '../observe/servers.js';
-import { CLOSED_PORT, encodePosition } from '../render/redis-conf.js';
+import { type ServerConnections, serverLink } from '../observe/servers.js';
 import { blockedSentinels } from './blocked-clients.js';
 import type { Engines } from './engines.js';
 import { Lease } from './lease.js';
 import { probe } from './probe.js';
 import { resultOf } from './result-of.js';
+import type { RoleChanger } from './role-changer.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
 
@@ -47,6 +47,9 @@ export class Executor {
     private readonly engines: Engines,
     private readonly facts: VolumeFacts,
     private readonly results: OrderResults,
+    private readonly roles: RoleChanger,
+    /** Reads the data files again. */
+    private readonly readData: () => Promise<void>,
     /** Makes the agent poll a server again at once. */
     private readonly expire: (server: MemberAddress) => void,
   ) {
@@ -68,25 +71,26 @@ export class Executor {
     'release-hook': (order) =>
       this.attempt(order.do, () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), '')),
     'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
-    follow: ({ server, master, number }) => this.follow(server, master, number),
-    'follow-feeder': ({ host, port, number }) => this.sendToLocal(['REPLICAOF', host, String(port)], number),
+    'set-role': (order) => this.roles.setRole(order, (result) => this.finish(order.number, result)),
+    'set-feeder': (order) => this.roles.setFeeder(order, (result) => this.finish(order.number, result)),
+    'read-position': ({ number }) =>
+      void this.writeQueue.then(this.readData).then(
+        () => this.results.set(number, 'done'),
+        () => this.results.set(number, 'failed'),
+      ),
     'keep-dump': ({ file, number }) => this.enqueueWrite('keep-dump', () => this.keepDump(file, number)),
     'drop-clients': () => this.sendToLocal(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
-    pause: ({ ms, number }) => this.pause(ms, number),
+    pause: (order) => this.pause(order),
     'hold-lease': (order) => this.lease.hold(order),
     'end-lease': ({ mayWrite }) => this.lease.end(mayWrite),
     probe: ({ machine, number }) => this.probe(machine, number),
     'free-sentinels': () => this.closeBlockedSentinels(),
     unpause: ({ number }) => this.sendToLocal(['CLIENT', 'UNPAUSE'], number),
     mark: (order) => this.mark(order),
-    'show-position': ({ position }) =>
-      this.sendToLocal(['CONFIG', 'SET', POSITION_SETTING, position ? encodePosition(position) : '']),
-    'ask-votes': ({ old, epoch, number }) => this.sentinels.requestVotes(old, epoch, number),
-    'ask-given-votes': ({ old, number }) => this.sentinels.readVotes(old, number),
-    announce: ({ master, epoch, number }) => this.sentinels.announce(master, epoch, number),
-    'flush-sentinels': ({ number }) => this.sentinels.flush(number),
-    'ask-failover': () => this.sentinels.requestFailover(),
-    'set-down-after': ({ ms, of, number }) => this.sentinels.setDownAfter(ms, of, number),
+    'ask-votes': ({ epoch, number }) => this.sentinels.requestVotes(epoch, number),
+    'ask-given-votes': ({ number }) => this.sentinels.readVotes(number),
+    announce: ({ master, epoch }) => this.sentinels.announce(master, epoch),
+    'set-down-after': ({ ms }) => this.sentinels.setDownAfter(ms),
     'reconnect-sentinel': () => this.sentinels.reconnect(),
   };
 
@@ -121,43 +125,26 @@ export class Executor {
   }
 
   private sendToLocal(command: readonly string[], number?: number): void {
-    this.send(this.context.plan.me, command, number);
+    this.servers
+      .link(this.context.plan.me)
+      ?.ask(command, (outcome) => this.finish(number, resultOf(outcome)), COMMAND_TIMEOUT_MS);
   }
 
   /**
    * Pauses writes on the local server, for a switchover or to fence an isolated master. In the durable profile, a
    * switchover first waits for the gateway to send its pending replies. Fencing never waits.
-   * @param number the number under which the result is recorded. Set for a switchover, and undefined for fencing.
    */
-  private pause(ms: number, number: number | undefined): void {
+  private pause({ ms, drains, number }: Extract<Order, { do: 'pause' }>): void {
     const { local, gatewayPort } = this.context.settings;
     const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);
-    if (gatewayPort === undefined || number === undefined) pause();
+    if (gatewayPort === undefined || !drains) pause();
     else void drainRelay({ host: local, port: gatewayPort }).then(pause);
   }
 
-  private follow(server: MemberAddress, master: MemberAddress | undefined, number: number | undefined): void {
-    const port = master === server ? CLOSED_PORT : this.context.settings.redisPort;
-    const target = master === undefined ? ['NO', 'ONE'] : [master, String(port)];
-    this.send(server, ['REPLICAOF', ...target], number);
-  }
-
-  private send(server: MemberAddress, command: readonly string[], number?: number): void {
-    // Only members have a link, so the agent's password is never sent to another address.
-    const link = this.servers.link(server);
-    if (!link) {
-      this.results.set(number, 'refused');
-      return;
-    }
-    link.ask(
-      command,
-      (outcome) => {
-        this.expire(server);
-        this.results.set(number, resultOf(outcome));
-        this.context.changed();
-      },
-      COMMAND_TIMEOUT_MS,
-    );
+  private finish(number: number | undefined, result: OrderResult): void {
+    this.expire(this.context.plan.me);
+    this.results.set(number, result);
+    this.context.changed();
   }
 
   private probe(machine: MemberAddress, number: number): void {
@@ -180,17 +167,15 @@ export class Executor {
     );
   }
 
-  private mark(mark: Mark, mayRetry = true): void {
-    for (const command of markCommands(mark)) {
-      this.markLink.ask(
-        command,
-        ({ kind }) => {
-          // The connection may just have been closed, as when all clients are disconnected, so retry once.
-          if (kind === 'refused' && mayRetry && command[0] === 'EXEC') this.mark(mark, false);
-        },
-        COMMAND_TIMEOUT_MS,
-      );
-    }
+  private mark(mark: Mark): void {
+    // A mark must not be written twice, so it is never retried. The PING detects a connection that has just been closed.
+    this.markLink.ask(
+      ['PING'],
+      () => {
+        for (const command of markCommands(mark)) this.markLink.ask(command, () => {}, COMMAND_TIMEOUT_MS);
+      },
+      COMMAND_TIMEOUT_MS,
+    );
   }
 
   /** Runs a job after all earlier jobs that write to the volume. */

@@ -1,13 +1,10 @@
 import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
-import { masterToReplace } from '../decide/election.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
-import type { OrderResults } from '../drive/results.js';
 import type { OutcomeCallback } from '../observe/link.js';
 import type { SentinelConnections } from '../observe/sentinels.js';
-import { resultOf } from './result-of.js';
 
 const COMMAND_TIMEOUT_MS = 1000;
 /** The timeout for commands that make a Sentinel save its configuration file. */
@@ -23,50 +20,38 @@ export class SentinelOrders {
     private readonly context: AgentContext,
     private readonly sentinels: SentinelConnections,
     private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
-    private readonly results: OrderResults,
+    private readonly agentId: string,
   ) {}
 
   /**
    * Asks every Sentinel to vote for this agent as the leader of a failover, and stores the votes in the observed state.
-   * @param old the master to replace. Defaults to the master that each Sentinel currently reports.
    */
-  requestVotes(old: MemberAddress | undefined, epoch: number, number: number): void {
-    this.askForLeader(old, epoch, this.context.plan.electorId, number);
+  requestVotes(epoch: number, number: number): void {
+    this.askForLeader(epoch, this.agentId, number);
   }
 
-  readVotes(old: MemberAddress, number: number): void {
-    this.askForLeader(old, NO_EPOCH, NO_CANDIDATE, number);
+  readVotes(number: number): void {
+    this.askForLeader(NO_EPOCH, NO_CANDIDATE, number);
   }
 
   /**
    * Announces a master and its epoch to all Sentinels, using the hello message that Sentinels send to each other. Each
    * message names another Sentinel as its sender, because a Sentinel ignores its own messages.
    */
-  announce(master: MemberAddress, epoch: number, number: number | undefined): void {
+  announce(master: MemberAddress, epoch: number): void {
     const { plan } = this.context;
     const nearest = plan.sentinels.indexOf(plan.nearest);
-    const all = this.all(number);
     for (const [ordinal, address] of plan.sentinels.entries()) {
       const sender = ordinal === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
       const message = this.hello(address, sender, master, epoch);
-      this.send(address, ['PUBLISH', '__sentinel__:hello', message], all, ANNOUNCE_TIMEOUT_MS);
+      this.send(address, ['PUBLISH', '__sentinel__:hello', message], () => {}, ANNOUNCE_TIMEOUT_MS);
     }
   }
 
-  flush(number: number): void {
-    this.sendToAll(['SENTINEL', 'FLUSHCONFIG'], number, ANNOUNCE_TIMEOUT_MS);
-  }
-
-  setDownAfter(ms: number, of: 'all' | 'own', number?: number): void {
+  setDownAfter(ms: number): void {
     const { settings, plan } = this.context;
     const command = ['SENTINEL', 'SET', settings.masterName, 'down-after-milliseconds', String(ms)];
-    if (of === 'all') this.sendToAll(command, number, COMMAND_TIMEOUT_MS);
-    else this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
-  }
-
-  requestFailover(): void {
-    const { settings, plan } = this.context;
-    this.send(plan.nearest, ['SENTINEL', 'FAILOVER', settings.masterName], () => {}, COMMAND_TIMEOUT_MS);
+    this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
   }
 
   /**
@@ -83,37 +68,25 @@ export class SentinelOrders {
     for (const command of [toSentinels, toServers]) this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
   }
 
-  private askForLeader(old: MemberAddress | undefined, epoch: number, id: string, order: number): void {
+  private askForLeader(epoch: number, id: string, order: number): void {
     const { settings, plan, changed } = this.context;
-    const all = this.all(order);
     for (const address of plan.sentinels) {
-      const master = masterToReplace(old, this.seen.get(address), plan.me);
-      const port = (old === undefined && this.sentinels.reportedBy(address).port) || settings.redisPort;
+      // A Sentinel votes only if the request names the master that it monitors.
+      const master = this.seen.get(address)?.view?.master ?? plan.me;
+      const port = this.sentinels.reportedBy(address).port || settings.redisPort;
       const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
       const vote: OutcomeCallback = (outcome) => {
         const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
         const seen = this.seen.get(address);
         if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
         changed();
-        all(outcome);
       };
-      this.send(address, command, vote, COMMAND_TIMEOUT_MS);
+      this.send(address, command, vote, ANNOUNCE_TIMEOUT_MS);
     }
-  }
-
-  private sendToAll(command: readonly string[], number: number | undefined, timeoutMs: number): void {
-    const all = this.all(number);
-    for (const address of this.context.plan.sentinels) this.send(address, command, all, timeoutMs);
   }
 
   private send(address: MemberAddress, command: readonly string[], done: OutcomeCallback, timeoutMs: number): void {
     this.sentinels.link(address)?.ask(command, done, timeoutMs);
-  }
-
-  /** Returns a callback that records the result of order `number` once every Sentinel has replied or failed. */
-  private all(number: number | undefined): OutcomeCallback {
-    const collect = this.results.collector(number, this.context.plan.sentinels.length);
-    return (outcome) => collect(resultOf(outcome));
   }
 
   /**

@@ -11,7 +11,6 @@ import {
   DOWN_AFTER,
   expectedSentinelSettings,
   expectedServerSettings,
-  mayAdjustDownAfter,
   type SettingValues,
 } from '../decide/settings.js';
 import { Periodic } from '../drive/periodic.js';
@@ -34,6 +33,10 @@ export interface SettingsGuardHost {
   /** The last master that this pod's Sentinel reported. */
   lastView(): MasterView | undefined;
   killSentinel(): void;
+  /** The down-after that the agent has given its Sentinel, in milliseconds. Undefined while the agent changes it. */
+  downAfter(): number | undefined;
+  /** Makes the agent set that value again. */
+  restoreDownAfter(): void;
   log(event: AgentEvent): void;
 }
 
@@ -46,7 +49,6 @@ export class SettingsGuard {
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
   private readonly expectedServer?: SettingValues;
   private readonly expectedSentinel?: SettingValues;
-  private hadForeignDownAfter = false;
   private wasRemoved = false;
 
   constructor(
@@ -91,6 +93,7 @@ export class SettingsGuard {
     const { plan, settings } = this.context;
     const link = this.transport.sentinels.link(plan.nearest);
     if (!this.expectedSentinel || link?.connectedSince === undefined) return;
+    const downAfter = this.host.downAfter();
     const [master, debug] = await Promise.all([
       send(link, ['SENTINEL', 'MASTER', settings.masterName]),
       send(link, ['SENTINEL', 'DEBUG']),
@@ -100,8 +103,19 @@ export class SettingsGuard {
       await this.restore(link, ['SENTINEL', 'DEBUG'], changed);
     }
     if (master.kind === 'reply') {
-      const changed = this.withoutAgentsChanges(this.expectedSentinel, fieldsOf(master.reply));
-      await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
+      const fields = fieldsOf(master.reply);
+      const isSettled = downAfter !== undefined && downAfter === this.host.downAfter();
+      for (const change of isSettled ? changedSettings(new Map([[DOWN_AFTER, String(downAfter)]]), fields) : []) {
+        await this.handle(change, async () => {
+          this.host.restoreDownAfter();
+          return true;
+        });
+      }
+      await this.restore(
+        link,
+        ['SENTINEL', 'SET', settings.masterName],
+        changedSettings(this.expectedSentinel, fields),
+      );
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.
     const isRemoved = master.kind === 'error' && master.message.includes('No such master');
@@ -109,18 +123,6 @@ export class SettingsGuard {
     this.wasRemoved = isRemoved;
     if (!staysRemoved) return;
     await this.handle({ setting: 'monitor', found: 'none', expected: settings.masterName }, () => this.monitorAgain());
-  }
-
-  /**
-   * Returns the Sentinel's changed settings, ignoring changes made by agents. Agents change `down-after-milliseconds`
-   * temporarily, so that setting is returned only if two checks in a row find an unexpected value.
-   */
-  private withoutAgentsChanges(expected: SettingValues, master: SettingValues): ChangedSetting[] {
-    const isForeign =
-      master.get(DOWN_AFTER) !== expected.get(DOWN_AFTER) && !mayAdjustDownAfter(master, this.context.plan);
-    const staysForeign = isForeign && this.hadForeignDownAfter;
-    this.hadForeignDownAfter = isForeign;
-    return changedSettings(expected, master).filter(({ setting }) => setting !== DOWN_AFTER || staysForeign);
   }
 
   /**

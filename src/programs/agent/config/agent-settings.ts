@@ -23,6 +23,7 @@ export interface AgentSettings extends Policy {
   readonly agentPort: number;
   /** The port on which the agent reports the server's role to the proxies that route clients to the master. */
   readonly rolePort: number;
+  readonly peerPort: number;
   /**
    * The HTTP port of the gateway sidecar, which holds back the server's replies until replicas have confirmed the
    * writes. Undefined unless the profile is `durable`.
@@ -90,6 +91,8 @@ export interface AgentTlsSettings {
 }
 
 export interface UserSettings {
+  /** The ACL user that may request a switchover. Undefined unless the topology has a switchover drill. */
+  readonly drillUser?: string;
   /**
    * The state of the `default` user.
    * - `closed`: it is disabled.
@@ -138,6 +141,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     sentinelPort: read.port('SENTINEL_PORT'),
     agentPort: read.port('AGENT_PORT'),
     rolePort: read.port('ROLE_PORT'),
+    peerPort: read.port('PEER_PORT'),
     gatewayPort: read.has('GATEWAY_PORT') ? read.port('GATEWAY_PORT') : undefined,
     podIps: read.has('GATEWAY_PORT') ? read.text('POD_IPS').split(',') : undefined,
     bind: read.text('BIND'),
@@ -201,5 +205,5 @@ function transition(read: EnvironmentReader): TlsTransitionSettings | undefined 
 
 function users(read: EnvironmentReader): AgentSettings['users'] {
   if (!read.has('DEFAULT_USER')) return undefined;
-  return { default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']) };
+  return { default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']), drillUser: read.optional('DRILL_USER') };
 }

@@ -4,7 +4,6 @@ import type { VolumeFact } from '../decide/orders.js';
 const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   incomplete: 'redis.incomplete',
   outdated: 'redis.outdated',
-  'first-start': 'redis.first-start',
   'had-data': 'sentinel/had-data',
 };
 

@@ -86,7 +86,7 @@ export interface AddressRepairMemory {
  * | Condition | Action |
  * |---|---|
  * | The master does not reply, or is being replaced | Postpone these actions |
- * | The local replica uses its master's old IP | Send `REPLICAOF` with the new IP, once no full sync is running |
+ * | The local replica uses its master's old IP | Order its role again, with the new IP, once no full sync is running |
  * | The master lists the local replica under its old IP | Make the replica reconnect, once no full sync is running |
  * | The Sentinel lists a replica under its old IP | Restart the Sentinel, once the master lists no old IP |
  * | The Sentinel predates the change, or reports the master's old IP | Restart it once the master lists no old IP, or after 10 s |

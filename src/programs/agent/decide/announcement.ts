@@ -1,141 +1,111 @@
 import { event } from '../events.js';
-import { announceMaster } from './failover.js';
-import type { MemberAddress, ObservedState } from './observed-state.js';
-import type { Step } from './orders.js';
-import { freshInfo, isSilent, majority, reportedMaster, runningInfo } from './views.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
+import { idle, type Step } from './orders.js';
+import { addressOf, isWritable } from './reports.js';
+import { freshView, majority, runningInfo } from './views.js';
 
-/**
- * How long to wait for another agent to announce a promotion that it has performed. Agents announce at once, so after
- * this timeout the other agent is assumed to have died.
- */
-const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
-/**
- * How long the agent tries to announce its server's promotion. After that, the agent relies on the Sentinels, which
- * notice a promotion within a second or two.
- */
-const ANNOUNCE_DEADLINE_MS = 3000;
+/** How long a new master waits for its replicas before clients are sent to it. Until they connect, it rejects writes. */
+const REPLICAS_WAIT_MS = 50;
+/** The interval at which an announcement is repeated while a Sentinel reports an older epoch. */
+const ANNOUNCE_INTERVAL_MS = 500;
+/** How long the agent tries to announce a Sentinel's promotion. By then, that Sentinel has announced it itself. */
+const SENTINEL_PROMOTION_MS = 3000;
 
 export interface AnnouncementMemory {
-  /**
-   * The time at which the agent noticed that another process had promoted the local server to replace the master `old`.
-   */
+  /** The epoch of the last term, and the time at which this agent joined it. */
+  readonly epoch?: number;
   readonly since?: number;
-  readonly old?: MemberAddress;
+  readonly announcedAt?: number;
+}
+
+/**
+ * Announces the master of the current term to the Sentinels, with the hello message that they send to each other. A
+ * Sentinel ignores an older epoch, so a late or repeated announcement is harmless.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | This server has just been promoted | Announce it once enough replicas have connected, or after 50 ms |
+ * | A Sentinel reports an older epoch | Announce the master every 500 ms |
+ */
+export function decideAnnouncement(
+  observed: ObservedState,
+  before: AnnouncementMemory,
+  { term, ballot, isLeading, isPreparing }: AgentReport,
+): Step<AnnouncementMemory> {
+  const { now, plan } = observed;
+  const { epoch } = term;
+  const master = addressOf(observed, term.master);
+  if (master === undefined || epoch < ballot.epoch || isPreparing || !term.isWritable || !isWritable(observed)) {
+    return idle(before, 'there is no master to announce');
+  }
+  const memory = before.epoch === epoch ? before : { epoch, since: now };
+  const { since = now, announcedAt } = memory;
+  if (isLeading && announcedAt === undefined) {
+    const connected = runningInfo(observed)?.replicas.filter(({ online }) => online).length ?? 0;
+    if (connected < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
+      return { ...idle(memory, 'waiting for the replicas to connect', { own: 0 }), again: 5 };
+    }
+  } else {
+    const askedSince = (announcedAt ?? since) + ANNOUNCE_INTERVAL_MS;
+    let isBehind = false;
+    for (const seen of observed.sentinels.values()) isBehind ||= (freshView(seen, askedSince)?.epoch ?? epoch) < epoch;
+    if (!isBehind) return idle(memory, 'the Sentinels report the current epoch');
+  }
+  const step = idle({ ...memory, announcedAt: now }, 'announcing the master', { sentinels: 0 });
+  return { ...step, orders: [{ do: 'announce', master, epoch }] };
+}
+
+export interface SentinelPromotionMemory {
+  /** The time at which the agent noticed the promotion, and the number of the order that reads the Sentinels' votes. */
+  readonly since?: number;
   readonly number?: number;
 }
 
 /**
- * Announces the local server as master to the Sentinels after a Sentinel or another agent has promoted it. Clients then
- * find the new master up to a second sooner, because Sentinel notices a promotion only at its next INFO poll.
- *
- * The agent announces only the result of a finished election. This is safe for either kind of winner (leader):
- * - A Sentinel that lists this server as promoted would make the same announcement later.
- * - An agent that died before its announcement cannot have promoted any other server in that epoch.
- *
- * The first matching row applies.
- *
- * | Condition | Action |
- * |---|---|
- * | The local server has changed from replica to master, and this agent did not promote it | Read the Sentinels' last votes |
- * | 3 s have passed | Leave the announcement to the Sentinels |
- * | No leader has a majority of the votes | Wait |
- * | The leader is a Sentinel that lists this server as `promoted` | Announce this server in the leader's epoch |
- * | The leader is a Sentinel that does not list this server as `promoted` | Wait |
- * | The leader is an agent, and a Sentinel already reports its epoch | None |
- * | The leader is an agent, 500 ms have passed, and the old master is down or no longer master | Announce this server in the leader's epoch |
- * | Otherwise | Wait |
+ * Announces the local server after a Sentinel has promoted it, as a Sentinel may in `default` and `cache`. That Sentinel
+ * would make the same announcement up to a second later, at its next INFO poll.
  */
-export function decideAnnouncement(
+export function announceSentinelPromotion(
   observed: ObservedState,
-  memory: AnnouncementMemory,
-  wasFollowing: MemberAddress | undefined,
-  isOwnPromotion: boolean,
+  memory: SentinelPromotionMemory,
+  { term }: AgentReport,
   nextNumber: () => number,
-): Step<AnnouncementMemory> {
-  const { plan, now } = observed;
-  if (runningInfo(observed)?.role !== 'master' || isOwnPromotion)
-    return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
-  if (memory.since === undefined) {
-    if (wasFollowing === undefined) return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
-    const number = nextNumber();
+): Step<SentinelPromotionMemory> {
+  const { plan, now, sentinels } = observed;
+  if (plan.strict || term.master === plan.ordinal) return NOT_PROMOTED;
+  if (runningInfo(observed)?.role !== 'master') {
+    for (const seen of sentinels.values()) {
+      if (freshView(seen, now - ANNOUNCE_INTERVAL_MS)?.failoverInProgress)
+        return { ...NOT_PROMOTED, needs: { own: 50 } };
+    }
+    return NOT_PROMOTED;
+  }
+  const { since, number } = memory;
+  const needs = { allReplicas: 100 };
+  if (since === undefined) {
+    const next = { since: now, number: nextNumber() };
     return {
-      memory: { since: now, old: wasFollowing, number },
-      orders: [{ do: 'ask-given-votes', old: wasFollowing, number }],
-      needs: { allReplicas: 0 },
-      why: "promoted; querying the Sentinels' votes",
-      again: 50,
+      ...idle(next, "reading the Sentinels' votes", needs),
+      orders: [{ do: 'ask-given-votes', number: next.number }],
     };
   }
-  const { since, old, number } = memory as Required<AnnouncementMemory>;
-  if (now - since > ANNOUNCE_DEADLINE_MS)
-    return {
-      memory: {},
-      orders: [],
-      needs: {},
-      why: 'too late to announce the promotion; the Sentinels will detect it on their own',
-    };
-  const counted = new Map<string, { votes: number; leader: string; epoch: number }>();
-  for (const { vote } of observed.sentinels.values()) {
-    if (vote?.order !== number || vote.epoch <= 0 || vote.leader === '*') continue;
-    const key = `${vote.leader} ${vote.epoch}`;
-    const entry = counted.get(key) ?? { votes: 0, leader: vote.leader, epoch: vote.epoch };
-    entry.votes++;
-    counted.set(key, entry);
+  if (number === undefined || now - since > SENTINEL_PROMOTION_MS) return idle(memory, 'left to the Sentinels');
+  const votes = [...sentinels.values()].flatMap(({ vote }) => (vote?.order === number ? [vote] : []));
+  const winner = votes.find(
+    ({ leader, epoch }) =>
+      votes.filter((vote) => vote.leader === leader && vote.epoch === epoch).length >= majority(plan.sentinels.length),
+  );
+  const ordinal = plan.sentinelIds.indexOf(winner?.leader ?? '');
+  const leader = sentinels.get(plan.sentinels[ordinal] ?? '');
+  if (!winner || !leader || leader.replicasAt < since || !leader.replicas?.get(plan.me)?.includes('promoted')) {
+    return idle(memory, 'no elected Sentinel lists this server as promoted', needs);
   }
-  const elected = [...counted.values()].find(({ votes }) => votes >= majority(plan.sentinels.length));
-  if (!elected) {
-    return { memory, orders: [], needs: {}, why: 'no majority has voted yet', again: 100 };
-  }
-  const ordinal = plan.sentinelIds.indexOf(elected.leader);
-  const leaderSentinel = ordinal < 0 ? undefined : observed.sentinels.get(plan.sentinels[ordinal] ?? '');
-  if (!leaderSentinel)
-    return announceAgentPromotion(observed, memory as Required<AnnouncementMemory>, elected.epoch, nextNumber);
-  if (leaderSentinel.replicasAt < since)
-    return { memory, orders: [], needs: { allReplicas: 0 }, why: 'querying the elected Sentinel', again: 50 };
-  if (!(leaderSentinel.replicas?.get(plan.me) ?? '').includes('promoted')) {
-    return {
-      memory,
-      orders: [],
-      needs: { allReplicas: 100 },
-      why: 'the elected Sentinel is promoting another replica',
-      again: 100,
-    };
-  }
+  const { epoch } = winner;
   return {
-    memory: {},
-    orders: announceMaster(observed, plan.me, elected.epoch, nextNumber()),
-    needs: { sentinels: 100 },
-    why: 'announced the promotion',
-    log: [event('promotion-announced', { epoch: elected.epoch, elected: `${ordinal}`, oldMaster: old })],
+    ...idle({ since }, 'announced the promotion', { sentinels: 0 }),
+    orders: [{ do: 'announce', master: plan.me, epoch }],
+    log: [event('promotion-announced', { epoch, elected: `${ordinal}`, oldMaster: addressOf(observed, term.master) })],
   };
 }
 
-function announceAgentPromotion(
-  observed: ObservedState,
-  memory: Required<AnnouncementMemory>,
-  epoch: number,
-  nextNumber: () => number,
-): Step<AnnouncementMemory> {
-  const { plan, now } = observed;
-  const { since, old } = memory;
-  const needs = { sentinels: 100, servers: 100 };
-  const wait = (why: string): Step<AnnouncementMemory> => ({ memory, orders: [], needs, why, again: 100 });
-  const reported = reportedMaster(observed, since);
-  if (reported.epoch >= epoch)
-    return { memory: {}, orders: [], needs: {}, why: 'the promotion has already been announced' };
-  if (now - since < AGENT_ANNOUNCE_TIMEOUT_MS || reported.answered < majority(plan.sentinels.length))
-    return wait('promoted by an agent');
-  const seen = observed.servers.get(old);
-  // Sentinels remember their votes forever, so the votes may be from an old election, and this server may have been
-  // promoted by hand.
-  if (freshInfo(seen, since)?.role === 'master') return wait('the old master is still up');
-  const isUnreachable = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
-  if (!freshInfo(seen, since) && !isUnreachable) return wait(`querying ${old}`);
-  return {
-    memory: {},
-    orders: announceMaster(observed, plan.me, epoch, nextNumber()),
-    needs: { sentinels: 100 },
-    why: 'another agent promoted this server without announcing it; announced the promotion to the Sentinels',
-    log: [event('promotion-announced', { epoch, elected: 'agent', oldMaster: old })],
-  };
-}
+const NOT_PROMOTED: Step<SentinelPromotionMemory> = idle({}, 'no promotion by a Sentinel');

@@ -1,238 +1,312 @@
-import { type Election, FAILOVER_RETRY_MS, hasStalledTooLong, newElection, stepElection } from './election.js';
-import type { MemberAddress, ObservedState } from './observed-state.js';
-import type { Order, PollNeeds } from './orders.js';
-import { selectBestReplica } from './replica-selection.js';
-import { freshInfo, isSentinelElected, majority, reportedMaster } from './views.js';
+import { type AgentEvent, event } from '../events.js';
+import { FIRST_EPOCH } from '../protocol/local-position.js';
+import { isMajority } from '../protocol/membership.js';
+import { currentTerm, hasPromised, type Member, promisesFor } from '../protocol/rules.js';
+import { type Ballot, type Choice, NO_COORDINATOR, type Term } from '../protocol/state.js';
+import { detectFailure, type ElectionReason, type Trigger } from './detection.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
+import { idle, type PollNeeds, type Step } from './orders.js';
+import { addressOf, isWritable, nameServers, peerReports, recentReport, recentReports } from './reports.js';
+import type { Round } from './round.js';
+import { type Promised, type Selection, selectMaster } from './selection.js';
+import { requestVotes, type VoteRequest } from './sentinel-votes.js';
+import { freshInfo, isSilent } from './views.js';
 
-const PROMOTION_TIMEOUT_MS = 2000;
-/** The timeout for each of two failover steps: detaching the replicas, and comparing their offsets. */
-const DETACH_TIMEOUT_MS = 1000;
-/**
- * How long a replica's agent waits before it reconnects a replica that a failover has detached from the old master. By
- * then the failover has timed out.
- */
-export const REATTACH_AFTER_MS = 5000;
-/**
- * How often the agent repeats its announcement of a new master to the Sentinels. They apply an announcement at once, so
- * this interval is long enough for all of them to reply.
- */
-const ANNOUNCE_INTERVAL_MS = 500;
-/** How long the agent keeps announcing a new master. After that, it relies on the Sentinels to inform each other. */
-const ANNOUNCE_TIMEOUT_MS = 10_000;
+/** Each agent waits this much longer than the one before it, so that usually only one starts an election. */
+const TURN_MS = 300;
+/** How long the other agents wait for a coordinator that could choose, or for a chosen server that does nothing. */
+const STALLED_ELECTION_MS = 1500;
+const VOTE_RETRY_MS = 300;
+/** How long the Sentinels' votes stay valid if the Sentinels may promote. It is the shortest `failoverTimeout`. */
+const VOTES_VALID_MS = 3000;
+const ELECTION_NEEDS: PollNeeds = { servers: 200, sentinels: 500 };
 
-/** A failover that this agent leads. */
-export interface Failover {
-  readonly phase: 'elect' | 'leave' | 'choose' | 'promote';
-  readonly chosen: MemberAddress;
-  readonly offset: number;
-  readonly election: Election;
-  readonly number: number;
-  readonly since: number;
-  /** The replicas to detach before the promotion, because the old master may still be alive. */
-  readonly followers: readonly MemberAddress[];
-  /** The numbers of the orders that detach the replicas. */
-  readonly detachOrders: readonly number[];
+export interface FailoverMemory {
+  /** The time since which the agent has had a ballot without a master. */
+  readonly sealedSince?: number;
+  /** The election that the agent is about to start, to supersede the ballot of the epoch `after`. */
+  readonly attempt?: Attempt;
+  /** The election that this agent coordinates. */
+  readonly election?: Election;
+  /** The time from the detection of the last crash until a replica was promoted, in milliseconds. */
+  readonly lastCrashMs?: number;
 }
 
-/** A completed promotion, which the agent keeps announcing until a majority of the Sentinels reports it. */
-export interface CompletedPromotion {
-  readonly chosen: MemberAddress;
+interface Attempt {
+  readonly reason: ElectionReason;
+  readonly after: number;
+  readonly since: number;
+  readonly votes?: VoteRequest;
+  /** The time of the last vote request, on the `realNow` clock. */
+  readonly votedAt?: number;
+  /** The reason why the last vote request failed. */
+  readonly problem?: string;
+}
+
+interface Election extends Pick<Attempt, 'reason' | 'since' | 'votedAt'> {
   readonly epoch: number;
-  readonly since: number;
-  readonly announcedAt: number;
+  readonly preferred?: number;
+  readonly oldMaster?: number;
 }
 
-export type FailoverStep =
-  | {
-      readonly outcome: 'pending';
-      readonly failover: Failover;
-      readonly orders: readonly Order[];
-      readonly needs: PollNeeds;
-      readonly why: string;
-    }
-  /** The replica is master. The orders announce it to the Sentinels and the servers. */
-  | { readonly outcome: 'promoted'; readonly epoch: number; readonly orders: readonly Order[] }
-  /** The failover failed. `again` is the suggested delay before a retry, in milliseconds. */
-  | { readonly outcome: 'lost'; readonly why: string; readonly again?: number };
+export interface FailoverState {
+  readonly failover: FailoverMemory;
+  /** The ballot that the agent has just opened. */
+  readonly ballot?: Ballot;
+  /** The choice that the agent has just made. */
+  readonly choice?: Choice;
+}
+
+export interface FailoverInput {
+  readonly member: Member;
+  readonly own: AgentReport;
+  /** The election that a switchover asks for. */
+  readonly switchover?: Trigger;
+  readonly isNodeLost: boolean;
+}
 
 /**
- * Creates the state of a failover that replaces the master `old` with the replica `chosen`.
+ * Starts and coordinates elections. A first start, a crash, a lost node, a switchover, a start after a full outage and the
+ * choice of a read-only topology's head all take these steps:
  *
- * @param followers the replicas that may still confirm the old master's writes. Empty if the old master's process is
- * known to be dead.
- * @param after an epoch that the new election must exceed, because this agent may already have promoted a replica in it
+ * | Step | Action |
+ * |---|---|
+ * | 1 | Wait until the reason has persisted, and the agents with lower ordinals have had their turn |
+ * | 2 | Get the Sentinels' votes for a new epoch, unless the topology is new or read-only |
+ * | 3 | Open a ballot. Each agent seals its server and reports its position |
+ * | 4 | Choose the master. Its own agent promotes it, and the other agents follow |
+ *
+ * If the coordinator or the chosen server fails, another agent starts an election in a higher epoch.
  */
-export function newFailover(
+export function decideFailover(
   observed: ObservedState,
-  old: MemberAddress,
-  chosen: MemberAddress,
-  offset: number,
-  { followers = [], after }: { readonly followers?: readonly MemberAddress[]; readonly after?: number } = {},
-): Failover {
-  const election = newElection(observed, old, after);
-  return { phase: 'elect', chosen, offset, election, number: 0, since: observed.now, followers, detachOrders: [] };
+  before: FailoverMemory,
+  input: FailoverInput,
+  round: Round,
+): Step<FailoverState> {
+  const { member, own, switchover, isNodeLost } = input;
+  const term = currentTerm(member);
+  if (!term)
+    return withoutMaster(observed, { ...before, sealedSince: before.sealedSince ?? observed.now }, input, round);
+  const isNew = before.sealedSince !== undefined || before.election !== undefined;
+  const memory = isNew ? round.add('election', conclude(observed, before, term)) : before;
+  const detection = detectFailure(observed, member, term, own, isNodeLost);
+  const trigger = round.add('detection', detection) ?? switchover ?? manualTrigger(observed, term, own);
+  if (trigger) return startElection(observed, memory, input, trigger, round.nextNumber);
+  return idle({ failover: memory.attempt ? { ...memory, attempt: undefined } : memory }, detection.why);
 }
 
-/**
- * Advances a failover that this agent leads. Agents do this after a crash, or to act faster than a Sentinel would:
- * 1. `elect`: win the Sentinels' votes in a new epoch.
- * 2. `leave`: detach the replicas from the old master.
- * 3. `choose`: compare their offsets, which are now final.
- * 4. `promote`: promote the replica with the highest offset, and announce it to the servers and the Sentinels.
- *
- * An unresponsive old master may return at any moment. A replica could then still confirm its writes, which the new
- * master would lack. The replicas are therefore detached before their offsets are compared. Raft has the same rule: a
- * node that has voted accepts nothing more from the previous leader. Steps 2 and 3 are skipped if `failover.followers`
- * is empty, as when the old master is known to be dead.
- */
-export function stepFailover(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
-  if (failover.phase === 'elect') {
-    const step = stepElection(observed, failover.election, nextNumber);
-    if (step.outcome === 'lost') return step;
-    if (step.outcome === 'pending') {
-      const needs = failover.followers.length > 0 ? { servers: 100, ...step.needs } : step.needs;
-      return { ...step, needs, failover: { ...failover, election: step.election } };
-    }
-    const election = { ...failover.election, epoch: step.epoch };
-    return detachReplicas(observed, { ...failover, election }, nextNumber);
-  }
-  if (hasStalledTooLong(observed, failover.election)) {
-    // After a stall the election may be outdated, so repeat it. If nothing has changed, the same replica is chosen.
-    const { old, epoch } = failover.election;
-    const again: Failover = { ...failover, phase: 'elect', election: newElection(observed, old, epoch) };
-    return inProgress(again, 'this agent was stalled', { sentinels: 0 });
-  }
-  if (failover.phase === 'leave') return awaitDetached(observed, failover);
-  if (failover.phase === 'choose') return choose(observed, failover, nextNumber);
-  return awaitPromotion(observed, failover, nextNumber);
+function manualTrigger(observed: ObservedState, term: Term, own: AgentReport): Trigger | undefined {
+  const master = term.master === own.ordinal ? own : recentReport(observed, term.master);
+  const hasMaster = master?.isLeading || master?.isPreparing || own.hasCaughtUp;
+  return observed.promoteOrdered && !hasMaster ? { reason: 'manual-promotion', isOwn: true } : undefined;
 }
 
-function inProgress(
-  failover: Failover,
-  why: string,
-  needs: PollNeeds = {},
-  orders: readonly Order[] = [],
-): FailoverStep {
-  return { outcome: 'pending', failover, orders, needs, why };
-}
-
-/**
- * Disconnects each replica from the old master by making it a replica of itself. The replica keeps its data, and can do
- * a partial resync later.
- */
-function detachReplicas(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
-  const { followers } = failover;
-  if (followers.length === 0) return promote(observed, failover, nextNumber);
-  // An agent that was elected earlier may have promoted a replica. That server may have accepted writes, so it must not
-  // be demoted.
-  const chosen = followers.find(
-    (address) => freshInfo(observed.servers.get(address), failover.since)?.role === 'master',
-  );
-  if (chosen !== undefined) return promote(observed, { ...failover, chosen }, nextNumber);
-  const orders = followers.map((server) => ({ do: 'follow', server, master: server, number: nextNumber() }) as const);
-  const detachOrders = orders.map(({ number }) => number);
-  return inProgress(
-    { ...failover, phase: 'leave', since: observed.now, detachOrders },
-    'detaching the replicas from the old master',
-    {},
-    orders,
-  );
-}
-
-function awaitDetached(observed: ObservedState, failover: Failover): FailoverStep {
-  const { now, results } = observed;
-  const outcomes = failover.detachOrders.map((number) => results.get(number));
-  // A refusal is acceptable: that replica is loading, so it confirms no writes.
-  if (outcomes.includes('failed') || now - failover.since >= DETACH_TIMEOUT_MS)
-    return { outcome: 'lost', why: 'a replica did not confirm detaching from the old master' };
-  if (outcomes.includes(undefined)) return inProgress(failover, 'detaching the replicas from the old master');
-  return inProgress({ ...failover, phase: 'choose', since: now }, 'comparing replication offsets', OFFSET_NEEDS);
-}
-
-const OFFSET_NEEDS: PollNeeds = { own: 0, servers: 0, sentinels: 0 };
-
-function choose(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
-  const { since, followers } = failover;
-  const isPromoted = followers.some((address) => freshInfo(observed.servers.get(address), since)?.role === 'master');
-  // SENTINEL FAILOVER, from an operator or a stopping pod, needs no votes and can start at any time.
-  if (isPromoted || isSentinelElected(observed, since))
-    return { outcome: 'lost', why: 'a Sentinel was elected in the meantime', again: FAILOVER_RETRY_MS };
-  const found = selectBestReplica(observed, { among: followers, since, linked: true, slow: [] });
-  const hasMajorityReplied = reportedMaster(observed, since).answered >= majority(observed.plan.sentinels.length);
-  if (found.kind === 'found' && hasMajorityReplied)
-    return promote(observed, { ...failover, chosen: found.address, offset: found.offset }, nextNumber);
-  if (found.kind === 'none') return { outcome: 'lost', why: 'no replica is eligible for promotion' };
-  const why = found.kind === 'wait' ? found.why : 'querying the Sentinels again';
-  return observed.now - since >= DETACH_TIMEOUT_MS ? { outcome: 'lost', why } : inProgress(failover, why, OFFSET_NEEDS);
-}
-
-function promote(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
-  const { chosen } = failover;
-  const number = nextNumber();
-  const next: Failover = { ...failover, phase: 'promote', number, since: observed.now };
-  return inProgress(next, `promoting ${chosen}`, {}, [{ do: 'follow', server: chosen, number }]);
-}
-
-function awaitPromotion(observed: ObservedState, failover: Failover, nextNumber: () => number): FailoverStep {
-  const result = observed.results.get(failover.number);
-  // The reply to the promotion may be lost, so the replica's role counts too.
-  const chosen = freshInfo(observed.servers.get(failover.chosen), failover.since);
-  if (result === 'done' || chosen?.role === 'master') {
-    const { epoch } = failover.election;
-    return { outcome: 'promoted', epoch, orders: announceMaster(observed, failover.chosen, epoch, nextNumber()) };
-  }
-  if (result === 'refused') return { outcome: 'lost', why: `${failover.chosen} rejected the promotion` };
-  if (observed.now - failover.since >= PROMOTION_TIMEOUT_MS) {
-    return { outcome: 'lost', why: `${failover.chosen} does not reply` };
-  }
-  const needs: PollNeeds = failover.chosen === observed.plan.me ? { own: 100 } : { servers: 100 };
-  return inProgress(failover, `promoting ${failover.chosen}`, needs);
-}
-
-/**
- * Returns the orders that announce the new master `chosen` to the Sentinels, and make the other servers its replicas.
- * Both happen at once, because a `strict` master accepts no write until it has a replica.
- *
- * The orders go only to the configured servers, not to the replicas that INFO lists. Any client that may run PSYNC can
- * add an address to INFO, and logging in at that address would reveal the agent's password. A server that a scale-up
- * has added is reconfigured by its own agent.
- */
-export function announceMaster({ plan }: ObservedState, chosen: MemberAddress, epoch: number, number: number): Order[] {
-  const followers = plan.servers.filter((server) => server !== chosen);
-  return [
-    { do: 'announce', master: chosen, epoch, number },
-    ...followers.map((server): Order => ({ do: 'follow', server, master: chosen })),
-  ];
-}
-
-export function newCompletedPromotion(
+function conclude(
   observed: ObservedState,
-  chosen: MemberAddress,
-  epoch: number,
-): CompletedPromotion {
-  return { chosen, epoch, since: observed.now, announcedAt: observed.now };
-}
-
-/**
- * Repeats the announcement of a new master until a majority of the Sentinels reports the new epoch, or the timeout
- * expires. Call it again as long as its result contains `promoted`.
- *
- * Only the Sentinels get the repeats, because they ignore an outdated announcement. A server would obey an outdated
- * REPLICAOF.
- */
-export function repeatAnnouncement(
-  observed: ObservedState,
-  promoted: CompletedPromotion,
-  nextNumber: () => number,
-): { readonly promoted?: CompletedPromotion; readonly orders: readonly Order[] } {
-  const { now, plan } = observed;
-  const { chosen, epoch, since, announcedAt } = promoted;
-  const reported = reportedMaster(observed, since);
-  const agreed = reported.epoch >= epoch && reported.votes >= majority(plan.sentinels.length);
-  if (agreed || now - since >= ANNOUNCE_TIMEOUT_MS) return { orders: [] };
-  if (now - announcedAt < ANNOUNCE_INTERVAL_MS) return { promoted, orders: [] };
+  { election, lastCrashMs }: FailoverMemory,
+  term: Term,
+): Step<FailoverMemory> {
+  const { epoch, master } = term;
+  const hasMoved = election?.epoch === epoch && election.oldMaster !== undefined && election.oldMaster !== master;
+  if (!hasMoved || election.reason === 'switchover' || !term.isWritable) return idle({ lastCrashMs }, 'finished');
+  const { reason } = election;
+  const afterMs = Math.round(observed.now - election.since);
+  const [to, oldMaster] = [addressOf(observed, master), addressOf(observed, election.oldMaster)];
   return {
-    promoted: { ...promoted, announcedAt: now },
-    orders: [{ do: 'announce', master: chosen, epoch, number: nextNumber() }],
+    ...idle({ lastCrashMs: reason === 'server-exited' ? afterMs : lastCrashMs }, 'finished'),
+    log: [event('failover-completed', { to, epoch, offset: term.startOffset, reason, oldMaster, afterMs })],
   };
+}
+
+/** Handles a ballot that has no master yet: chooses one, waits, or supersedes the ballot. */
+function withoutMaster(
+  observed: ObservedState,
+  memory: FailoverMemory & { readonly sealedSince: number },
+  input: FailoverInput,
+  round: Round,
+): Step<FailoverState> {
+  const { plan, realNow } = observed;
+  const { member, own } = input;
+  const { ballot, choice } = member;
+  const start = (trigger: Trigger) => startElection(observed, memory, input, trigger, round.nextNumber);
+  const wait = (why: string) => idle({ failover: { ...memory, attempt: undefined } }, why);
+  round.add('election', { ...idle(undefined, `epoch ${ballot.epoch} has no master`, ELECTION_NEEDS), again: 100 });
+  if (ballot.epoch === 0) {
+    const isFirst = plan.ordinal === 0 || observed.promoteOrdered;
+    return isFirst
+      ? start({ reason: 'first-start', isOwn: true })
+      : wait('waiting for server 0 to start the new topology');
+  }
+  if (ballot.isWritable !== isWritable(observed))
+    return start({ reason: 'phase-changed', afterMs: STALLED_ELECTION_MS });
+  const chosen = choice?.master === plan.ordinal ? own : recentReport(observed, choice?.master);
+  if (chosen?.isPreparing) return wait(`server ${chosen.ordinal} has been elected, and is starting`);
+  // Rule 7: a peer that loses its volume must be able to learn of the ballot from its coordinator, even after a restart.
+  if (plan.strict && !hasPromised(member)) return wait('writing the promise to the volume');
+
+  const reports = [own, ...peerReports(observed)];
+  const election = memory.election?.epoch === ballot.epoch && !choice ? memory.election : undefined;
+  const criteria = { own, preferred: election?.preferred, since: memory.sealedSince };
+  const hasValidVotes = plan.strict || realNow - (election?.votedAt ?? realNow) < VOTES_VALID_MS;
+  if (election && ballot.coordinator === observed.agentId && hasValidVotes) {
+    const selection = selectMaster(observed, { ...criteria, promises: promisesFor(ballot, reports) });
+    if ('choice' in selection) return choose(observed, memory, election, selection);
+  }
+  // A new ballot is useful only if its coordinator could choose. Until then, this ballot collects the late promises.
+  const next = { ...ballot, sizes: sizesOf(observed, own) };
+  const promises = reports.flatMap(({ position, ...report }): Promised[] =>
+    position ? [{ ...report, position, ballot: next }] : [],
+  );
+  const outlook = selectMaster(observed, { ...criteria, promises });
+  // The other agents ignore a ballot without a coordinator, so their servers may not be sealed.
+  const isIgnored =
+    ballot.coordinator === NO_COORDINATOR && member.peers.some((peer) => peer.ballot.epoch < ballot.epoch);
+  if ('waitsFor' in outlook && !choice && !isIgnored) return wait(outlook.waitsFor);
+  const isOwn = (election !== undefined && !hasValidVotes) || (observed.promoteOrdered && !choice && !election);
+  return start({ reason: election?.reason ?? 'election-stalled', isOwn, afterMs: isOwn ? 0 : STALLED_ELECTION_MS });
+}
+
+function choose(
+  observed: ObservedState,
+  memory: FailoverMemory,
+  { epoch }: Election,
+  { choice, isCertain }: Extract<Selection, { choice: Choice }>,
+): Step<FailoverState> {
+  const fields = {
+    to: addressOf(observed, choice.master),
+    epoch,
+    loss: isCertain ? undefined : 'writes-only-on-unavailable-servers',
+  };
+  const log = [
+    event('candidate-chosen', { ...fields, reason: choice.isForced ? 'manual-promotion' : 'most-up-to-date' }),
+  ];
+  return { ...idle({ failover: { ...memory, attempt: undefined }, choice }, 'a master is chosen'), log };
+}
+
+function startElection(
+  observed: ObservedState,
+  memory: FailoverMemory,
+  { member, own }: FailoverInput,
+  trigger: Trigger,
+  nextNumber: () => number,
+): Step<FailoverState> {
+  const { now } = observed;
+  const { reason, preferred } = trigger;
+  const after = member.ballot.epoch;
+  const isSame = memory.attempt?.after === after && memory.attempt.reason === reason;
+  let attempt: Attempt = isSame ? memory.attempt : { reason, after, since: now };
+  const pending = (why: string, needs?: PollNeeds) => ({
+    ...idle({ failover: { ...memory, attempt } }, why, needs),
+    again: 50,
+  });
+  const obstacle = whyNotYet(observed, member, own, trigger, attempt.since);
+  if (obstacle) {
+    attempt = { ...attempt, votes: undefined };
+    return pending(obstacle, ELECTION_NEEDS);
+  }
+  if (isWritable(observed) && after >= FIRST_EPOCH && attempt.votes?.outcome !== 'won') {
+    const step = collectVotes(observed, attempt, nextNumber);
+    attempt = step.memory;
+    if (attempt.votes?.outcome !== 'won' || trigger.isHeld)
+      return { ...step, memory: { failover: { ...memory, attempt } } };
+  }
+  const epoch = attempt.votes?.epoch ?? after + 1;
+  if (reason === 'sentinels-report-wrong-master') return correctSentinels(observed, memory, attempt, epoch);
+  if (trigger.isHeld) return pending('waiting for a replica to catch up');
+  const ballot = {
+    epoch,
+    coordinator: observed.agentId,
+    isWritable: isWritable(observed),
+    sizes: sizesOf(observed, own),
+  };
+  const election = {
+    epoch,
+    reason,
+    preferred,
+    oldMaster: member.record.term.master,
+    since: attempt.since,
+    votedAt: attempt.votedAt,
+  };
+  const log: AgentEvent[] = [event('election-started', { epoch, reason })];
+  return { ...idle({ failover: { ...memory, attempt: undefined, election }, ballot }, 'a ballot is open'), log };
+}
+
+/**
+ * Announces the local master in the epoch that the Sentinels have just voted for. No ballot is opened, because sealing the
+ * master would disconnect its clients while the Sentinels send them to the wrong address.
+ */
+function correctSentinels(
+  { plan, now }: ObservedState,
+  memory: FailoverMemory,
+  { reason, after }: Attempt,
+  epoch: number,
+): Step<FailoverState> {
+  const attempt = { reason, after, since: now + VOTE_RETRY_MS };
+  return {
+    ...idle({ failover: { ...memory, attempt } }, 'correcting the Sentinels', { sentinels: 0 }),
+    orders: [{ do: 'announce', master: plan.me, epoch }],
+    log: [event('election-started', { epoch, reason })],
+  };
+}
+
+/** Requests the Sentinels' votes in ever higher epochs, until a request wins. */
+function collectVotes(observed: ObservedState, attempt: Attempt, nextNumber: () => number): Step<Attempt> {
+  const { now, realNow, plan } = observed;
+  const { votes = { epoch: attempt.after + 1, since: now }, problem } = attempt;
+  if (now < votes.since) return { ...idle(attempt, `${problem}`), again: 50 };
+  const step = requestVotes(observed, votes, nextNumber);
+  const { epoch, outcome } = step.memory;
+  if (outcome === 'failed') {
+    // The delays differ, so that two agents do not retry at the same time.
+    const since = now + VOTE_RETRY_MS * (1 + plan.ordinal / 2);
+    return { ...step, memory: { ...attempt, votes: { epoch, since }, problem: step.why }, again: 50 };
+  }
+  const next = outcome === 'outvoted' ? { epoch, since: now } : step.memory;
+  const votedAt = step.orders.length > 0 ? realNow : attempt.votedAt;
+  return { ...step, memory: { ...attempt, votes: next, votedAt }, why: problem ?? step.why, again: step.again ?? 1 };
+}
+
+/** Returns why this agent does not start an election yet, or undefined if it does. */
+function whyNotYet(
+  observed: ObservedState,
+  { record }: Member,
+  own: AgentReport,
+  { reason, afterMs = 0, isOwn }: Trigger,
+  since: number,
+): string | undefined {
+  const { plan, now } = observed;
+  const { master } = record.term;
+  const peers = recentReports(observed).filter(({ server }) => server !== 'recovering');
+  const isEarlier = ({ ordinal }: AgentReport) =>
+    ordinal === master && reason !== 'election-stalled' ? reason !== 'master-down' : ordinal < plan.ordinal;
+  if (now - since < afterMs + (isOwn ? 0 : TURN_MS * peers.filter(isEarlier).length))
+    return 'an election is about to start';
+  if (observed.promoteOrdered) return undefined;
+  const reachable = [own, ...peers].map(({ ordinal }) => ordinal);
+  const missing = [...plan.servers.keys()].filter((ordinal) => !reachable.includes(ordinal));
+  const needsMajority = plan.strict || !isWritable(observed) || reason === 'sentinels-report-wrong-master';
+  if (needsMajority && !isMajority(reachable, plan.servers.length)) {
+    return `an election needs a majority of the agents. Waiting for ${nameServers(missing)}`;
+  }
+  // Only a Sentinel can promote or reconfigure a replica whose agent is down.
+  const isFailover = reason === 'server-exited' || reason === 'master-down';
+  if (needsMajority || !isFailover || now - since >= plan.downAfter + plan.failoverTimeout) return undefined;
+  const unattended = missing.filter((ordinal) => {
+    const seen = observed.servers.get(plan.servers[ordinal] as string);
+    if (ordinal === master || !seen || isSilent(seen, now)) return false;
+    const info = freshInfo(seen, since);
+    return info ? info.priority !== 0 : seen.askedAt < since;
+  });
+  return unattended.length > 0
+    ? `leaving the failover to the Sentinels, because ${nameServers(unattended)} has no agent`
+    : undefined;
+}
+
+/** Returns the sizes that the reachable pods are configured with, except those for which too few pods are reachable. */
+function sizesOf(observed: ObservedState, own: AgentReport): number[] {
+  const reports = [own, ...recentReports(observed)].filter(({ server }) => server !== 'recovering');
+  const ordinals = reports.map(({ ordinal }) => ordinal);
+  const sizes = [...new Set(reports.map(({ size }) => size))].filter((size) => isMajority(ordinals, size));
+  return sizes.length > 0 ? sizes : [own.size];
 }

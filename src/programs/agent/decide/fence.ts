@@ -1,8 +1,8 @@
 import { event } from '../events.js';
 import type { DurableMemory } from './memory.js';
-import type { MasterView, ObservedSentinel, ObservedState, ServerInfo } from './observed-state.js';
+import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
-import { freshView, isOpaque, isPingOverdue, localServer, majority, reportedMaster, runningInfo } from './views.js';
+import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The interval at which the agent checks that replicas confirm writes. */
 export const CONFIRM_INTERVAL_MS = 250;
@@ -15,17 +15,6 @@ const MAX_OBSERVATION_AGE_MS = 1500;
  * confirming replicas. A healthy server replies within 100 ms.
  */
 const CONFIRM_TIMEOUT_MS = 500;
-/**
- * How much longer than `down-after-milliseconds` the CLIENT PAUSE of an isolated master lasts.
- *
- * The pause must last until the master has been replaced, even if the agent dies or hangs. If writes resumed earlier,
- * the master's remaining replicas could confirm writes that the failover then loses.
- *
- * The margin includes 2.5 s for a Sentinel that still reaches the master. That Sentinel's down-after timer starts only
- * when the pause blocks its next hello message.
- */
-const PAUSE_MARGIN_MS = 6000;
-const PAUSE_RENEWAL_MS = 1000;
 /** The maximum lag of a replica that counts as connected. INFO reports lag in whole seconds. */
 const MAX_REPLICA_LAG_MS = 1000;
 /**
@@ -48,16 +37,9 @@ export interface FenceMemory {
   /** The time at which a majority of the Sentinels last replied while too few replicas confirmed. */
   readonly sentinelsRepliedAt?: number;
   /**
-   * The time at which the agent noticed that the nearest Sentinel gets no PING reply from the master, although the
-   * replicas still confirm writes.
-   */
-  readonly pingOverdueSince?: number;
-  /**
-   * The time at which the agent paused the isolated master's writes. `pausedAt` is the time at which it last extended
-   * the pause.
+   * The time at which the agent paused the isolated master's writes.
    */
   readonly fencedAt?: number;
-  readonly pausedAt?: number;
   /** The start of the current period in which enough replicas are connected to the fenced master. */
   readonly replicasConnectedSince?: number;
 }
@@ -68,8 +50,9 @@ export interface FenceState {
 }
 
 /**
- * Fences an isolated master: pauses its writes before a new master can be elected. Fencing applies with `strict` or
- * `detectNodeLoss`, if the master requires at least one replica. `min-replicas-max-lag` would stop writes a second or
+ * Fences an isolated master: pauses its writes before a new master can be elected. This limits the loss of
+ * unconfirmed writes with `strict` or `detectNodeLoss`. `durable` acknowledges no such writes, and needs no fence.
+ * `min-replicas-max-lag` would stop writes a second or
  * two later, and the writes acknowledged in that time would be lost.
  *
  * A master is isolated if too few replicas confirm its writes, and no majority of the Sentinels replies. Both must
@@ -79,14 +62,12 @@ export interface FenceState {
  * | State | Condition | Action |
  * |---|---|---|
  * | Any | The server is not master, or a switchover is in progress | No fence |
- * | Not fenced | `strict`: enough replicas confirm, but the master has answered no Sentinel's PING for half of `downAfter` | Fence |
- * | Not fenced | Enough replicas confirm, in any other case | None |
+ * | Not fenced | Enough replicas confirm | None |
  * | Not fenced | Too few replicas confirm, but a majority of the Sentinels replies | None |
  * | Not fenced | Too few replicas confirm (in two checks, or a 500 ms timeout), and no Sentinel majority replies within 250 ms | Fence |
- * | Fenced | A requested switchover is still unresolved | Renew the pause |
  * | Fenced | A majority of the Sentinels reaches the master, their highest epoch names it as master, and no failover is in progress | Lift the fence |
  * | Fenced | Enough replicas have been back for 5 s, and no Sentinel reports this master as down, another master, or a failover | Lift the fence |
- * | Fenced | Otherwise | Renew the pause every second |
+ * | Fenced | Otherwise | Keep writes paused |
  *
  * When a partition heals, the agent may reach the Sentinels before they reach the master. The Sentinels could still
  * consider the master down a moment later and replace it. The agent therefore waits until the Sentinels' own PINGs to
@@ -95,8 +76,7 @@ export interface FenceState {
 export function decideFence(observed: ObservedState, memory: FenceState, noSwitchover: boolean): Step<FenceState> {
   const { plan, now } = observed;
   const { fence, durable } = memory;
-  // An aborted switchover fences the master in every topology.
-  if (!durable.fenced && (!(plan.strict || plan.detectNodeLoss) || plan.minReplicas === 0))
+  if (!(plan.strict || plan.detectNodeLoss) || plan.holdsReplies || plan.minReplicas === 0)
     return { memory, orders: [], needs: {}, why: 'fencing is off in this topology' };
   const info = runningInfo(observed);
   if (!info) return { memory: cleared(memory), orders: [], needs: {}, why: 'no server' };
@@ -115,7 +95,8 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
   }
   if (durable.fenced) return whileFenced(observed, memory, info);
   const confirmed = confirmingReplicas(observed, info);
-  if (confirmed.replicas >= plan.minReplicas) return whileConfirmed(observed, memory);
+  if (confirmed.replicas >= plan.minReplicas)
+    return { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
   const { sentinelsRepliedAt } = fence;
   const needs = CONFIRM_NEEDS;
   const majorityReplies = 'too few replicas confirm writes, but a majority of the Sentinels replies';
@@ -146,46 +127,6 @@ export function decideFence(observed: ObservedState, memory: FenceState, noSwitc
   return fenceMaster(observed, memory, answering, 'replicas-and-sentinel-majority-unreachable');
 }
 
-/**
- * Fences a `strict` master that no Sentinel can reach, even if its replicas still confirm writes. For example, after a
- * certificate expires, the replicas stay connected but the Sentinels cannot reconnect.
- *
- * Once all Sentinels consider the master down, they fail over without first disconnecting its replicas. Without the
- * fence, those replicas would confirm writes that the failover loses.
- *
- * The fence starts early, when every Sentinel is within `downAfter / 2` of marking the master as down. Waiting longer
- * is unsafe: the promotion can follow within 200 ms, before a slow agent reacts.
- */
-function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
-  const { plan, now, sentinels, server } = observed;
-  const unfenced = { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
-  if (!plan.strict || now - server.since < SENTINEL_RECONNECT_GRACE_MS) return unfenced;
-  const nearest = freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS);
-  if (nearest?.master !== plan.me || !(isDown(nearest) || isPingOverdue(nearest))) return unfenced;
-
-  const { pingOverdueSince = now } = memory.fence;
-  const cannotReachMaster = (seen: ObservedSentinel) => {
-    const view = freshView(seen, now - MAX_OBSERVATION_AGE_MS);
-    if (view?.master !== plan.me) return false;
-    if (isDown(view) && seen.viewAt >= now - SENTINEL_REPLY_TIMEOUT_MS) return true;
-    // PINGs are also overdue just after a slow command, so the Sentinels first get time to read their replies.
-    if (seen.viewAt < pingOverdueSince + SENTINEL_REPLY_TIMEOUT_MS) return false;
-    // The agents raise the Sentinels' down-after while the master runs a slow script.
-    return isPingOverdue(view, Math.max(view.downAfter ?? 0, plan.downAfter) - plan.downAfter / 2);
-  };
-  if ([...sentinels.values()].filter(cannotReachMaster).length >= plan.sentinels.length)
-    return fenceMaster(observed, memory, plan.sentinels.length, 'no-sentinel-reaches-master');
-  // One Sentinel can fail to reach the master for hours, for example with a wrong password.
-  const pollMs = now - pingOverdueSince > plan.downAfter ? CONFIRM_INTERVAL_MS : 50;
-  return {
-    memory: { fence: { pingOverdueSince }, durable: memory.durable },
-    orders: [],
-    needs: { ...CONFIRM_NEEDS, sentinels: pollMs },
-    why: 'the nearest Sentinel gets no reply from the master; querying the other Sentinels',
-    again: pollMs,
-  };
-}
-
 function fenceMaster(
   { plan, now }: ObservedState,
   { durable }: FenceState,
@@ -193,8 +134,8 @@ function fenceMaster(
   reason: string,
 ): Step<FenceState> {
   return {
-    memory: { fence: { fencedAt: now, pausedAt: now }, durable: { ...durable, fenced: true } },
-    orders: [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }],
+    memory: { fence: { fencedAt: now }, durable: { ...durable, fenced: true } },
+    orders: [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
     log: [event('fenced', { replying: answering, sentinels: plan.sentinels.length, reason })],
@@ -227,7 +168,7 @@ const PAUSED_NEEDS = { own: 200, sentinels: 200 };
 
 function whileFenced(observed: ObservedState, memory: FenceState, info: ServerInfo): Step<FenceState> {
   const { plan, now } = observed;
-  const { fencedAt = now, pausedAt } = memory.fence;
+  const { fencedAt = now } = memory.fence;
   // WAIT does not return while writes are paused, so use the replicas' acknowledgements, which arrive every second.
   // Only those from after the fence was raised count. The lag is rounded down to whole seconds, so one second is
   // subtracted.
@@ -237,7 +178,8 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
   ).length;
   const since = Math.max(fencedAt + 1, now - MAX_REPLICA_LAG_MS);
   const reported = reportedMaster(observed, since);
-  const isSafe = reported.answered === 0 || (reported.master === plan.me && !reported.failoverInProgress);
+  const isSafe =
+    reported.answered === 0 || (reported.master === plan.me && (plan.strict || !reported.failoverInProgress));
   const replicasConnectedSince =
     isSafe && connected >= plan.minReplicas ? (memory.fence.replicasConnectedSince ?? now) : undefined;
   const majoritySeesUp = countSentinelsSeeingUp(observed, since) >= majority(plan.sentinels.length);
@@ -245,13 +187,10 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
     replicasConnectedSince !== undefined &&
     now - replicasConnectedSince >= SENTINEL_RECONNECT_GRACE_MS &&
     !isSuspectedDown(observed, since);
-  const noOpenSwitchover = memory.durable.switchoverEpoch === undefined;
-  if (noOpenSwitchover && ((isSafe && majoritySeesUp) || isPastReconnectGrace))
-    return liftFence(memory, 'no longer isolated');
-  const due = pausedAt === undefined || now - pausedAt >= PAUSE_RENEWAL_MS;
+  if ((isSafe && majoritySeesUp) || isPastReconnectGrace) return liftFence(memory, 'no longer isolated');
   return {
-    memory: { fence: { fencedAt, pausedAt: due ? now : pausedAt, replicasConnectedSince }, durable: memory.durable },
-    orders: due ? [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }] : [],
+    memory: { fence: { fencedAt, replicasConnectedSince }, durable: memory.durable },
+    orders: [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
     again: 200,
@@ -262,7 +201,7 @@ function whileFenced(observed: ObservedState, memory: FenceState, info: ServerIn
 function liftFence(memory: FenceState, why: string): Step<FenceState> {
   return {
     memory: lifted(memory),
-    orders: [{ do: 'unpause' }],
+    orders: [],
     needs: CONFIRM_NEEDS,
     why,
     log: [event('fence-lifted')],

@@ -1,7 +1,11 @@
+import type { EventFields } from '../../../contract/agent-events.js';
 import { event } from '../events.js';
+import { isBusyWithScript } from './down-after.js';
 import type { ObservedState } from './observed-state.js';
-import type { Step } from './orders.js';
-import { localServer } from './views.js';
+import { idle, type Step } from './orders.js';
+import { hasDiscardedData } from './position.js';
+import { recentReports } from './reports.js';
+import { localServer, majority, runningInfo } from './views.js';
 
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
 export const HANG_TIMEOUT_MS = 60_000;
@@ -29,7 +33,9 @@ export interface HangMemory {
 }
 
 /**
- * Kills a server that has stopped replying. The Sentinels replace a hung master after down-after. If the hung master
+ * Kills the local server if it has stopped replying or cannot recover by itself. No other decision does.
+ *
+ * The Sentinels replace a hung master after down-after. If the hung master
  * then resumed, it would acknowledge the writes queued in its sockets before it was demoted, which is a split brain. A
  * killed server cannot resume, and is replaced at once.
  *
@@ -38,6 +44,10 @@ export interface HangMemory {
  *
  * | Condition | Action |
  * |---|---|
+ * | The volume's record is lost, so the server's position is unknown | Kill the server |
+ * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
+ * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
+ * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
  * | The server is not running, refuses connections, or replies | None |
  * | `strict`: a master has not replied for `maxLag`, which is at least 1 s less than down-after | Kill the server |
  * | Any server has not replied for 60 s | Kill the server |
@@ -45,12 +55,19 @@ export interface HangMemory {
  *
  * If the whole pod hangs, the agent hangs too and cannot kill the server.
  */
-export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMaster: boolean): Step<HangMemory> {
+export function decideHang(
+  observed: ObservedState,
+  memory: HangMemory,
+  seenAsMaster: boolean,
+  hasLostRecord = false,
+): Step<HangMemory> {
   const { plan, now } = observed;
   const seen = localServer(observed);
   if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
     return { memory, orders: [], needs: {}, why: 'the server is not listening' };
   }
+  const reason = hasLostRecord ? 'record-lost' : whyUseless(observed, seenAsMaster);
+  if (reason !== undefined) return kill(observed, memory, { reason });
   // A pause of writes blocks the PUBLISH that precedes WAIT, but never INFO. So a later INFO reply proves that the
   // server is alive.
   const { confirmPendingSince } = observed;
@@ -62,21 +79,34 @@ export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMa
   }
   const infoSilence = now - seen.pendingSince;
   const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
-  const limit = plan.strict && seenAsMaster ? plan.maxLag : HANG_TIMEOUT_MS;
+  const limit = plan.strict && !plan.holdsReplies && seenAsMaster ? plan.maxLag : HANG_TIMEOUT_MS;
   const waiting = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
   if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory };
   const runs = runningSince(observed, memory);
   const watching: HangMemory = { ...memory, runs };
   if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory: watching };
+  return kill(observed, watching, { silentMs: Math.round(silence), limitMs: limit, reason: 'unresponsive' });
+}
+
+/** Returns the reason to kill a server that still replies, if there is one. */
+function whyUseless(observed: ObservedState, seenAsMaster: boolean): string | undefined {
+  const { plan, now, busySince } = observed;
+  if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
+  if (busySince === undefined || !plan.strict || !seenAsMaster) return undefined;
+  if (!isBusyWithScript(observed)) return 'script-timeout';
+  // A script delays CLIENT PAUSE, so a busy master cannot be fenced.
+  const isIsolated = recentReports(observed).length + 1 < majority(plan.servers.length);
+  return isIsolated && !plan.holdsReplies && now - busySince >= plan.maxLag ? 'long-script-while-isolated' : undefined;
+}
+
+function kill({ now }: ObservedState, memory: HangMemory, fields: EventFields): Step<HangMemory> {
   if (memory.killedAt !== undefined && now - memory.killedAt < KILL_RETRY_MS) {
-    return { memory: watching, orders: [], needs: {}, why: 'the server was killed', again: 200 };
+    return { ...idle(memory, 'the server was killed'), again: 200 };
   }
   return {
-    memory: { killedAt: now },
+    ...idle({ killedAt: now }, 'killing the server'),
     orders: [{ do: 'end-server' }],
-    needs: {},
-    why: 'the server hangs',
-    log: [event('server-killed', { silentMs: Math.round(silence), limitMs: limit, reason: 'unresponsive' })],
+    log: [event('server-killed', fields)],
   };
 }
 

@@ -1,3 +1,4 @@
+import { usesLease } from '../../../contract/policy.js';
 import { event } from '../events.js';
 import { CONFIRM_INTERVAL_MS, type FenceMemory } from './fence.js';
 import type { ObservedState } from './observed-state.js';
@@ -62,7 +63,7 @@ export function decideLease(
   nextNumber: () => number,
 ): Step<LeaseState> {
   const unchanged = (why: string): Step<LeaseState> => idle({ lease, mustFence: false }, why);
-  if (!observed.plan.detectNodeLoss) return unchanged('leases are off in this topology');
+  if (!usesLease(observed.plan)) return unchanged('leases are off in this topology');
   const isMaster = runningInfo(observed)?.role === 'master';
   if (hasExpired(observed, lease)) {
     const mustFence = isMaster && mayWrite;

@@ -2,10 +2,10 @@ import { type AgentEvent, event } from '../events.js';
 import type { DurableMemory } from './memory.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
-import { freshView, infoAt, isDetached, majority, reportedMaster, runningInfo } from './views.js';
+import { freshView, infoAt, runningInfo } from './views.js';
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */
-export const PROMOTABLE_PRIORITY = 100;
+const PROMOTABLE_PRIORITY = 100;
 /** The polling interval in the steady state. Urgent changes arrive as events. */
 const STEADY_POLL_MS = 1000;
 /**
@@ -35,23 +35,21 @@ const VIEW_MAX_AGE_MS = 2500;
 
 export interface MaintenanceMemory {
   readonly role?: 'master' | 'replica';
-  /** The last master that this server replicated from. */
-  readonly followed?: MemberAddress;
   /**
    * The state of the data file. Undefined if the server is stopped, or if it is out of sync and no full sync has made
    * the file outdated.
    * - `complete`: the file holds all data, and the volume records that.
    * - `copying`: the server is loading a full sync, and the file still holds the old data.
    * - `outdated`: the file has not been rewritten since the full sync.
-   * - `unknown`: the file is being rewritten, and its earlier state was not observed.
    */
-  readonly file?: 'complete' | 'copying' | 'outdated' | 'unknown';
+  readonly file?: 'complete' | 'copying' | 'outdated';
   /**
    * The agent's last write of the master's epoch and offset into the AOF. `changes` is the server's change counter
    * after that write, and `replicas` lists the replicas that were online.
    */
   readonly mark?: {
     readonly epoch: number;
+    readonly offset: number;
     readonly changes: number;
     readonly replicas: readonly MemberAddress[];
     readonly at: number;
@@ -73,19 +71,18 @@ export interface MaintenanceState {
  *
  * | Condition | Action |
  * |---|---|
- * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync. End its candidacy |
- * | The server is a writable master with persistence, and a majority of the Sentinels reports it | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
- * | The server is a replica in sync | Set its priority to 100, unless it is marked as isolated. End its candidacy |
+ * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync |
+ * | The server is a writable master with persistence and enough replicas | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
+ * | The server is a replica in sync | Set its priority to 100 |
  * | The server is a replica with persistence, and is loading a full sync | Record on the volume that the data file is outdated |
- * | The server is master or in sync, and its data file is not being rewritten | Record on the volume that the data file is complete |
+ * | The server is master or in sync, and its data is on disk | Record on the volume that the data file is complete |
  * | The server is a replica that is not in sync | Poll it every 200 ms, and leave its priority unchanged |
- * | The server was a replica, but its Sentinel now reports it as master | Poll it at once |
  * | The server is master, but some Sentinels do not report that yet | Poll the Sentinels every 50 ms |
  */
 export function decideMaintenance(
   observed: ObservedState,
   memory: MaintenanceState,
-  isWritable: boolean,
+  writableEpoch: number | undefined,
 ): Step<MaintenanceState> {
   const info = runningInfo(observed);
   if (!info) {
@@ -101,7 +98,7 @@ export function decideMaintenance(
     };
   }
   return info.role === 'master'
-    ? maintainMaster(observed, memory, info, isWritable)
+    ? maintainMaster(observed, memory, info, writableEpoch)
     : maintainReplica(observed, memory, info);
 }
 
@@ -109,29 +106,23 @@ function maintainMaster(
   observed: ObservedState,
   { maintenance, durable }: MaintenanceState,
   info: ServerInfo,
-  isWritable: boolean,
+  writableEpoch: number | undefined,
 ): Step<MaintenanceState> {
   const orders: Order[] = [];
   const log: AgentEvent[] = [];
-  const file = trackDataFile(observed.plan, maintenance, info, true, false);
+  const file = trackDataFile(observed.plan, maintenance, info, true);
   orders.push(...file.orders);
   if (maintenance.role !== 'master') {
-    orders.push({ do: 'set-fact', fact: 'first-start', holds: false });
-    if (durable.candidate) orders.push({ do: 'show-position' });
     if (info.priority !== 0) {
       orders.push({ do: 'set-priority', value: 0 });
       log.push(event('priority', { value: 0, reason: 'master' }));
     }
   }
-  if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
+  if (observed.promoteOrdered && writableEpoch !== undefined) orders.push({ do: 'forget-promote' });
   let mark = maintenance.mark;
   let why = 'master';
-  if (observed.plan.persistent && isWritable && !info.loading) {
-    const reported = reportedMaster(observed, observed.now - VIEW_MAX_AGE_MS);
-    const isReportedMaster =
-      reported.master === observed.plan.me && reported.votes >= majority(observed.plan.sentinels.length);
-    // The time before the first election counts as epoch 1, as it does for Sentinels that have seen data.
-    const epoch = Math.max(1, reported.epoch);
+  if (observed.plan.persistent && writableEpoch !== undefined) {
+    const epoch = writableEpoch;
     // Only an INFO from after the last mark shows whether the data has changed since.
     const hasNewerInfo = mark && infoAt(observed) - mark.at >= STEADY_POLL_MS * MIN_POLL_GAP_FRACTION;
     // After a full sync or a rewrite, a file contains no mark until the next one is written.
@@ -140,18 +131,18 @@ function maintainMaster(
       mark?.replicas.length !== replicas.length || replicas.some((one) => !mark?.replicas.includes(one));
     const idle = mark && observed.now - mark.at >= IDLE_MARK_MS;
     const due =
-      !mark || mark.epoch !== epoch || (hasNewerInfo && (info.changes !== mark.changes || haveReplicasChanged)) || idle;
-    if (isReportedMaster && due) {
+      !mark || mark.epoch !== epoch || haveReplicasChanged || (hasNewerInfo && info.changes !== mark.changes) || idle;
+    // The bytes after a mark are comparable only if no two marks are equal.
+    const isUnique = mark?.epoch !== epoch || info.offset > mark.offset;
+    if (due && isUnique && replicas.length >= observed.plan.minReplicas) {
       orders.push({ do: 'mark', epoch, offset: info.offset, id: observed.incarnation?.record?.id });
-      mark = { epoch, changes: info.changes + MARK_CHANGES, replicas, at: observed.now };
+      mark = { epoch, offset: info.offset, changes: info.changes + MARK_CHANGES, replicas, at: observed.now };
       why = 'master, position mark written';
     }
   }
-  // `linked` is cleared because, after a demotion, the server must first sync with its new master.
-  const settled = durable.seenAsMaster && !durable.candidate && !durable.linked;
   const memory: MaintenanceState = {
-    maintenance: { role: 'master', followed: maintenance.followed, file: file.holds, mark },
-    durable: settled ? durable : { ...durable, seenAsMaster: true, candidate: undefined, linked: false },
+    maintenance: { role: 'master', file: file.holds, mark },
+    durable: durable.seenAsMaster ? durable : { ...durable, seenAsMaster: true },
   };
   const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
   return { memory, orders, needs: { own: STEADY_POLL_MS, sentinels }, why, log };
@@ -175,44 +166,27 @@ function maintainReplica(
   const orders: Order[] = [];
   const log: AgentEvent[] = [];
   const inSync = info.linkUp && !info.syncing && !info.loading;
-  const pollMs = inSync || durable.candidate ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
-  const needs: PollNeeds = { own: isReportedAsMaster(observed) ? 0 : pollMs, nearest: STEADY_POLL_MS };
+  const pollMs = inSync ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
+  const needs: PollNeeds = { own: pollMs, nearest: STEADY_POLL_MS };
   let { raisedAt } = maintenance;
-  // In these cases a full sync may have finished between two polls.
-  const mayHaveFullSynced =
-    durable.seenAsMaster || !durable.linked || (maintenance.role === 'replica' && maintenance.file === undefined);
-  const file = trackDataFile(observed.plan, maintenance, info, inSync, mayHaveFullSynced);
+  const file = trackDataFile(observed.plan, maintenance, info, inSync);
   orders.push(...file.orders);
   if (inSync) {
-    if (durable.candidate) orders.push({ do: 'show-position' });
     if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
     // An INFO from before the last order would still show priority 0.
-    if (
-      info.priority === 0 &&
-      !durable.cutOff &&
-      (raisedAt === undefined || infoAt(observed) - raisedAt >= STEADY_POLL_MS / 2)
-    ) {
+    if (info.priority === 0 && (raisedAt === undefined || infoAt(observed) - raisedAt >= STEADY_POLL_MS / 2)) {
       orders.push({ do: 'set-priority', value: PROMOTABLE_PRIORITY });
       log.push(event('priority', { value: PROMOTABLE_PRIORITY, reason: 'in-sync' }));
       raisedAt = observed.now;
     }
   }
-  const changed = durable.seenAsMaster || (inSync && (!durable.linked || durable.candidate));
   const memory: MaintenanceState = {
     maintenance: {
       role: 'replica',
-      followed: isDetached(info, observed.plan.me) ? maintenance.followed : info.master,
       file: file.holds,
       raisedAt,
     },
-    durable: changed
-      ? {
-          ...durable,
-          seenAsMaster: false,
-          linked: durable.linked || inSync,
-          candidate: inSync ? undefined : durable.candidate,
-        }
-      : durable,
+    durable: durable.seenAsMaster ? { ...durable, seenAsMaster: false } : durable,
   };
   return { memory, orders, needs, why: inSync ? 'replica in sync' : 'replica not in sync', log };
 }
@@ -224,33 +198,22 @@ function maintainReplica(
  * the old data, and so lacks writes that it has confirmed.
  *
  * @param isReady whether the server is a master or in sync
- * @param mayHaveFullSynced whether a full sync may have happened since the last poll
  */
 function trackDataFile(
   { persistent }: PodConfig,
   { file }: MaintenanceMemory,
   info: ServerInfo,
   isReady: boolean,
-  mayHaveFullSynced: boolean,
 ): { orders: Order[]; holds: MaintenanceMemory['file'] } {
   const isLoadingFullSync = info.loading && info.syncing;
   const isOutdated = file === 'copying' || file === 'outdated';
-  if (persistent && (isLoadingFullSync || (isReady && info.rewriting && mayHaveFullSynced && !isOutdated))) {
+  if (persistent && (isLoadingFullSync || (!info.loading && !info.isOnDisk && !isOutdated))) {
     const orders: Order[] = file === 'copying' ? [] : [{ do: 'set-fact', fact: 'outdated', holds: true }];
     return { orders, holds: isLoadingFullSync ? 'copying' : 'outdated' };
   }
-  if (isOutdated && (!isReady || info.rewriting)) return { orders: [], holds: 'outdated' };
+  if (isOutdated && (!isReady || !info.isOnDisk)) return { orders: [], holds: 'outdated' };
   if (!isReady) return { orders: [], holds: undefined };
-  if (file === 'complete' || info.rewriting) return { orders: [], holds: file ?? 'unknown' };
+  if (file === 'complete') return { orders: [], holds: file };
   const facts = ['incomplete', 'outdated'] as const;
   return { orders: facts.map((fact) => ({ do: 'set-fact', fact, holds: false })), holds: 'complete' };
-}
-
-/**
- * Whether the nearest Sentinel reports the local server as master, in a reply that is newer than the server's last
- * INFO. For a replica, a true result means that another pod's agent has just promoted it.
- */
-function isReportedAsMaster(observed: ObservedState): boolean {
-  const nearest = observed.sentinels.get(observed.plan.nearest);
-  return nearest?.view?.master === observed.plan.me && nearest.viewAt >= infoAt(observed);
 }

@@ -1,8 +1,9 @@
 import { event } from '../events.js';
 import { LEASE_MS } from './lease.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
-import { idle, type Order, type Step } from './orders.js';
-import { freshView, runningInfo } from './views.js';
+import { idle, type Step } from './orders.js';
+import { MASTER_HEARTBEAT_MS } from './reports.js';
+import { runningInfo } from './views.js';
 
 /**
  * How long a replica's agent waits for the master to renew its lease (its permission to accept writes). The agent then
@@ -27,11 +28,6 @@ const PROBE_INTERVAL_MS = 50;
 const MIN_PROBES = 10;
 /** A connection attempt to the master's node counts as unanswered after this long, which exceeds a round trip. */
 const PROBE_TIMEOUT_MS = 200;
-/**
- * The `down-after-milliseconds` that the agent sets on the local Sentinel when it declares the master's node lost. The
- * value is below the minimum that a topology may configure.
- */
-const NODE_LOST_DOWN_AFTER_MS = 400;
 
 export interface NodeLossMemory {
   /** The master whose node the agent monitors. `since` is the time at which the monitoring began. */
@@ -42,8 +38,6 @@ export interface NodeLossMemory {
    * test connections. The field is cleared when the master next renews its write lease.
    */
   readonly probeResult?: string;
-  /** The time at which the agent last restored the local Sentinel's down-after. */
-  readonly restoredAt?: number;
   /** The connection probes sent to the master's node. */
   readonly probes?: readonly { readonly number: number; readonly at: number }[];
   /** The time at which the agent declared the node lost. */
@@ -55,7 +49,10 @@ export interface NodeLossMemory {
  *
  * A node that does not respond to new connections is down or isolated, not merely busy. Its master stops accepting
  * writes when its lease expires (see lease.ts), so there is no need to wait for down-after. The agent makes its own
- * Sentinel consider the master down at once. When a majority of the Sentinels agrees, `decideTakeover` fails over.
+ * Sentinel consider the master down at once. When a majority of the Sentinels agrees, an election starts.
+ *
+ * `durable` needs no lease, because an early failover loses nothing. The heartbeats of the master's agent take the place
+ * of the renewals.
  *
  * | Condition | Action |
  * |---|---|
@@ -65,7 +62,7 @@ export interface NodeLossMemory {
  * | The node accepts or refuses a probe | Use the normal down-after: the master is busy, or its agent has exited |
  * | The network returns an error for a probe | Use the normal down-after: the error proves nothing about the node |
  * | No renewal for 900 ms, and 10 probes are unanswered | Declare the node lost: lower the local Sentinel's down-after to 400 ms |
- * | Renewals resume, or the replica has a new master | Restore down-after, even if a previous agent process lowered it |
+ * | Renewals resume, or the replica has a new master | Restore down-after |
  */
 export function decideNodeLoss(
   observed: ObservedState,
@@ -76,20 +73,10 @@ export function decideNodeLoss(
   if (!plan.detectNodeLoss) return idle(memory, 'node loss detection is off in this topology');
   const info = runningInfo(observed);
   const master = info?.role === 'replica' && info.master !== plan.me ? info.master : undefined;
+  const lateMs = plan.holdsReplies ? MASTER_HEARTBEAT_MS + 100 : PROBE_AFTER_MS;
   const since = master === memory.master ? memory.since : now;
-  if (
-    master === undefined ||
-    lease === undefined ||
-    master !== memory.master ||
-    now - lease.renewedAt < PROBE_AFTER_MS
-  ) {
-    const orders: Order[] = [];
-    let { restoredAt } = memory;
-    if (isNodeLost(memory) || isStillLowered(observed, memory)) {
-      orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
-      restoredAt = now;
-    }
-    return { memory: { master, since, restoredAt }, orders, needs: WATCH_NEEDS, why: 'the master is reachable' };
+  if (master === undefined || lease === undefined || master !== memory.master || now - lease.renewedAt < lateMs) {
+    return idle({ master, since }, 'the master is reachable', { lease: lateMs });
   }
   if (isNodeLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT_NEEDS);
   if (memory.probeResult) return idle(memory, memory.probeResult);
@@ -97,14 +84,6 @@ export function decideNodeLoss(
   if (lease.renewedAt - heldSince < LEASE_TRUST_AFTER_MS)
     return idle(memory, "the master's lease is too new to be used for node loss detection");
   return probeNode(observed, memory, master, now - lease.renewedAt, nextNumber);
-}
-
-/**
- * Whether the local Sentinel still has the short down-after that an agent set when it declared a node lost. The value
- * is left over if the agent has restarted since, or if the command to restore down-after was lost.
- */
-function isStillLowered({ sentinels, plan }: ObservedState, { restoredAt = -Infinity }: NodeLossMemory): boolean {
-  return freshView(sentinels.get(plan.nearest), restoredAt + PROBE_TIMEOUT_MS)?.downAfter === NODE_LOST_DOWN_AFTER_MS;
 }
 
 function probeNode(
@@ -126,7 +105,7 @@ function probeNode(
   if (silentMs >= LEASE_EXPIRED_MS && unanswered >= MIN_PROBES) {
     return {
       memory: { ...memory, declaredLostAt: now },
-      orders: [{ do: 'set-down-after', ms: NODE_LOST_DOWN_AFTER_MS, of: 'own' }],
+      orders: [],
       needs: URGENT_NEEDS,
       why: "the master's node is lost",
       log: [event('node-lost', { master, silentMs: Math.round(silentMs), attempts: probes.length })],
@@ -148,7 +127,6 @@ function probeNode(
   };
 }
 
-const WATCH_NEEDS = { lease: PROBE_AFTER_MS };
 const URGENT_NEEDS = { sentinels: 50, own: 50 };
 
 /**

@@ -2,6 +2,8 @@ import type { ClientsDisconnected, Contact, MasterView, ServerInfo } from '../..
 import type { Policy } from '../../../contract/policy.js';
 import type { IncarnationRecord, ReceiveOrder } from '../../../contract/receiving.js';
 import type { SwitchoverRequest } from '../../../contract/switchover.js';
+import type { FilePosition } from '../protocol/position.js';
+import type { EpochRecord, Report } from '../protocol/state.js';
 
 export type {
   ClientLimit,
@@ -40,23 +42,40 @@ export interface ObservedServer extends PollState {
   readonly info?: ServerInfo;
   /** The time at which the request that returned `info` was sent, or -Infinity if there is none. */
   readonly infoAt: number;
-  /**
-   * The position of the server's data, which shows how up to date it is. Set only while the server is a candidate for
-   * master.
-   */
-  readonly position?: DataPosition;
-  readonly positionAt: number;
 }
 
 /**
- * The position of a data file, which shows how up to date it is. The master's agent regularly writes the configuration
- * epoch and the replication offset into the AOF. `epoch` and `offset` are the last such values in the file, and `bytes`
- * is the size of the data that follows them.
+ * The state of a pod's server, as its agent reports it to the other agents.
+ * - `recovering`: the agent has no record on its volume yet, and takes no part in elections.
+ * - `down`: the process has exited, and its container has not restarted yet.
+ * - `stopped`: the container waits for the agent's order to start the server.
+ * - `incompatible`: the server cannot start, because its data file is from a newer or different engine.
+ * - `busy`: the server runs a long script that is still allowed to finish.
  */
-export interface DataPosition {
-  readonly epoch: number;
-  readonly offset: number;
-  readonly bytes: number;
+export type ServerCondition =
+  | 'recovering'
+  | 'down'
+  | 'stopped'
+  | 'incompatible'
+  | 'loading'
+  | 'running'
+  | 'busy'
+  | 'unresponsive';
+
+/** The protocol's report, with hints for failure detection. No safety rule depends on the hints. */
+export interface AgentReport extends Report {
+  readonly address: MemberAddress;
+  readonly server: ServerCondition;
+  /** Whether the server has been elected, and is about to become master. */
+  readonly isPreparing: boolean;
+  /** Whether the pod could serve clients at once if its server became master. */
+  readonly canServe: boolean;
+}
+
+export interface ObservedAgent {
+  readonly report: AgentReport;
+  /** The time at which the agent's last report or heartbeat arrived. */
+  readonly receivedAt: number;
 }
 
 export interface Vote {
@@ -76,9 +95,6 @@ export interface ObservedSentinel extends PollState {
   readonly replicasAt: number;
 }
 
-/** A flag that the agent adds to a replica's flags if the Sentinel last saw it in the master role (`role-reported`). */
-export const REPORTED_MASTER = 'reported_master';
-
 /** The outcome of a numbered order. */
 export type OrderResult = 'done' | 'refused' | 'failed';
 
@@ -88,6 +104,8 @@ export interface EngineProcess {
    * the process has been started.
    */
   readonly state: 'absent' | 'waiting' | 'running';
+  /** The ID of the running process, which changes at each start. */
+  readonly run?: string;
   /** The time at which the process entered this state. */
   readonly since: number;
 }
@@ -99,13 +117,8 @@ export interface VolumeData {
    * does not count.
    */
   readonly there: boolean;
-  /**
-   * Whether a new topology's first start was interrupted: this server was to be the first master, but the agent never
-   * saw it running as master.
-   */
-  readonly firstStart: boolean;
   /** The position of the data file, which shows how up to date it is. The epoch is 0 if the file does not record it. */
-  readonly position: DataPosition;
+  readonly position: FilePosition;
   /** Whether the file predates the server's last full sync, and so may lack writes that the server had confirmed. */
   readonly outdated?: boolean;
   /** The reason why the data file cannot be loaded. Undefined if it is usable. */
@@ -139,11 +152,6 @@ export interface PodConfig extends Policy {
   readonly sentinels: readonly MemberAddress[];
   /** The Sentinel to poll first: this pod's, if it has one. */
   readonly nearest: MemberAddress;
-  /**
-   * The ID under which this agent asks the Sentinels for their votes in an election. It differs from every Sentinel's
-   * ID.
-   */
-  readonly electorId: string;
   /** The IDs of the Sentinels, by ordinal. */
   readonly sentinelIds: readonly string[];
   /** Whether the server stores its data on disk. */
@@ -220,6 +228,13 @@ export interface ObservedState {
   /** The latest observation of each server, including the local one. */
   readonly servers: ReadonlyMap<MemberAddress, ObservedServer>;
   readonly sentinels: ReadonlyMap<MemberAddress, ObservedSentinel>;
+  /** The other servers' agents to which this agent has a connection, by ordinal. */
+  readonly agents: ReadonlyMap<number, ObservedAgent>;
+  /** The random ID of this agent process. */
+  readonly agentId: string;
+  /** The state of the failover protocol on the volume. Undefined if the volume has none, or if it is damaged. */
+  readonly epochRecord?: EpochRecord;
+  readonly isSavingRecord: boolean;
   readonly server: EngineProcess;
   readonly sentinel: EngineProcess;
   readonly data: VolumeData;

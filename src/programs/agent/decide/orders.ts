@@ -1,20 +1,15 @@
 import type { IncarnationRecord } from '../../../contract/receiving.js';
 import type { AgentEvent } from '../events.js';
-import type { DataPosition, MemberAddress } from './observed-state.js';
+import type { EpochRecord, Role } from '../protocol/state.js';
+import type { MemberAddress } from './observed-state.js';
 
 /**
  * An action that a decision requests. The agent executes each order once, with a timeout. If an order has a `number`,
  * its result appears under that number in `ObservedState.results`.
  */
 export type Order =
-  /** Starts the waiting server in the given role. With `setAside`, a damaged data file is first moved away. */
-  | {
-      readonly do: 'start-server';
-      readonly as: 'master' | 'replica' | 'candidate';
-      readonly master?: MemberAddress;
-      readonly position?: DataPosition;
-      readonly setAside?: boolean;
-    }
+  /** Starts the waiting server, sealed. With `setAside`, a damaged data file is first moved away. */
+  | { readonly do: 'start-server'; readonly setAside?: boolean }
   /** Sends SIGKILL to the local server. */
   | { readonly do: 'end-server' }
   /** Sends SIGKILL to the local Sentinel. */
@@ -32,12 +27,25 @@ export type Order =
   | { readonly do: 'forget-promote' }
   /** Sets the local server's `replica-priority`. */
   | { readonly do: 'set-priority'; readonly value: number }
-  /** Sends REPLICAOF to `server`. Without `master`, it promotes the server. */
-  | { readonly do: 'follow'; readonly server: MemberAddress; readonly master?: MemberAddress; readonly number?: number }
+  /**
+   * Changes the local server's role. `master` is the address that a follower replicates from. If a master becomes a replica,
+   * its clients are disconnected. The order first cancels all earlier role changes that the server has not executed yet.
+   */
+  | {
+      readonly do: 'set-role';
+      readonly role: Role;
+      readonly master?: MemberAddress;
+      readonly wasMaster: boolean;
+      readonly number: number;
+    }
+  /** Writes the state of the failover protocol to the volume. */
+  | { readonly do: 'save-record'; readonly record: EpochRecord }
+  /** Reads the data files again, and updates `ObservedState.data`. */
+  | { readonly do: 'read-position'; readonly number: number }
   /** Disconnects the local server's clients, so that they look up the master again. */
   | { readonly do: 'drop-clients' }
-  /** Sends CLIENT PAUSE WRITE to the local server, for `ms` milliseconds. */
-  | { readonly do: 'pause'; readonly ms: number; readonly number?: number }
+  /** Pauses the local server's writes for `ms` milliseconds. With `drains`, the gateway first sends its held replies. */
+  | { readonly do: 'pause'; readonly ms: number; readonly drains: boolean; readonly number: number }
   | { readonly do: 'unpause'; readonly number?: number }
   /**
    * Renews the master's lease (its permission to accept writes) for `ms` milliseconds, and notifies the replicas. If
@@ -61,36 +69,22 @@ export type Order =
    * order uses a temporary key, which it deletes at once.
    */
   | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
-  /**
-   * Publishes how up to date the local server's data is, for the election after a full outage. Without `position`, it
-   * removes the published value.
-   */
-  | { readonly do: 'show-position'; readonly position?: DataPosition }
-  /**
-   * Requests every Sentinel's vote to replace `old` in `epoch`. Without `old`, each Sentinel is asked about the master
-   * that it reports. The votes appear in `ObservedSentinel.vote`.
-   */
-  | { readonly do: 'ask-votes'; readonly old?: MemberAddress; readonly epoch: number; readonly number: number }
+  /** Requests every Sentinel's vote in `epoch`. The votes appear in `ObservedSentinel.vote`. */
+  | { readonly do: 'ask-votes'; readonly epoch: number; readonly number: number }
   /** Reads each Sentinel's last vote without requesting a new one. */
-  | { readonly do: 'ask-given-votes'; readonly old: MemberAddress; readonly number: number }
-  /**
-   * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The order's result is set once every
-   * Sentinel has replied or failed.
-   */
-  | { readonly do: 'announce'; readonly master: MemberAddress; readonly epoch: number; readonly number?: number }
-  /** Makes all Sentinels write their state to disk. */
-  | { readonly do: 'flush-sentinels'; readonly number: number }
-  /** Sends SENTINEL FAILOVER to the nearest Sentinel. */
-  | { readonly do: 'ask-failover' }
-  /**
-   * Sets `down-after-milliseconds` on all Sentinels or on the local one. With `all`, the order's result is set once
-   * every Sentinel has replied or failed.
-   */
-  | { readonly do: 'set-down-after'; readonly ms: number; readonly of: 'all' | 'own'; readonly number?: number }
+  | { readonly do: 'ask-given-votes'; readonly number: number }
+  /** Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. */
+  | { readonly do: 'announce'; readonly master: MemberAddress; readonly epoch: number }
+  /** Sets the local Sentinel's `down-after-milliseconds`. */
+  | { readonly do: 'set-down-after'; readonly ms: number }
   /** Makes the local Sentinel open new connections. */
   | { readonly do: 'reconnect-sentinel' }
-  /** Makes the local server replicate from the process that imports data: the mover, the restore Job or the bridge. */
-  | { readonly do: 'follow-feeder'; readonly host: string; readonly port: number; readonly number: number }
+  /** Makes the head replicate from the mover, the restore Job or the bridge. Without `feeder`, disconnects the head. */
+  | {
+      readonly do: 'set-feeder';
+      readonly feeder?: { readonly host: string; readonly port: number };
+      readonly number?: number;
+    }
   /** Creates a hard link named `file` to the server's `dump.rdb`, so that the dump survives the next full sync. */
   | { readonly do: 'keep-dump'; readonly file: string; readonly number: number }
   /** Writes the data set's ID and the topology's phase, such as `receiving` or `active`, to the volume. */
@@ -106,8 +100,6 @@ export type VolumeFact =
   | 'incomplete'
   /** The data file predates the server's last full sync. */
   | 'outdated'
-  /** The topology's first start is in progress. */
-  | 'first-start'
   /** The Sentinel has seen a replica in sync with a master, so the topology is not new. */
   | 'had-data';
 
@@ -120,8 +112,6 @@ export interface PollNeeds {
   own?: number;
   /** The maximum age, in milliseconds, of the other servers' INFO. */
   servers?: number;
-  /** The maximum age, in milliseconds, of each server's published position (how up to date its data is). */
-  positions?: number;
   /** The maximum age, in milliseconds, of the SENTINEL MASTER reply from the nearest Sentinel. */
   nearest?: number;
   /** The maximum age, in milliseconds, of the SENTINEL MASTER reply from every Sentinel. */
@@ -175,8 +165,3 @@ export function idle<Memory>(memory: Memory, why: string, needs: PollNeeds = NO_
 }
 
 const NO_NEEDS: PollNeeds = {};
-
-/** Returns a copy of a decision's result with `memory` replaced. */
-export function withMemory<Memory>({ orders, needs, why, log, again }: Step<unknown>, memory: Memory): Step<Memory> {
-  return { memory, orders, needs, why, log, again };
-}

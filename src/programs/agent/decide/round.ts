@@ -122,7 +122,6 @@ function newNeeds(): PollNeeds {
   return {
     own: undefined,
     servers: undefined,
-    positions: undefined,
     nearest: undefined,
     sentinels: undefined,
     replicas: undefined,

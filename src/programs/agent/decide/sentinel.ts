@@ -1,5 +1,4 @@
 import { type AgentEvent, event } from '../events.js';
-import { busyDownAfter } from './busy.js';
 import { HANG_TIMEOUT_MS } from './hang.js';
 import type { DurableMemory } from './memory.js';
 import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
@@ -7,20 +6,13 @@ import type { Order, PollNeeds, Step } from './orders.js';
 import { SENTINEL_ORDER_RETRY_MS, type SentinelSupervision, startSentinel } from './sentinel-start.js';
 import { freshView } from './views.js';
 
-/** The `down-after-milliseconds` that a newly started Sentinel uses until it has reached the master. */
-const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
  * How long a newly started Sentinel keeps its raised `down-after-milliseconds` if it cannot reach the master. The agent
  * then restores the normal value, so that a failover becomes possible.
  *
  * If the topology has never had data, the value stays raised until the Sentinel reaches the master.
  */
-export const STARTUP_GRACE_MS = 10_000;
-/**
- * The lowest epoch that a failover produces. An epoch this high proves that the topology has had data, even if this
- * pod's volume does not record that.
- */
-const FIRST_FAILOVER_EPOCH = 2;
+const STARTUP_GRACE_MS = 10_000;
 /**
  * If the master replies to the agent but not to the local Sentinel for this long, the Sentinel's connection is assumed
  * to be dead.
@@ -38,10 +30,6 @@ export interface SentinelMemory {
   /** Whether another Sentinel reported the master as down, or a failover, while the local Sentinel waited to start. */
   readonly seesDown?: boolean;
   readonly startedAt?: number;
-  /**
-   * The time at which the agent noticed that the local Sentinel's down-after is still raised because of a long script.
-   */
-  readonly raisedForScriptSince?: number;
   /** The time at which the agent raised the down-after of the newly started Sentinel. */
   readonly graceSince?: number;
   /** The start of the current period in which the master replies to the agent but not to the local Sentinel. */
@@ -69,8 +57,8 @@ export interface SentinelMemory {
  * |---|---|
  * | The Sentinel has saved a master | Start with the saved master and epochs |
  * | No other Sentinel replies, and some reject the password or a certificate | Wait |
- * | Another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
- * | Another Sentinel is silent | Wait for its reply, at most as long as an election can last |
+ * | `default` or `cache`: another Sentinel considers the master down or runs a failover | Wait as long as an election can last, because this Sentinel may have forgotten a vote. Then adopt the newest configuration |
+ * | `default` or `cache`: another Sentinel is silent | Wait for its reply, at most as long as an election can last |
  * | Other Sentinels reply | Adopt the newest configuration and start |
  * | No other Sentinel is running | Start with server 0 as master, in epoch 0 |
  *
@@ -149,7 +137,6 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
     draft.sentinel = { ...draft.sentinel, hadDataRecorded: true };
   }
   if (draft.durable.patient) awaitFirstContact(observed, view, hadData, draft);
-  restoreDownAfter(observed, view, lastMasterReplyAt(seen), draft);
   const isUnchanged = draft.sentinel === memory.sentinel && draft.durable === memory.durable;
   const next = isUnchanged ? memory : { sentinel: draft.sentinel, durable: draft.durable };
   return { memory: next, orders: draft.orders, needs, why: draft.why, log: draft.log };
@@ -159,26 +146,22 @@ function supervise(observed: ObservedState, memory: SentinelSupervision): Step<S
  * Keeps a newly started Sentinel's down-after high until it has reached the master, or `STARTUP_GRACE_MS` has passed.
  */
 function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean, draft: StepBuilder): void {
-  const { now, plan } = observed;
+  const { now } = observed;
   const { graceSince, masterRepliesSince } = draft.sentinel;
   const isResponding = !view.met && isMasterResponding(observed, view.master);
   draft.why = 'the local Sentinel has not reached the master yet';
   if (!isResponding && masterRepliesSince !== undefined)
     draft.sentinel = { ...draft.sentinel, masterRepliesSince: undefined };
   if (graceSince === undefined) {
-    draft.orders.push({ do: 'set-down-after', ms: STARTUP_DOWN_AFTER_MS, of: 'own' });
     draft.sentinel = { ...draft.sentinel, graceSince: now };
     return;
   }
-  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER_EPOCH) && now - graceSince >= STARTUP_GRACE_MS;
+  const hasExpired = (hadData || view.epoch > 0) && now - graceSince >= STARTUP_GRACE_MS;
   if (isResponding || !(view.met || hasExpired)) {
     draft.needs.servers = 1000;
     if (isResponding) reconnectIfStuck(now, draft);
     return;
   }
-  // A down-after that was raised for a long script stays in force.
-  if (view.downAfter !== busyDownAfter(plan))
-    draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
   draft.durable = { ...draft.durable, patient: false };
   draft.sentinel = { ...draft.sentinel, graceSince: undefined, reconnectAfter: undefined };
   draft.why = view.met
@@ -196,28 +179,6 @@ function reconnectIfStuck(now: number, draft: StepBuilder): void {
     // The interval doubles, because the Sentinel may only be slow.
     draft.sentinel = { ...draft.sentinel, masterRepliesSince: now, reconnectAfter: 2 * reconnectAfter };
   }
-}
-
-/**
- * Restores the Sentinel's normal `down-after-milliseconds` after a long script, once the master replies to the Sentinel
- * again.
- */
-function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: number, draft: StepBuilder): void {
-  const { raisedForScriptSince } = draft.sentinel;
-  if (draft.durable.patient || view.downAfter !== busyDownAfter(plan)) {
-    if (raisedForScriptSince !== undefined) draft.sentinel = { ...draft.sentinel, raisedForScriptSince: undefined };
-  } else if (raisedForScriptSince === undefined) {
-    draft.sentinel = { ...draft.sentinel, raisedForScriptSince: now };
-  } else if (repliedAt > raisedForScriptSince) {
-    draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
-    // The order is given only once, because the next script may have started before the next reply.
-    draft.sentinel = { ...draft.sentinel, raisedForScriptSince: now };
-    draft.log.push(event('down-after-restored', { reason: 'master-replied' }));
-  }
-}
-
-function lastMasterReplyAt(seen: ObservedSentinel | undefined): number {
-  return seen?.view ? seen.viewAt - seen.view.heardMs : Number.NEGATIVE_INFINITY;
 }
 
 /** Whether the server has recently replied to this agent as master. */

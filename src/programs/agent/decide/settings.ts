@@ -1,5 +1,5 @@
 import type { ChangedSetting } from '../../../contract/agent-status.js';
-import { busyDownAfter } from './busy.js';
+import { usesLease } from '../../../contract/policy.js';
 import type { PodConfig } from './observed-state.js';
 
 /** Values of settings, by name. */
@@ -17,6 +17,7 @@ const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
   'replica-announced': 'yes',
   'replica-ignore-disk-write-errors': 'no',
   'repl-diskless-load': 'disabled',
+  'repl-backlog-ttl': '3600',
 };
 
 export const DOWN_AFTER = 'down-after-milliseconds';
@@ -24,21 +25,21 @@ export const DOWN_AFTER = 'down-after-milliseconds';
 /** Returns the values from `redisConf` that the server must keep, because the topology's guarantees depend on them. */
 export function expectedServerSettings(
   redisConf: string,
-  { detectNodeLoss }: Pick<PodConfig, 'detectNodeLoss'>,
+  plan: Pick<PodConfig, 'detectNodeLoss' | 'holdsReplies'>,
 ): SettingValues {
   const expected = new Map(Object.entries(SERVER_DEFAULTS));
   for (const [, name = '', value = ''] of redisConf.matchAll(/^(\S+) "?([^\s"]+)"?$/gm)) {
     if (expected.has(name)) expected.set(name, value.toLowerCase());
   }
   // An expired lease raises this setting to fence the master, and each renewal restores it.
-  if (detectNodeLoss) expected.delete('min-replicas-to-write');
+  if (usesLease(plan)) expected.delete('min-replicas-to-write');
   return expected;
 }
 
 /** Returns the settings that `SENTINEL MASTER` must report, according to `sentinelConf` and `quorum`. */
 export function expectedSentinelSettings(sentinelConf: string, quorum: number): SettingValues {
   const expected = new Map([['quorum', String(quorum)]]);
-  const lines = /^sentinel (down-after-milliseconds|failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
+  const lines = /^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
   for (const [, name = '', value = ''] of sentinelConf.matchAll(lines)) expected.set(name, value);
   return expected;
 }
@@ -49,13 +50,4 @@ export function changedSettings(expected: SettingValues, actual: SettingValues):
     const found = actual.get(setting) ?? value;
     return found === value ? [] : [{ setting, found, expected: value }];
   });
-}
-
-/**
- * Whether an agent may have changed this Sentinel's down-after on purpose. Agents do so before the Sentinel has reached
- * the master, while the master is down, and while the master runs a long script.
- */
-export function mayAdjustDownAfter(master: SettingValues, plan: Pick<PodConfig, 'downAfter'>): boolean {
-  const isHealthy = master.get('flags') === 'master' && master.get('runid') !== '';
-  return !isHealthy || master.get(DOWN_AFTER) === String(busyDownAfter(plan));
 }

@@ -1,6 +1,6 @@
 import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.js';
 import type { PollNeeds } from './orders.js';
-import { isPingOverdue, receivesFromMaster } from './views.js';
+import { receivesFromMaster } from './views.js';
 
 /** The agent counts as idle (in the steady state) if it needs no polls more often than this. */
 const STEADY_STATE_POLL_MS = 1000;
@@ -57,7 +57,7 @@ export function isEquivalentView(view: MasterView, before: MasterView | undefine
     view.failoverInProgress === before.failoverInProgress &&
     view.elected === before.elected &&
     view.met === before.met &&
-    isPingOverdue(view) === isPingOverdue(before) &&
+    view.isForced === before.isForced &&
     view.downAfter === before.downAfter &&
     view.hasLinkedReplica === before.hasLinkedReplica
   );

@@ -1,4 +1,6 @@
+import { majority } from '../protocol/membership.js';
 import type {
+  Contact,
   MasterView,
   MemberAddress,
   ObservedSentinel,
@@ -8,11 +10,9 @@ import type {
 } from './observed-state.js';
 
 /** A peer that has not replied within this time counts as silent. */
-export const REPLY_TIMEOUT_MS = 1000;
+const REPLY_TIMEOUT_MS = 1000;
 
-export function majority(count: number): number {
-  return Math.floor(count / 2) + 1;
-}
+export { majority };
 
 export interface ReportedMaster {
   /** The number of Sentinels that have recently replied to SENTINEL MASTER. */
@@ -71,14 +71,6 @@ export function freshView(seen: ObservedSentinel | undefined, since: number): Ma
   return seen?.view && seen.viewAt >= since ? seen.view : undefined;
 }
 
-/** A healthy master replies to a Sentinel's PING well within this time. */
-const PING_REPLY_TIMEOUT_MS = 250;
-
-/** Whether a Sentinel has been waiting for more than `timeoutMs` for the master to reply to a PING. */
-export function isPingOverdue({ pingPendingMs = 0 }: MasterView, timeoutMs = PING_REPLY_TIMEOUT_MS): boolean {
-  return pingPendingMs > timeoutMs;
-}
-
 /** Whether any Sentinel reports that it has been elected to lead a failover. */
 export function isSentinelElected(observed: ObservedState, since: number): boolean {
   for (const seen of observed.sentinels.values()) if (freshView(seen, since)?.elected) return true;
@@ -129,8 +121,7 @@ export function localServer(observed: ObservedState): ObservedServer | undefined
 }
 
 /**
- * Whether a failover has disconnected the replica from its master (see failover.ts). The server is then a replica of
- * itself until it gets a new master.
+ * Whether the server is a replica without a master. Such a server replicates from a closed port of its own address.
  */
 export function isDetached({ role, master }: ServerInfo, me: MemberAddress): boolean {
   return role === 'replica' && master === me;
@@ -153,4 +144,20 @@ export function isServerDown(observed: ObservedState): boolean {
 
 export function otherServers(observed: ObservedState): MemberAddress[] {
   return observed.plan.servers.filter((address) => address !== observed.plan.me);
+}
+
+/** Explains that too few Sentinels reply, and names those that reject this pod's password or certificate. */
+export function describeSentinelShortage({ plan, sentinels }: ObservedState, answered: number): string {
+  const list = (contact: Contact, text: string) => {
+    const addresses = plan.sentinels.filter((address) => sentinels.get(address)?.contact === contact);
+    return addresses.length > 0 ? `; ${text} ${addresses.join(' ')}` : '';
+  };
+  return (
+    `${answered} of ${plan.sentinels.length} Sentinels reply, and ${majority(plan.sentinels.length)} are required` +
+    list(
+      'denied',
+      "a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:",
+    ) +
+    list('untrusted', 'a certificate error prevents connections to')
+  );
 }

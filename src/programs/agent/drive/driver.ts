@@ -1,9 +1,10 @@
 import type { Clock } from '../clock.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
 import type { DurableMemory, Memory } from '../decide/memory.js';
-import type { ObservedState, PodConfig } from '../decide/observed-state.js';
+import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import type { AgentEvent } from '../events.js';
+import type { EpochRecord } from '../protocol/state.js';
 import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
 import { LeaseTracker } from './lease-tracker.js';
 import { PeerPollers } from './peers.js';
@@ -12,8 +13,8 @@ import { Scheduler } from './scheduler.js';
 import type { Transport } from './transport.js';
 
 export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
-/** The orders that `Driver` passes to its host (the pod or the simulator). It executes the other two itself. */
-export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
+/** The orders that `Driver` passes to its host (the pod or the simulator). It executes the others itself. */
+export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' | 'save-record' }>;
 export type Decide = (observed: ObservedState, memory: Memory) => Decision;
 
 /** The fields of the observed state that the driver fills in itself. */
@@ -28,6 +29,8 @@ type DriverFields =
   | 'busySince'
   | 'lease'
   | 'incarnation'
+  | 'agents'
+  | 'isSavingRecord'
   | 'results';
 
 /** The interface through which the agent's main loop uses its environment: a real pod or the simulator. */
@@ -43,6 +46,10 @@ export interface DriverHost {
    */
   observe(observed: MutableObservedState, now: number): number;
   execute(order: HostOrder): void;
+  /** Writes the record to the volume, after all earlier writes. Calls `done` once it is on disk or writing has failed. */
+  saveRecord(record: EpochRecord, done: (isSaved: boolean) => void): void;
+  /** Sends the report to all connected agents, and to each agent that connects later. */
+  publish(report: AgentReport): void;
   /** Saves the state that must survive a restart of the agent. */
   persist(durable: DurableMemory, observed: ObservedState): void;
   log(event: AgentEvent): void;
@@ -84,6 +91,7 @@ export class Driver<Query> {
   decision?: Decision;
   private readonly scheduler = new Scheduler();
   private readonly leases = new LeaseTracker();
+  private readonly agents = new Map<number, ObservedAgent>();
   private isDue = false;
   private pollAt = Number.POSITIVE_INFINITY;
   private wakesAt?: number;
@@ -103,6 +111,8 @@ export class Driver<Query> {
       plan,
       servers: this.peers.servers,
       sentinels: this.peers.sentinels,
+      agents: this.agents,
+      isSavingRecord: false,
       confirmed: undefined,
       confirmPendingSince: undefined,
       results: this.results.map,
@@ -136,6 +146,30 @@ export class Driver<Query> {
     else if (!this.isDue) this.sleep(now);
   }
 
+  /** Handles a message from another agent. A heartbeat repeats that agent's previous report object. */
+  reportReceived(report: AgentReport): void {
+    const isNew = this.agents.get(report.ordinal)?.report !== report;
+    this.agents.set(report.ordinal, { report, receivedAt: this.props.host.clock.now() });
+    const { plan, epochRecord } = this.observed;
+    if (plan.holdsReplies && plan.detectNodeLoss && report.ordinal === epochRecord?.term.master) this.leaseRenewed();
+    if (isNew) this.changed();
+  }
+
+  /** Handles the end of the connection to another agent. */
+  agentDisconnected(ordinal: number): void {
+    if (this.agents.delete(ordinal)) this.changed();
+  }
+
+  /** Makes the agent order the server's role or the Sentinel's down-after again, even if its value seems right. */
+  reapply(control: 'role' | 'down-after'): void {
+    const { memory } = this;
+    this.memory =
+      control === 'role'
+        ? { ...memory, member: { ...memory.member, role: {} } }
+        : { ...memory, downAfter: { orderedAt: this.props.host.clock.now() } };
+    this.changed();
+  }
+
   /** Runs one pass of the main loop: updates the observed state, runs the decisions, and executes their orders. */
   runOnce(): void {
     this.isDue = false;
@@ -152,7 +186,14 @@ export class Driver<Query> {
     observed.lease = this.leases.lease;
     const decision = decide(observed, this.memory);
     this.decision = decision;
+    const { report } = decision.memory.member;
+    const isNewReport = report !== undefined && report !== this.memory.member.report;
     this.memory = decision.memory;
+    if (isNewReport) {
+      host.publish(report);
+      // The agent's own report is an input of its decisions too.
+      this.changed();
+    }
     for (const event of decision.log) host.log(event);
     for (const order of decision.orders) this.execute(order);
     host.persist(this.memory.durable, observed);
@@ -165,7 +206,18 @@ export class Driver<Query> {
   private execute(order: Order): void {
     if (order.do === 'save-incarnation') this.incarnation?.save(order.record);
     else if (order.do === 'reply-to-feeder') this.incarnation?.reply(order.refusal);
+    else if (order.do === 'save-record') this.saveRecord(order.record);
     else this.props.host.execute(order);
+  }
+
+  private saveRecord(record: EpochRecord): void {
+    const { observed } = this;
+    observed.isSavingRecord = true;
+    this.props.host.saveRecord(record, (isSaved) => {
+      observed.isSavingRecord = false;
+      if (isSaved) observed.epochRecord = record;
+      this.changed();
+    });
   }
 
   private poll(now: number): void {

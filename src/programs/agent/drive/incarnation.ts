@@ -1,13 +1,6 @@
-import {
-  HEAD_ORDINAL,
-  type IncarnationRecord,
-  type IncarnationStatus,
-  type OrderReply,
-  type ReceiveOrder,
-} from '../../../contract/receiving.js';
+import type { IncarnationRecord, IncarnationStatus, OrderReply, ReceiveOrder } from '../../../contract/receiving.js';
 import type { MemberAddress, ObservedIncarnation, ObservedState, PeerReport } from '../decide/observed-state.js';
-import { isAttached } from '../decide/receiving/chain.js';
-import { otherMembers } from '../decide/receiving/state.js';
+import { headOf, isAttached, otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
 /**
@@ -94,7 +87,7 @@ export class IncarnationDriver {
     if (!record) return undefined;
     const observed = this.observedState();
     const lacksSentinel = observed.plan.hasSentinel && observed.sentinel.state !== 'waiting';
-    const chain = { head: HEAD_ORDINAL, attached: isAttached(observed, runningInfo(observed)), lacksSentinel };
+    const chain = { head: headOf(observed), attached: isAttached(observed, runningInfo(observed)), lacksSentinel };
     return { version: 1, ...record, ...(record.phase === 'receiving' && chain), nonce: this.nonce };
   }
 
@@ -169,8 +162,8 @@ export class IncarnationDriver {
       watch.nonce = status?.nonce || undefined;
       if (!watch.nonce) watch.retryAt = this.now() + REQUEST_RETRY_MS;
       if (status) {
-        const { phase, id, load, promotedOffset, site } = status;
-        this.peers.set(member, { record: { phase, id, load, promotedOffset, site }, askedAt });
+        const { phase, id, load, promotedOffset, promotedIn, site } = status;
+        this.peers.set(member, { record: { phase, id, load, promotedOffset, promotedIn, site }, askedAt });
       } else this.peers.delete(member);
       this.changed();
     });

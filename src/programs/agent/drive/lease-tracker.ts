@@ -2,9 +2,10 @@ import type { ObservedState } from '../decide/observed-state.js';
 
 /**
  * The master's lease counts as held without interruption if its renewals arrive at most this far apart. Renewals are
- * due every 250 ms.
+ * due
+ * every 250 ms, or every 400 ms in `durable`.
  */
-const MAX_RENEWAL_GAP_MS = 600;
+const MAX_RENEWAL_GAP_MS = 800;
 
 /** Tracks when a replica receives the master's renewals of its lease (a time-limited permission to write). */
 export class LeaseTracker {

@@ -18,8 +18,6 @@ export function initialServerState(): MutableServerState {
     pendingSince: undefined,
     info: undefined,
     infoAt: NEVER,
-    position: undefined,
-    positionAt: NEVER,
   };
 }
 

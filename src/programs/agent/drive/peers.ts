@@ -119,7 +119,7 @@ export class PeerPollers<Query> {
     return next;
   }
 
-  private scheduleServers({ own, servers, positions, confirmed }: PollNeeds, now: number): number {
+  private scheduleServers({ own, servers, confirmed }: PollNeeds, now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const peer of this.serverPollers) {
       if (peer === this.own) {
@@ -130,7 +130,6 @@ export class PeerPollers<Query> {
         }
         if (peer.isConnected) next = Math.min(next, peer.want('clients', CLIENT_STATS_POLL_MS, now));
       } else if (servers !== undefined) next = Math.min(next, peer.want('info', servers, now));
-      if (positions !== undefined) next = Math.min(next, peer.want('position', positions, now));
     }
     return next;
   }

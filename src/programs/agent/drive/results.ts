@@ -24,17 +24,4 @@ export class OrderResults {
     }
     this.changed();
   }
-
-  /**
-   * Returns a callback that collects `count` results, and then stores one combined result for the order `number`. The
-   * combined result is `done` if all are `done`, `failed` if any is `failed`, and otherwise `refused`.
-   */
-  collector(number: number | undefined, count: number): (result: OrderResult) => void {
-    let open = count;
-    let all: OrderResult = 'done';
-    return (result) => {
-      if (result !== 'done' && all !== 'failed') all = result;
-      if (--open === 0) this.set(number, all);
-    };
-  }
 }

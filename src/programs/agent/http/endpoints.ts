@@ -1,6 +1,7 @@
 import { AGENT_STATUS_VERSION } from '../../../contract/agent-status.js';
 import type { Agent } from '../agent.js';
 import type { Clock } from '../clock.js';
+import { awaitsElection } from '../decide/agent.js';
 import type { DiskUsageGauge } from '../observe/disk-usage.js';
 import type { WaitTracker } from '../report/log.js';
 import type { DualModeListener } from '../tls/dual-mode-listener.js';
@@ -51,6 +52,7 @@ export function createEndpoints(
       return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
     },
     incarnation: () => running()?.incarnation,
+    switchover: () => running()?.context,
     onProxyCheck(of) {
       if (of === 'master') running()?.onProxyCheck();
     },
@@ -87,9 +89,9 @@ export function createEndpoints(
         incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
         fenced: memory.durable.fenced,
-        isSwitchingOver: memory.switchoverPhase.phase !== undefined && memory.switchoverPhase.phase !== 'over',
+        isSwitchingOver: memory.switchover.current !== undefined,
         switchovers: memory.switchover.results,
-        isCandidate: memory.durable.candidate !== undefined,
+        isCandidate: awaitsElection(memory),
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
         ...(listeners.length > 0 && {

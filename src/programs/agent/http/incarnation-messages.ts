@@ -16,8 +16,7 @@ const HOST = /^[\w.:-]{1,253}$/;
 const DUMP_FILE = /^diverged-\w{1,32}\.rdb$/;
 const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
 /**
- * The highest accepted value of a site's promotion counter (`term`). The Sentinels' epochs are derived from this
- * counter, and must stay within 15 digits.
+ * The highest accepted value of a site's promotion counter (`term`).
  */
 const MAX_TERM = 100_000_000;
 /**
@@ -79,6 +78,7 @@ export function parseRecord(value: unknown): IncarnationRecord {
     ...(fields.id !== undefined && { id: text(fields, 'id', ID) }),
     ...(fields.load !== undefined && { load: parseLoad(fields.load) }),
     ...(fields.promotedOffset !== undefined && { promotedOffset: integer(fields, 'promotedOffset', 0) }),
+    ...(fields.promotedIn !== undefined && { promotedIn: integer(fields, 'promotedIn', 0) }),
     ...(fields.migration !== undefined && { migration: parseMigration(fields.migration) }),
     ...(fields.hasReceived === true && { hasReceived: true }),
     ...(fields.site !== undefined && { site: parseSite(fields.site) }),

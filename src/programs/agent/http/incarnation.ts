@@ -1,6 +1,5 @@
-import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { signOrder } from '../../../contract/order-signature.js';
+import { isSameSignature, signOrder } from '../../../contract/order-signature.js';
 import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { derivedPassword } from '../../../redis/internal-users.js';
 import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
@@ -68,9 +67,5 @@ async function handleOrder(request: IncomingMessage, { driver, passwords }: Inca
 function isSigned(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
   const passwords = [used, accepted].filter((password) => password !== undefined);
   const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
-  const given = Buffer.from(signature);
-  return keys.some((key) => {
-    const expected = Buffer.from(signOrder(body, key));
-    return expected.length === given.length && timingSafeEqual(expected, given);
-  });
+  return keys.some((key) => isSameSignature(signature, signOrder(body, key)));
 }

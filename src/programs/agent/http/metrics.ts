@@ -58,7 +58,7 @@ export function metrics(input: MetricsInput): string {
     gauge(
       'last_switchover_seconds',
       'How long writes were paused in the last switchover.',
-      seconds(memory.switchoverPhase.lastMs),
+      seconds(memory.switchover.lastMs),
     ),
     counter(
       'failovers_total',
@@ -73,7 +73,7 @@ export function metrics(input: MetricsInput): string {
     gauge(
       'last_failover_seconds',
       'Time from the last crash of this master to the promotion of a replica.',
-      seconds(memory.crash.lastMs),
+      seconds(memory.failover.lastCrashMs),
     ),
     counter(
       'setting_changes_total',

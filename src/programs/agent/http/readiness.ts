@@ -1,6 +1,7 @@
 import type { Memory } from '../decide/memory.js';
 import type { ObservedState } from '../decide/observed-state.js';
 import { hasData, hasReplicated } from '../decide/position.js';
+import { pausesWrites } from '../decide/switchover.js';
 import { majority, reportedMaster } from '../decide/views.js';
 
 /** The maximum age of a reply that a readiness check relies on. Servers and Sentinels are polled once per second. */
@@ -23,9 +24,7 @@ export function whyNotReady(
   now: number,
 ): NotReady | undefined {
   const phase = observed.incarnation?.record?.phase;
-  // Proxies need not wait until the new master has written the phase to its volume.
-  const isPromoted = phase === 'promoting' && observed.servers.get(observed.plan.me)?.info?.role === 'master';
-  if ((phase === 'receiving' || phase === 'promoting') && !isPromoted) return whileReceiving(of, observed);
+  if (phase === 'receiving' || phase === 'promoting') return whileReceiving(of, observed);
   if (of === 'sentinel') return uncertain(sentinel(observed, now));
   const server = uncertain(redis(observed, now));
   // A refused connection is definite: clients cannot connect either, and the server may restart as a replica.
@@ -97,7 +96,8 @@ function master(observed: ObservedState, memory: Memory, now: number): NotReady 
   const { plan } = observed;
   if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
   if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
-  if (memory.switchoverPhase.phase !== undefined) return certain('a switchover is in progress');
+  if (pausesWrites(memory.switchover)) return certain('a switchover is in progress');
+  if (memory.member.isDeposed) return certain('another master is being elected');
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   const required = majority(plan.sentinels.length);
   if (reported.answered < required)

@@ -1,6 +1,7 @@
 import type { Server } from 'node:http';
 import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-status.js';
 import { INCARNATION_PATH } from '../../../contract/receiving.js';
+import { SWITCHOVER_PATH } from '../../../contract/switchover.js';
 import {
   type HttpExchange,
   type HttpReply,
@@ -12,10 +13,11 @@ import {
 import { type IncarnationEndpoint, serveIncarnation } from './incarnation.js';
 import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
 import { type NotReady, READINESS, type ReadinessKind } from './readiness.js';
+import { type SwitchoverEndpoint, serveSwitchover } from './switchover.js';
 
 /**
  * The agent's HTTP endpoints. No endpoint returns a secret. All are read-only, except for signed `POST` requests to
- * `/incarnation`.
+ * `/incarnation` and `/switchover`.
  */
 export interface AgentEndpoints {
   /** Returns why the agent should be restarted, or undefined if it is healthy. */
@@ -27,6 +29,8 @@ export interface AgentEndpoints {
   onProxyCheck(of: ReadinessKind): void;
   /** Returns what the `/incarnation` handler needs, or undefined until the agent has started. */
   incarnation(): IncarnationEndpoint | undefined;
+  /** Returns what the `/switchover` handler needs, or undefined until the agent has started. */
+  switchover(): SwitchoverEndpoint | undefined;
   metrics(): string;
   status(): AgentStatus;
 }
@@ -45,10 +49,12 @@ export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps):
     void serveIncarnation(exchange, endpoints.incarnation(), longPolls).then((reply) =>
       sendReply(exchange.response, reply),
     );
+  const switchover = ({ request, response }: HttpExchange) =>
+    void serveSwitchover(request, endpoints.switchover()).then((reply) => sendReply(response, reply));
   return serveHttp({
     port,
     host: bind.startsWith('*') ? undefined : bind.split(' ')[0],
-    signedPost: { [INCARNATION_PATH]: incarnation },
+    signedPost: { [INCARNATION_PATH]: incarnation, [SWITCHOVER_PATH]: switchover },
     get: {
       [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(endpoints.livez()),

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { open, readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
@@ -44,5 +45,17 @@ export async function readAt(path: string, position: number, length: number): Pr
     return buffer.subarray(0, bytesRead);
   } finally {
     await file.close();
+  }
+}
+
+/**
+ * Whether the server is writing the first AOF after a full sync. During that rewrite, unlike any other, the server appends
+ * to a temporary file, and a restart would load the data from before the sync.
+ */
+export function isWritingFirstAof(dataDir: string): boolean {
+  try {
+    return readdirSync(join(dataDir, 'redis', AOF_DIR)).some((name) => /^temp-.*\.incr$/.test(name));
+  } catch {
+    return true;
   }
 }

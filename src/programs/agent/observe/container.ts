@@ -1,5 +1,5 @@
 import { closeSync, constants, openSync, statSync, writeSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { EngineProcess } from '../decide/observed-state.js';
 import { readText } from '../files.js';
 
@@ -108,7 +108,9 @@ export class EngineContainer {
       : this.running
         ? 'running'
         : 'absent';
-    if (state === this.process.state) return;
+    const run = state === 'running' ? basename(this.running as string) : undefined;
+    if (state === this.process.state && run === this.process.run) return;
+    this.process.run = run;
     this.process.state = state;
     this.process.since = now;
   }

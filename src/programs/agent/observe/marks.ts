@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MARK_KEY } from '../../../contract/agent-keys.js';
-import type { DataPosition } from '../decide/observed-state.js';
 import { UNKNOWN_POSITION } from '../decide/position.js';
+import type { FilePosition } from '../protocol/position.js';
 import type { AppendOnlyFiles } from './append-only.js';
 
 /**
@@ -47,7 +47,7 @@ export async function readPosition(
   folder: string,
   files: AppendOnlyFiles,
   id: string | undefined,
-): Promise<DataPosition> {
+): Promise<FilePosition> {
   const scanner = new MarkScanner(id);
   try {
     // Two files are in use while a rewrite is running.

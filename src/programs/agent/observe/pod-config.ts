@@ -15,7 +15,6 @@ export function podConfigOf(settings: AgentSettings, { servers, sentinels }: Mem
     servers,
     sentinels,
     nearest: sentinels[hasSentinel ? ordinal : ordinal % sentinels.length] as string,
-    electorId: identity(namespace, topology, 'agent', ordinal),
     sentinelIds: sentinels.map((_, index) => identity(namespace, topology, index)),
     persistent: settings.persistent,
   };

@@ -6,7 +6,6 @@ import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
 import { BUSY_LOOP_CPU_PERCENT } from '../decide/busy-loop.js';
 import type { MemberAddress, ObservedState } from '../decide/observed-state.js';
-import { REPORTED_MASTER } from '../decide/observed-state.js';
 import { isEquivalentView } from '../decide/steady-state.js';
 import type { PeerConnectionEvents } from '../drive/peer-connection.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
@@ -88,7 +87,7 @@ export class SentinelConnections {
       view: {
         commands: () => (inFailover ? [addressCommand, viewCommand] : [viewCommand]),
         take: (reply, askedAt, [name]) => {
-          const { master, configEpoch, failoverState, heardMs, pingPendingMs, downAfterMs } = viewOf(reply);
+          const { master, configEpoch, failoverState, heardMs, downAfterMs } = viewOf(reply);
           if (master.host === '') return false;
           const has = (flag: string) => master.flags.includes(flag);
           const hasAddressReply = inFailover;
@@ -104,8 +103,8 @@ export class SentinelConnections {
             failoverInProgress: has('failover_in_progress'),
             elected: has('failover_in_progress') && failoverState !== 'wait_start',
             met: master.id !== '',
+            isForced: has('force_failover'),
             heardMs,
-            pingPendingMs,
             downAfter: downAfterMs,
             hasLinkedReplica: seen.view?.hasLinkedReplica,
           };
@@ -122,12 +121,7 @@ export class SentinelConnections {
           // If a replica is listed by its former and its current address, the current entry has to win in the map.
           const peers = replicaPeers(reply).toSorted((a, b) => Number(isFormer(b.host)) - Number(isFormer(a.host)));
           addresses.replicas = peers.map(({ host }) => host);
-          seen.replicas = new Map(
-            peers.map(({ host, flags, reportedMaster }) => [
-              canonical(host),
-              [...flags, ...(reportedMaster ? [REPORTED_MASTER] : [])].join(','),
-            ]),
-          );
+          seen.replicas = new Map(peers.map(({ host, flags }) => [canonical(host), flags.join(',')]));
           seen.replicasAt = askedAt;
           if (isOwn && seen.view) seen.view = { ...seen.view, hasLinkedReplica: peers.some(({ linkUp }) => linkUp) };
           return true;

@@ -1,24 +1,20 @@
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
+import type { ServerInfo } from '../../../contract/agent-status.js';
 import { serverInfo } from '../../../redis/info.js';
-import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
+import type { AgentSettings } from '../config/agent-settings.js';
 import type { ClientsDisconnected, MemberAddress, PodConfig } from '../decide/observed-state.js';
 import { isEquivalentInfo } from '../decide/steady-state.js';
 import type { PeerConnectionEvents } from '../drive/peer-connection.js';
 import type { MutableServerState } from '../drive/peer-state.js';
 import type { ConfirmationResult, ConnectionPurpose } from '../drive/transport.js';
-import { parsePosition } from '../render/redis-conf.js';
 import type { MemberNames } from '../tls/member-names.js';
+import { isWritingFirstAof } from './append-only.js';
 import { clientsDisconnected } from './clients-disconnected.js';
 import type { Link, LinkProps } from './link.js';
 import { RespConnection, type RespQuery } from './resp-connection.js';
 
-/**
- * An otherwise unused Redis setting, in which a server publishes how up to date its data is. The other agents read it
- * to elect a master after a full outage.
- */
-export const POSITION_SETTING = 'cluster-announce-hostname';
 /** The timeout of each `WAIT`. A healthy replica acknowledges within one or two milliseconds. */
 const WAIT_TIMEOUT_MS = 100;
 
@@ -75,7 +71,9 @@ export function serverLink(
 export function serverQueries(
   seen: MutableServerState,
   { canonical }: MemberNames,
-): Readonly<Record<'info' | 'position', RespQuery>> {
+  /** The pod's settings, if the server is the local one. */
+  local?: AgentSettings,
+): { readonly info: RespQuery } {
   return {
     info: {
       commands: () => [['INFO', 'replication', 'persistence']],
@@ -83,23 +81,32 @@ export function serverQueries(
         const parsed = typeof reply === 'string' ? serverInfo(reply) : undefined;
         if (!parsed) return false;
         const replicas = parsed.replicas.map((one) => ({ ...one, address: canonical(one.address) }));
-        const info = { ...parsed, master: canonical(parsed.master), replicas };
+        const info = {
+          ...parsed,
+          master: canonical(parsed.master),
+          replicas,
+          ...(local && diskState(String(reply), local)),
+        };
         const isSame = isEquivalentInfo(info, seen.info);
         seen.info = info;
         seen.infoAt = askedAt;
         return isSame ? 'same' : true;
       },
     },
-    position: {
-      commands: () => [['CONFIG', 'GET', POSITION_SETTING]],
-      take: (reply, askedAt) => {
-        if (!isList(reply)) return false;
-        seen.position = parsePosition(String(reply[1] ?? ''));
-        seen.positionAt = askedAt;
-        return true;
-      },
-    },
   };
+}
+
+function diskState(
+  info: string,
+  { persistent, snapshots, dataDir }: AgentSettings,
+): Pick<ServerInfo, 'isOnDisk' | 'hasStoppedAof'> {
+  if (!persistent || snapshots) return { isOnDisk: true };
+  const hasStoppedAof = info.includes('\naof_enabled:0');
+  // A scheduled rewrite has no file yet that would show whether it follows a full sync.
+  const isPending =
+    info.includes('\naof_rewrite_scheduled:1') ||
+    (info.includes('\naof_rewrite_in_progress:1') && isWritingFirstAof(dataDir));
+  return { isOnDisk: !hasStoppedAof && !isPending, hasStoppedAof };
 }
 
 export function confirmQuery({ minReplicas }: PodConfig, confirmed: (round: ConfirmationResult) => boolean): RespQuery {

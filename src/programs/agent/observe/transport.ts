@@ -29,9 +29,12 @@ export class SocketTransport implements Transport<RespQuery> {
   }
 
   serverQueries(address: MemberAddress, seen: MutableServerState) {
-    const { plan, memberNames } = this.context;
+    const { plan, memberNames, settings } = this.context;
     const isOwn = plan.hasServer && address === plan.me;
-    return { ...serverQueries(seen, memberNames), ...(isOwn && { clients: this.servers.clientsQuery() }) };
+    return {
+      ...serverQueries(seen, memberNames, isOwn ? settings : undefined),
+      ...(isOwn && { clients: this.servers.clientsQuery() }),
+    };
   }
 
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): RespQuery {

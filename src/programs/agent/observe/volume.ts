@@ -69,13 +69,21 @@ export class DataDirectory {
    */
   async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
     const removed = await this.removeLeftovers();
-    if (this.snapshots) return { ...(await this.inspectSnapshot(version, failure)), removed };
+    return { ...(await this.read(version, failure, incarnationId)), removed };
+  }
+
+  /** Checks the data files like `inspect()`, but changes nothing. The server may be running. */
+  async read(
+    version: string,
+    failure: LoadFailure | undefined,
+    incarnationId?: string,
+  ): Promise<Pick<VolumeInspection, 'data' | 'fingerprint'>> {
+    if (this.snapshots) return this.inspectSnapshot(version, failure);
     const folder = join(this.dir, AOF_DIR);
     const names = (await readdir(folder).catch(() => [])).sort();
     const fingerprint = await fingerprintOf(folder, names);
-    const firstStart = await exists(factPath(this.dataDir, 'first-start'));
     const hasFiles = this.persistent && (await hasContent(folder, names));
-    if (!hasFiles) return { data: { there: false, firstStart, position: NO_DATA }, fingerprint, removed };
+    if (!hasFiles) return { data: { there: false, position: NO_DATA }, fingerprint };
     const files = await readManifest(folder, names).catch(() => undefined);
     // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is different
     // now, the synced data has been written.
@@ -89,7 +97,7 @@ export class DataDirectory {
       ? await faultOf(folder, files, version, appliesTo(failure, fingerprint) ? failure : undefined)
       : { fault: 'the manifest of the append-only files is missing or unreadable' };
     const position = there && files && !fault ? await readPosition(folder, files, incarnationId) : NO_DATA;
-    return { data: { there, firstStart, position, ...(outdated && { outdated }), ...fault }, fingerprint, removed };
+    return { data: { there, position, ...(outdated && { outdated }), ...fault }, fingerprint };
   }
 
   /**
@@ -102,16 +110,14 @@ export class DataDirectory {
   ): Promise<Pick<VolumeInspection, 'data' | 'fingerprint'>> {
     const names = [SNAPSHOT];
     const fingerprint = await fingerprintOf(this.dir, names);
-    const firstStart = await exists(join(this.dataDir, 'redis.first-start'));
-    if (!(await hasContent(this.dir, names)))
-      return { data: { there: false, firstStart, position: NO_DATA }, fingerprint };
+    if (!(await hasContent(this.dir, names))) return { data: { there: false, position: NO_DATA }, fingerprint };
     // A full sync that the engine could not load leaves its dump behind, and the server would exit on it at every
     // start.
     const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
     const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
     const fault = await faultOf(this.dir, file, version, appliesTo(failure, fingerprint) ? failure : undefined);
     return {
-      data: { there, firstStart, position: there && !fault ? UNKNOWN_POSITION : NO_DATA, ...fault },
+      data: { there, position: there && !fault ? UNKNOWN_POSITION : NO_DATA, ...fault },
       fingerprint,
     };
   }

@@ -1,5 +1,5 @@
 import type { Login } from '../auth/accounts.js';
-import type { DataPosition, MemberAddress } from '../decide/observed-state.js';
+import type { MemberAddress } from '../decide/observed-state.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 import { listenDirectives } from './listen-directives.js';
 import { quoted } from './quoted.js';
@@ -28,22 +28,15 @@ export interface RedisConfInput {
   readonly login: Login;
   /** The TLS settings. Undefined without TLS. */
   readonly tls?: TlsConfig;
-  /** The master to replicate from. If undefined, the server starts as a master. */
-  readonly master?: MemberAddress;
-  /**
-   * The port of `master`.
-   * @default - the same as `port`
-   */
-  readonly masterPort?: number;
-  readonly position?: DataPosition;
 }
 
 /**
- * Renders `redis.conf` for one start of the server. It sets `replica-priority 0`, so that Sentinel cannot promote an
+ * Renders `redis.conf` for one start of the server. The server always starts sealed, as a replica without a master.
+ * The file also sets `replica-priority 0`, so that Sentinel cannot promote an
  * empty replica. The agent raises the priority after the first sync.
  */
 export function redisConf(input: RedisConfInput): string {
-  const { common, busyReplyMs, bind, port, dir, pidFile, me, authLines, login, tls, master, position } = input;
+  const { common, busyReplyMs, bind, port, dir, pidFile, me, authLines, login, tls } = input;
   const lines = [
     // This line comes first, so that the user's configuration can override it.
     `busy-reply-threshold ${busyReplyMs}`,
@@ -58,22 +51,7 @@ export function redisConf(input: RedisConfInput): string {
     ...(login.user === undefined ? [] : [`masteruser ${login.user}`]),
     ...(login.password === undefined ? [] : [`masterauth ${quoted(login.password)}`]),
     'replica-priority 0',
-    ...(position ? [`cluster-announce-hostname ${encodePosition(position)}`] : []),
-    ...(master === undefined ? [] : [`replicaof ${master} ${input.masterPort ?? port}`]),
+    `replicaof ${me} ${CLOSED_PORT}`,
   ];
   return `${lines.join('\n')}\n`;
-}
-
-/**
- * Encodes a server's data position (how up to date its data is) for the setting `cluster-announce-hostname`, from which
- * other agents read it. That setting has no effect outside Redis Cluster, and is one of the few free-text settings that
- * can change at runtime. Its value may contain letters, digits, dots and dashes.
- */
-export function encodePosition({ epoch, offset, bytes }: DataPosition): string {
-  return `position.${epoch}.${offset}.${bytes}`;
-}
-
-export function parsePosition(text: string): DataPosition | undefined {
-  const match = /^position\.(\d+)\.(\d+)\.(\d+)$/.exec(text);
-  return match ? { epoch: Number(match[1]), offset: Number(match[2]), bytes: Number(match[3]) } : undefined;
 }

@@ -11,7 +11,7 @@ import { type Loadable, loadBackup } from './load.js';
 export interface RestoreSettings {
   readonly topology: ReceivingTopologyOptions;
   readonly feed: FeedServerOptions;
-  /** This Job's IP address. Server 0 connects to it to receive the backup by replication. */
+  /** This Job's IP address. The head connects to it to receive the backup by replication. */
   readonly host: string;
   readonly allowFunctions: boolean;
 }
@@ -102,6 +102,7 @@ class RestoreJob {
     this.backup ??= await options.find();
     const { keys, offset } = await loadBackup(this.backup, {
       servers: options.topology.servers,
+      head: topology.headOrdinal,
       allowFunctions: options.allowFunctions,
       onWait: (reason) => this.wait(reason),
       connect: async () => {
@@ -110,7 +111,7 @@ class RestoreJob {
         this.hasAttached = true;
         return feed.accept(AbortSignal.timeout(CONNECT_TIMEOUT_MS)).catch(() => {
           throw new Error(
-            `Server 0 did not connect to ${options.host}:${feed.port}. Check its log and the NetworkPolicies.`,
+            `Server ${topology.headOrdinal} did not connect to ${options.host}:${feed.port}. Check its log and the NetworkPolicies.`,
           );
         });
       },
@@ -124,10 +125,9 @@ class RestoreJob {
   private async waitUntilSettled(topology: ReceivingTopology): Promise<IncarnationStatus> {
     for (; ; await sleep(STATUS_POLL_MS)) {
       try {
-        const status = await topology.status();
+        const status = await topology.findHead();
         if (status.phase === 'active') return status;
-        if (status.phase !== 'receiving') throw new Error(`its phase is ${status.phase}`);
-        await query(topology.head(), 'PING');
+        await Promise.all(this.options.topology.servers.map((server) => query(server, 'PING')));
         return status;
       } catch (error) {
         this.wait(`the topology is not ready: ${(error as Error).message}`);

@@ -38,10 +38,10 @@ export interface Loadable {
 }
 
 export interface LoadOptions extends VerifyCopyOptions {
-  /** The server that loads the backup, followed by its replicas. */
+  /** The servers, by ordinal. The server `head` loads the backup, and the others replicate from it. */
   readonly servers: readonly Endpoint[];
   /**
-   * Makes the first of `servers` replicate from this program, and returns the link. It is called only after the
+   * Makes the head replicate from this program, and returns the link. It is called only after the
    * preflight checks have passed.
    */
   connect(): Promise<ReplicaLink>;
@@ -75,7 +75,7 @@ export async function loadBackup(backup: Loadable, options: LoadOptions): Promis
 
 async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<LoadResult> {
   const { manifest, log } = backup;
-  const head = options.servers[0] as Endpoint;
+  const head = options.servers[options.head ?? 0] as Endpoint;
   const before = await queryInfo(head);
   const engine = engineOf(before);
   const dump = await openDump(backup, content, engine, await databaseCount(head));
@@ -84,7 +84,7 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
   if (problems.length > 0) throw new BadBackup(problems.join(' '));
 
   const link = await options.connect();
-  return withSharedFork(options.servers, async () => {
+  return withSharedFork([head, ...options.servers.toSpliced(options.head ?? 0, 1)], async () => {
     const replicationId = newReplicationId();
     await link.fullSync({ replicationId, offset: 0 }, dump.bytes);
     let replay: Replay | undefined;

@@ -2,16 +2,16 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import { query } from '../../replication/query.js';
 
 /**
- * The longest time that server 0 delays its fork while it waits for all its replicas to request a full sync. Replicas
+ * The longest time that the head delays its fork while it waits for all its replicas to request a full sync. Replicas
  * reconnect once a second, so the wait is shorter unless a replica is down.
  */
 const MAX_DELAY_SECONDS = 5;
 
 /**
- * Runs `load` while server 0 delays full syncs, so that one fork serves all its replicas. Without the delay
+ * Runs `load` while the head delays full syncs, so that one fork serves all its replicas. Without the delay
  * (`repl-diskless-sync-delay`), the second replica would wait until the first has received the whole dump.
- * @param servers server 0, followed by its replicas
- * @throws Error - if the delay cannot be removed afterwards. It must not stay set once server 0 is the master.
+ * @param servers the head, followed by its replicas
+ * @throws Error - if the delay cannot be removed afterwards. It must not stay set once the head is the master.
  */
 export async function withSharedFork<T>(servers: readonly Endpoint[], load: () => Promise<T>): Promise<T> {
   const [head, ...replicas] = servers;

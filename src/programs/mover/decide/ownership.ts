@@ -1,4 +1,9 @@
-import { HEAD_ORDINAL, type IncarnationRecord, type MigrationRecord } from '../../../contract/receiving.js';
+import {
+  headAmong,
+  type IncarnationRecord,
+  type IncarnationStatus,
+  type MigrationRecord,
+} from '../../../contract/receiving.js';
 
 /**
  * One side of a migration: the topology that the mover belongs to, or the external Redis in `migrateFrom` or
@@ -34,12 +39,16 @@ export interface ResolvedOwnership {
   readonly id: string;
   readonly record: WriterRecord;
   readonly isReceiving: boolean;
+  /** The ordinal of the server that receives the data. Undefined during an election, and after the promotion. */
+  readonly head?: number;
   /**
    * The ordinals of the agents that must reply before a pending cutover can be aborted. If one of them did not reply,
    * the mover could miss a commit that only that agent has stored.
    */
   readonly witnesses: readonly number[];
 }
+
+type AgentState = IncarnationRecord & Pick<IncarnationStatus, 'head'>;
 
 export type Ownership =
   | ResolvedOwnership
@@ -51,7 +60,7 @@ export type Ownership =
  * Determines which side accepts writes.
  * @param agents the stored state of each server's agent, by ordinal; undefined if the agent did not reply
  */
-export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], migration: Migration): Ownership {
+export function ownershipOf(agents: readonly (AgentState | undefined)[], migration: Migration): Ownership {
   const withId = (id?: string) => agents.flatMap((agent) => (id !== undefined && agent?.id === id ? [agent] : []));
   const id = agents.find((agent) => withId(agent?.id).length > agents.length / 2)?.id;
   if (id === undefined) {
@@ -77,8 +86,11 @@ export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], 
       reason: `A cutover has moved the topology's writes to ${record.external}. Set '${key}' to that address again.`,
     };
   }
-  const witnesses = isActive ? agents.map((_, ordinal) => ordinal) : [HEAD_ORDINAL];
-  return { kind: 'known', id, record, isReceiving: !isActive, witnesses };
+  const head = isActive ? undefined : headAmong(agents);
+  // A promotion is final once two servers have recorded it. Among three servers, no other head can be elected after that.
+  const needsAll = head === undefined || agents.length > 3;
+  const witnesses = [...agents.keys()].filter((ordinal) => needsAll || agents[ordinal]?.head === head);
+  return { kind: 'known', id, record, isReceiving: !isActive, head, witnesses };
 }
 
 function currentRecord(members: readonly IncarnationRecord[], isActive: boolean, migration: Migration): WriterRecord {

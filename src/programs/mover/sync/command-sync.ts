@@ -56,7 +56,7 @@ export class CommandSync implements Sync {
     this.queue = new CommandQueue(this.position, task);
     task.tick(REPAIR_INTERVAL_MS);
     for (const loop of [this.queue.read(link), this.run()]) {
-      // Ignore errors after `freeze()`. An error would close the link to server 0, and the promotion needs that link
+      // Ignore errors after `freeze()`. An error would close the link to the head, and the promotion needs that link
       // even if the source has failed.
       task.spawn(loop.catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
     }

@@ -14,7 +14,7 @@ import type { Follower, Sync } from './session.js';
 
 const CONNECT_TIMEOUT_MS = 15_000;
 
-/** Connects server 0 to the mover as a replica, while the topology is waiting for its data. */
+/** Connects the head to the mover as a replica, while the topology is waiting for its data. */
 export class HeadConnector {
   private feed?: FeedServer;
 
@@ -25,7 +25,7 @@ export class HeadConnector {
   ) {}
 
   /**
-   * Makes server 0 connect to the mover as a replica, and returns that replication link. Any previous link is closed.
+   * Makes the head connect to the mover as a replica, and returns that replication link. Any previous link is closed.
    * No data is changed.
    */
   async connect(task: Task): Promise<ReplicaLink> {
@@ -35,13 +35,21 @@ export class HeadConnector {
     this.feed = feed;
     const { host } = this.options;
     const { load } = await this.topology.status();
-    await this.ledger.orderHead({ order: 'attach', host, port: feed.port, source: load?.source ?? 'unknown' });
-    const problem = `Server 0 did not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
+    await this.ledger.orderHead(this.topology.headOrdinal, {
+      order: 'attach',
+      host,
+      port: feed.port,
+      source: load?.source ?? 'unknown',
+    });
+    const problem = `Server ${this.topology.headOrdinal} did not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
     return withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem);
   }
 
   record({ problem, ...load }: LoadRecord): Promise<void> {
-    return this.ledger.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, 1000) } });
+    return this.ledger.orderHead(this.topology.headOrdinal, {
+      order: 'record',
+      load: { ...load, problem: problem?.slice(0, 1000) },
+    });
   }
 
   close(): void {
@@ -49,11 +57,11 @@ export class HeadConnector {
   }
 }
 
-/** The replication link from the mover to server 0, and the replication IDs that the mover and the source use. */
+/** The replication link from the mover to the head, and the replication IDs that the mover and the source use. */
 export interface HeadLink {
   readonly link: ReplicaLink;
   /**
-   * The replication ID that the mover announces to server 0. It equals the source's ID only if the stream passes
+   * The replication ID that the mover announces to the head. It equals the source's ID only if the stream passes
    * through unchanged.
    */
   readonly replicationId: string;
@@ -95,9 +103,9 @@ export class ReceivingFollower implements Follower {
   }
 
   /**
-   * Returns the position up to which the replication stream has been sent to server 0.
+   * Returns the position up to which the replication stream has been sent to the head.
    *
-   * The result's `database` is always 0. The real value is not needed, because server 0 sends `SELECT` before the first
+   * The result's `database` is always 0. The real value is not needed, because the head sends `SELECT` before the first
    * write that it replicates after its promotion.
    */
   async position(): Promise<StreamPosition> {
@@ -110,7 +118,7 @@ export class ReceivingFollower implements Follower {
    */
   async monitor({ refusals: [refusal] }: Sync): Promise<void> {
     const errors = errorCount(await queryInfo(this.endpoint));
-    const failure = `${errors} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`;
+    const failure = `${errors} replicated commands failed. Search the log of server ${this.head.topology.headOrdinal} for CRITICAL to see them.`;
     const problem = errors > 0 ? failure : refusal;
     await this.record(problem === undefined ? 'complete' : 'failed', problem);
     if (errors > 0) throw new NeedsTranslation(failure);

@@ -38,14 +38,14 @@ const RECONNECT_TIMEOUT_MS = 30_000;
 
 type Started = HeadLink & { readonly sync: Sync };
 
-/** Copies the source's data into a topology that has not been promoted yet, by acting as the master of server 0. */
+/** Copies the source's data into a topology that has not been promoted yet, by acting as the master of the head. */
 export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
   /**
-   * The replication link to server 0, if the mover translates the source's commands.
+   * The replication link to the head, if the mover translates the source's commands.
    *
-   * Once this link has closed, a new full sync is needed, because the offsets of server 0 do not match the source's.
+   * Once this link has closed, a new full sync is needed, because the offsets of the head do not match the source's.
    */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
   /** The last known position in the source's replication stream up to which the copy is complete. */
@@ -61,6 +61,12 @@ export class Inbound {
       this.refusesReplication ||= reason instanceof SyncRefused && isCommandUnavailable(reason);
       if (reason instanceof NeedsTranslation) this.translated?.sink.link.close();
     });
+    const { attached } = await this.head.topology.findHead();
+    // The link to an earlier head stays open if that server's node was lost.
+    if (!attached) {
+      this.translated?.sink.link.close();
+      this.translated = undefined;
+    }
     // Without arguments PSYNC starts nothing, but its error shows whether the command exists.
     const isByKey =
       this.refusesReplication ||
@@ -84,17 +90,19 @@ export class Inbound {
   }
 
   /**
-   * Connects server 0 to the mover without contacting the source, and returns the replication offset of server 0. A
-   * forced cutover needs this, because the agents refuse to promote server 0 unless it has a replication link.
+   * Connects the head to the mover without contacting the source, and returns the replication offset of the head. A
+   * forced cutover needs this, because the agents refuse to promote the head unless it has a replication link.
    */
   async reconnect(roles: Roles, task: Task): Promise<number> {
-    const { load } = await this.head.topology.status();
+    const { load } = await this.head.topology.findHead();
     if (load?.state !== 'complete') throw new Error(`The copy is not complete. ${load?.problem ?? ''}`.trim());
     const link = task.own(await this.head.connect(task));
     const infos = await Promise.all(roles.options.topology.servers.map(queryInfo));
     const { requested } = link;
     if (!requested || infos.some((info) => Number(info.get('slave_repl_offset')) > requested.offset)) {
-      throw new Error("Server 0 has restarted since the copy. See 'Promote a topology by hand' in docs/migration.md.");
+      throw new Error(
+        "The servers have restarted since the copy. See 'Promote a topology by hand' in docs/migration.md.",
+      );
     }
     link.resume(requested);
     // During a promotion, the agents wait only briefly for all servers to be in sync. The mover therefore waits for the
@@ -117,7 +125,7 @@ export class Inbound {
     const recorded = { replicationId: load?.source ?? '', offset: Number.POSITIVE_INFINITY };
     const known = [
       recorded,
-      positionOf(infos[0] as Info),
+      positionOf(infos[this.head.topology.headOrdinal] as Info),
       ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
     ];
     if (known.some((position) => includesHistory(source, position))) return true;
@@ -199,9 +207,9 @@ export class Inbound {
   }
 
   /**
-   * Sends a dump to server 0 as a full sync.
+   * Sends a dump to the head as a full sync.
    *
-   * The state `loading` is reported to the agents only at the end of the transfer. Until then, server 0 still has its
+   * The state `loading` is reported to the agents only at the end of the transfer. Until then, the head still has its
    * old data.
    */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {

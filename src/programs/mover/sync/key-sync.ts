@@ -17,7 +17,7 @@ export interface KeySyncOptions {
   readonly runId?: string;
   readonly changes: ChangedKeys;
   readonly reader: KeyReader;
-  /** Sends the commands to server 0, which must be empty at the start. */
+  /** Sends the commands to the head, which must be empty at the start. */
   readonly sink: LinkSink;
   readonly task: Task;
 }

@@ -5,7 +5,7 @@ import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /**
- * Sends commands to server 0 over its replication link. A replica never expires keys by itself, so a delayed command
+ * Sends commands to the head over its replication link. A replica never expires keys by itself, so a delayed command
  * has the same effect there as it had on the source.
  */
 export class LinkSink implements Sink {

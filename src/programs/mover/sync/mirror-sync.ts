@@ -21,7 +21,7 @@ export class MirrorSync implements Sync {
   private isFrozen = false;
 
   /**
-   * @param translated the names of commands that need translation, because server 0 would apply them incorrectly. If
+   * @param translated the names of commands that need translation, because the head would apply them incorrectly. If
    *   the source sends one of them, the sync stops with `NeedsTranslation`.
    */
   constructor(
@@ -62,7 +62,7 @@ export class MirrorSync implements Sync {
         task.notify();
       }
     } catch (error) {
-      // Ignore errors after `freeze()`. They would close the link to server 0, which the promotion needs even if the
+      // Ignore errors after `freeze()`. They would close the link to the head, which the promotion needs even if the
       // source has failed.
       if (!this.isFrozen) throw error;
     }

@@ -65,7 +65,17 @@ export const REFUSED_BY_SERVERS: readonly Tried[] = [
   },
   {
     who: 'verification',
-    commands: ['GET shop:a', 'CONFIG SET dir /tmp', 'SHUTDOWN', 'ACL LIST', 'KEYS *', 'PSYNC ? -1', 'MODULE LIST'],
+    commands: [
+      'GET shop:a',
+      'CONFIG SET dir /tmp',
+      'SHUTDOWN',
+      'ACL LIST',
+      'KEYS *',
+      'PSYNC ? -1',
+      'MODULE LIST',
+      'CLIENT PAUSE 1000',
+      'CLIENT KILL TYPE normal',
+    ],
   },
   {
     who: 'agent',
@@ -126,10 +136,22 @@ export const REFUSED_BY_SENTINELS: readonly Tried[] = [
   },
   {
     who: 'verification',
-    commands: ['SENTINEL SET mymaster quorum 1', 'SENTINEL REMOVE mymaster', 'ACL LIST', 'SHUTDOWN'],
+    commands: [
+      'SENTINEL SET mymaster quorum 1',
+      'SENTINEL FAILOVER mymaster',
+      'SENTINEL REMOVE mymaster',
+      'ACL LIST',
+      'SHUTDOWN',
+    ],
   },
   {
     who: 'agent',
-    commands: ['SENTINEL REMOVE mymaster', 'SENTINEL RESET *', 'SENTINEL MONITOR a 127.0.0.1 1 1', 'SHUTDOWN'],
+    commands: [
+      'SENTINEL FAILOVER mymaster',
+      'SENTINEL REMOVE mymaster',
+      'SENTINEL RESET *',
+      'SENTINEL MONITOR a 127.0.0.1 1 1',
+      'SHUTDOWN',
+    ],
   },
 ];

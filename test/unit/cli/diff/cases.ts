@@ -37,7 +37,7 @@ export const CASES: readonly Case[] = [
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', '', SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
-  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /acknowledged writes survive any/],
+  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /acknowledged writes survive crashes/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
   ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
   ['durable back to default', DURABLE, '', 'clients', 'danger', /no longer expose the ports/],
@@ -112,6 +112,15 @@ export const CASES: readonly Case[] = [
   ],
   ['more servers', '', 'servers: 5', 'pods', 'change', /^cache-3 and cache-4 start at once/],
   ['fewer servers', 'servers: 5', '', 'pods', 'change', /^cache-3 and cache-4 stop/],
+  ['the removal of a majority', 'servers: 7', '', 'pods', 'danger', /needs 4 of the previous 7 pods/],
+  [
+    'the removal of most servers, but no Sentinel',
+    `${SEPARATE}servers: 7`,
+    SEPARATE,
+    'pods',
+    'change',
+    /cache-6 stop\./,
+  ],
   ['proxies', '', 'access: { master: true }', 'pods', 'change', /^2 proxy pods start/],
   // Volumes.
   [
@@ -203,7 +212,6 @@ export const CASES: readonly Case[] = [
   ],
   ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with the policy `allkeys-lru`/],
   ['less memory', 'memory: 2Gi', 'memory: 1Gi', 'guarantees', 'danger', /If it uses more than that, it refuses writes/],
-  ['takeover after a shutdown', STRICT, '', 'guarantees', 'change', /the most up-to-date server takes over/],
   ['shared nodes', 'spread: required', 'spread: preferred', 'guarantees', 'change', /may share a node/],
   [
     'the quorum',

@@ -36,6 +36,7 @@ const MASTER: ServerInfo = {
   replicas: [1, 2].map((i) => ({ address: ADDRESSES[i] ?? '', offset: 5000, lagMs: 0, online: true })),
   changes: 0,
   rewriting: false,
+  replicationId: 'stream',
 };
 const REPLICA: ServerInfo = {
   ...MASTER,

@@ -37,7 +37,7 @@ function ofAgent(): string[] {
     ...observedState({ info: { replicas: [replica] } }).observed,
     clientsDisconnected: clientsDisconnected('', 0),
   };
-  const memory = { ...newMemory(), switchoverPhase: { lastMs: 1 }, crash: { slow: [], lastMs: 1 } };
+  const memory = { ...newMemory(), switchover: { lastMs: 1 }, failover: { lastCrashMs: 1 } };
   const waiting = new Map([['server', { reason: 'r', since: 0 }]]);
   const diskUsage = { size: 2, available: 1 };
   const certificate = { why: 'in use', expires: '2027-01-01T00:00:00.000Z', days: 80 };

@@ -46,7 +46,7 @@ it('goes from absent to waiting to running, and starts over after a container re
   expect(redis.waitingRun?.token).toBe('first');
   renameSync(join(runDir, 'redis.waiting'), join(runDir, 'redis.running'));
   redis.poll(40);
-  expect(redis.process).toEqual({ state: 'running', since: 40 });
+  expect(redis.process).toEqual({ state: 'running', since: 40, run: expect.any(String) });
   expect([redis.waitingRun, redis.runningToken]).toEqual([undefined, 'first']);
   redis.poll(50);
   expect(redis.process.since).toBe(40);

@@ -10,6 +10,7 @@ const PAGES: AgentEndpoints = {
   livez: () => undefined,
   onProxyCheck: () => {},
   incarnation: () => undefined,
+  switchover: () => undefined,
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
   metrics: () => '# metrics\n',

@@ -26,6 +26,10 @@ const ALL_OTHER: [string, number][] = [
   [OTHER, 4],
 ];
 
+const SWITCHING_OVER: StateOverrides['memory'] = {
+  switchover: { current: { cause: 'requested', phase: 'catch-up', since: 0, epoch: 4, elections: 0, pausedAt: 0 } },
+};
+
 describe('readiness', () => {
   const FENCED = { durable: { ...newMemory().durable, fenced: true } };
   it.each<[ReadinessKind, string, StateOverrides, RegExp | undefined]>([
@@ -108,12 +112,7 @@ describe('readiness', () => {
       /1 of 3 Sentinels reply, and 2 are required/,
     ],
     ['master', 'a fenced master', { memory: FENCED }, /writes are paused/],
-    [
-      'master',
-      'a master in a switchover',
-      { memory: { switchoverPhase: { phase: 'begin', since: 0 } } },
-      /a switchover is in progress/,
-    ],
+    ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, /a switchover is in progress/],
   ])('for %s: %s', (of, _, input, reason) => {
     const { observed, memory } = observedState(input);
     const why = whyNotReady(of, observed, memory, NOW)?.reason;
@@ -129,7 +128,8 @@ describe('the response to an HAProxy check', () => {
   it.each<[ReadinessKind, string, StateOverrides, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
     ['master', 'a fenced master', { memory: FENCED }, true],
-    ['master', 'a master in a switchover', { memory: { switchoverPhase: { phase: 'begin', since: 0 } } }, true],
+    ['master', 'a master in a switchover', { memory: SWITCHING_OVER }, true],
+    ['master', 'a sealed master', { memory: { member: { ...newMemory().member, isDeposed: true } } }, true],
     ['master', 'a master that has been replaced', { named: ALL_OTHER }, true],
     ['master', 'a server that refuses connections', { contact: 'refused' }, true],
     ['master', 'a server whose last reply is old', { infoAt: NOW - 7000 }, false],
@@ -215,7 +215,7 @@ describe('the metrics', () => {
 
   it('are well-formed: each family has its help and type once, and every sample a number', () => {
     const waiting = new Map([['server', { reason: 'a "quoted"\\ reason\nof two lines', since: NOW - 1500 }]]);
-    const lines = text({ memory: { switchoverPhase: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } } }, { waiting })
+    const lines = text({ memory: { switchover: { lastMs: 120 }, failover: { lastCrashMs: 80 } } }, { waiting })
       .trim()
       .split('\n');
     const families = new Set<string>();
@@ -243,11 +243,7 @@ describe('the metrics', () => {
     ['epoch', {}, 'config_epoch 4'],
     ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
-    [
-      'duration of the last switchover',
-      { memory: { switchoverPhase: { lastMs: 120 } } },
-      'last_switchover_seconds 0.12',
-    ],
+    ['duration of the last switchover', { memory: { switchover: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
     [
       'number of Sentinels that agree',
       {
@@ -290,7 +286,7 @@ describe('the metrics', () => {
   it('are exactly those in docs/metrics.md, with the same types', () => {
     const { observed, memory } = observedState({
       info: WITH_REPLICAS,
-      memory: { switchoverPhase: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } },
+      memory: { switchover: { lastMs: 120 }, failover: { lastCrashMs: 80 } },
     });
     const counters = new Counters();
     counters.role('master');
@@ -359,6 +355,7 @@ describe('the HTTP server', () => {
       livez: () => undefined,
       onProxyCheck: () => {},
       incarnation: () => undefined,
+      switchover: () => undefined,
       startedz: () => undefined,
       readyz: () => undefined,
       metrics: () => 'm 1\n',
@@ -401,6 +398,7 @@ describe('the HTTP server', () => {
       readyz: () => ({ reason: 'not', certain: false }),
       onProxyCheck: (of) => asked.push(of),
       incarnation: () => undefined,
+      switchover: () => undefined,
     });
     await get('/readyz?of=redis');
     await get('/readyz?of=master');

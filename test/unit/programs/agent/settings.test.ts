@@ -10,11 +10,12 @@ const POLICY: Policy = {
   failoverTimeout: 20_000,
   whenEmpty: 'start',
   whenEmptyAfter: 7000,
-  whenAbandoned: 'promote-if-certain',
   whenAbandonedAfter: 9000,
   minReplicas: 2,
   maxLag: 3000,
   strict: true,
+  holdsReplies: false,
+  syncsWrites: true,
   detectNodeLoss: false,
   grace: 90_000,
 };
@@ -102,11 +103,10 @@ describe('the plan', () => {
   const addresses = { servers: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], sentinels: ['10.1.0.1', '10.1.0.2', '10.1.0.3'] };
 
   it('of a pod with a server and a Sentinel uses the local Sentinel as the nearest', () => {
-    const { me, nearest, sentinelIds, electorId } = podConfigOf(readSettings(environment()), addresses);
+    const { me, nearest, sentinelIds } = podConfigOf(readSettings(environment()), addresses);
     expect({ me, nearest }).toEqual({ me: '10.0.0.2', nearest: '10.1.0.2' });
     // This is the SHA-1 of shop/cache/0. A Sentinel whose ID changed in an update would count as an additional voter.
     expect(sentinelIds[0]).toBe('0f022ec5b845279205629e4d2eb3f2c885fa5e65');
-    expect(sentinelIds).not.toContain(electorId);
   });
 
   it('of a server-only pod chooses the nearest Sentinel by ordinal', () => {

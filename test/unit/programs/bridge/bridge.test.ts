@@ -5,15 +5,19 @@ import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
 import { PolledConnection } from '../../../../src/programs/bridge/polled-connection.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
 import { deferred } from '../../../../src/programs/runtime/deferred.js';
+import { parseInfo } from '../../../../src/redis/info.js';
 import { siteStatus } from './status.js';
 
+const IN_SYNC =
+  'role:slave\nloading:0\nmaster_replid:stream\nmaster_repl_offset:100\nslave_repl_offset:100\nrepl_backlog_active:1';
 const SOON = { timeout: 10_000 };
 
 /** Runs a bridge's loop on the given statuses, which a test can change at exact points. */
 function startBridge(sites: { site: SiteStatus; peer?: SiteStatus }) {
   vi.spyOn(LocalSite.prototype, 'observe').mockImplementation(async () => ({
     agents: [],
-    infos: [],
+    infos: [0, 1, 2].map(() => parseInfo(IN_SYNC)),
+    head: 0,
     status: sites.site,
   }));
   vi.spyOn(PolledConnection.prototype, 'ask').mockImplementation(async () => JSON.stringify(sites.peer));

@@ -5,7 +5,7 @@ import type { ResolvedOwnership } from '../../../../src/programs/mover/decide/ow
 import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
 
 test('the promotion does not collide with an earlier command that the head is still executing', async () => {
-  const status: IncarnationStatus = { version: 1, id: 'id', phase: 'receiving', nonce: '' };
+  const status: IncarnationStatus = { version: 1, id: 'id', phase: 'receiving', head: 0, nonce: '' };
   const busy = new Set<number>();
   const agents: Agents = {
     status: async () => status,

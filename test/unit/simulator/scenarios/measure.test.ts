@@ -94,9 +94,9 @@ describe('the explanation of a result', () => {
     [
       strict,
       'master killed',
-      /^agent-0 detected that its server had exited, and promoted redis-\d immediately, \d+ ms after the fault\.$/,
+      /^agent-0 detected that its server had exited, and started an election\. redis-\d was promoted \d+ ms after the fault\.$/,
     ],
-    [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's lease expired .* 1\.\d+ s after/],
+    [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's node did not respond, .* 1\.\d+ s after/],
     [strict, 'node pauses', /^There was no failover\. Writes stalled/],
     [strict, 'master hangs', /^agent-0 killed its server, which had not replied for 2\.\d+ s\. The election followed/],
     [strict, 'pod of the master deleted', /^agent-0 switched over to redis-\d: writes were paused for \d+ ms\.$/],

@@ -3,7 +3,6 @@ import { event } from '../../events.js';
 import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
 import { freshInfo, localServer, otherServers } from '../views.js';
-import { isAttached } from './chain.js';
 import {
   type FeederOrderMemory,
   type OrderContext,
@@ -15,15 +14,15 @@ import {
   waitOrRefuse,
 } from './order-steps.js';
 import { save } from './phase.js';
-import { executeSiteOrder, isSiteOrder } from './site-orders.js';
-import { isHead, isPastReceiving, type ReceivingState } from './state.js';
+import { asPromoting, executeSiteOrder, isSiteOrder } from './site-orders.js';
+import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
 
 /**
  * The maximum time that the agent takes to reply to an order from the process that imports data. If a promotion takes
  * longer, the reply reports the phase `promoting`, and the sender repeats its order.
  */
 const REPLY_TIMEOUT_MS = 4000;
-const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports data).';
+const NO_FEEDER = 'The head has no link to the feeder (the process that imports data).';
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the migration pod, the restore
@@ -36,11 +35,12 @@ const NO_FEEDER = 'Server 0 has no link to the feeder (the process that imports 
  * | The order lacks the current data set ID or nonce (a single-use token) | Refuse |
  * | The order is `migration`, and the phase is `receiving` or `active` | Store the state of the migration |
  * | The phase is not `receiving`, or a peer is `active` | Refuse |
- * | This pod is not server 0 | Refuse |
+ * | This pod is not the head | Refuse |
  * | The topology has `standbyOf`, and the order is not an `attach` to the other site's data set | Refuse |
  * | `attach` would replace a complete copy of another source, and `discard` is not set | Refuse |
+ * | The import is not complete, and another server may still record it as complete after 2 s | Refuse |
  * | The order is `attach` | Record the import as `loading`, then replicate from the feeder |
- * | `record` reports the import as `complete`, but server 0 has no link to a feeder | Refuse |
+ * | `record` reports the import as `complete`, but the head has no link to a feeder | Refuse |
  * | The order is `record` | Store the state of the import |
  * | The order is `promote`, but the import is incomplete or a server is not in sync within 2 s | Refuse |
  * | The order is `promote` | Detach from the feeder, check the servers again, then enter the phase `promoting` |
@@ -57,7 +57,20 @@ export function decideFeederOrder(
   // A reply must not overtake a record that is being written, even if the disk is slow.
   if (isSaving) return idle(memory, 'writing to the volume');
   if (order.order === 'promote' && order.id === record.id && record.promotedOffset === order.offset) {
-    return record.phase === 'active' || isOverdue ? reply(order) : { ...idle({}, 'promoting'), again: 100 };
+    const { epochRecord, sentinels } = observed;
+    const isAnnounced =
+      epochRecord?.term.isWritable && sentinels.get(observed.plan.nearest)?.view?.epoch === epochRecord.term.epoch;
+    return isAnnounced || isOverdue ? reply(order) : { ...idle({}, 'promoting', { nearest: 10 }), again: 100 };
+  }
+  // The status names a head slightly before its server has taken that role.
+  if (
+    !observed.isHead &&
+    headOf(observed) === observed.plan.ordinal &&
+    record.phase === 'receiving' &&
+    !isOverdue &&
+    order.order !== 'migration'
+  ) {
+    return poll({}, 'becoming the head');
   }
   const refusal = whyRefused(observed, record, pending);
   if (refusal) return reply(order, refusal);
@@ -71,10 +84,14 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
   if (!isMigration && !isSiteOrder(order)) {
     if (record.phase !== 'receiving')
       return `The topology is ${record.phase}. Data can only be imported while its phase is 'receiving'.`;
-    if (!isHead(observed.plan)) return 'Only the agent of server 0 accepts this order.';
+    if (!observed.isHead) return 'Only the agent of the head accepts this order.';
     const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
     if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
     const { site } = record;
+    // A promotion is final once two members have recorded it, and an earlier head may have begun one.
+    if (!site && record.load?.state === 'complete' && unconfirmedMembers(observed).length > 1) {
+      return 'Several members do not reply, so the topology may already have been promoted.';
+    }
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
       return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
     }
@@ -111,7 +128,23 @@ function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
       );
     }
   } else if (load?.state !== 'loading' || load.source !== source) return saveLoad(record, { source, state: 'loading' });
-  return followFeeder(context, order);
+  return awaitIncompleteLoad(context, order) ?? followFeeder(context, order);
+}
+
+/**
+ * Holds an order until no other server records the import as complete, if the head does not. Any server can become the
+ * head, and must not take partial data for a complete copy.
+ */
+function awaitIncompleteLoad(context: OrderContext, order: ReceiveOrder): OrderStep | undefined {
+  const { observed, record, memory } = context;
+  if (record.load?.state === 'complete' || memory.command) return undefined;
+  const behind = otherServers(observed).find((address) => {
+    const peer = observed.incarnation.peers.get(address);
+    return !peer || peer.record.load?.state === 'complete';
+  });
+  if (behind === undefined) return undefined;
+  const ordinal = observed.plan.servers.indexOf(behind);
+  return waitOrRefuse(context, order, `The agent of server ${ordinal} has not recorded the state of the import.`);
 }
 
 function followFeeder(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
@@ -119,18 +152,19 @@ function followFeeder(context: OrderContext, order: OrderOf<'attach'>): OrderSte
   const { host, port } = order;
   if (!memory.command) {
     const info = freshInfo(localServer(observed), context.receivedAt);
-    if (!info || info.loading) return waitOrRefuse(context, order, 'Server 0 is not running, or is loading its files.');
-    return send(context, (number) => ({ do: 'follow-feeder', host, port, number }));
+    if (!info || info.loading) return waitOrRefuse(context, order, 'The head is not running, or is loading its files.');
+    return send(context, (number) => ({ do: 'set-feeder', feeder: { host, port }, number }));
   }
   const result = observed.results.get(memory.command.number);
-  if (result !== undefined && result !== 'done') return reply(order, 'Server 0 did not accept REPLICAOF.');
+  if (result !== undefined && result !== 'done') return reply(order, 'The head did not accept REPLICAOF.');
   const isSeen = result === 'done' && isAttached(observed, freshInfo(localServer(observed), memory.command.sentAt));
   return isSeen ? reply(order) : poll(memory, 'attaching');
 }
 
 function recordLoad(context: OrderContext, order: OrderOf<'record'>): OrderStep {
   const { observed, record, receivedAt } = context;
-  if (JSON.stringify(order.load) === JSON.stringify(record.load)) return reply(order);
+  if (JSON.stringify(order.load) === JSON.stringify(record.load))
+    return awaitIncompleteLoad(context, order) ?? reply(order);
   if (order.load.state === 'complete' && record.load?.state !== 'complete') {
     const info = freshInfo(localServer(observed), receivedAt);
     if (!info || !isInSync(info)) return waitOrRefuse(context, order, NO_FEEDER);
@@ -140,29 +174,28 @@ function recordLoad(context: OrderContext, order: OrderOf<'record'>): OrderStep 
 
 function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
   const { observed, record, memory, receivedAt } = context;
-  const { me } = observed.plan;
   if (record.load?.state !== 'complete') return reply(order, 'The load is not complete.');
   if (!memory.command) {
     const info = freshInfo(localServer(observed), receivedAt);
     const problem = info && isInSync(info) ? whyBehind(observed, info, order.offset, receivedAt) : NO_FEEDER;
     if (problem) return waitOrRefuse(context, order, problem);
     // From here on the feeder cannot start another full sync, so the second check stays true.
-    return send(context, (number) => ({ do: 'follow', server: me, master: me, number }));
+    return send(context, (number) => ({ do: 'set-feeder', number }));
   }
   const info = freshInfo(localServer(observed), memory.command.sentAt);
   if (!info || isAttached(observed, info)) return poll(memory, 'detaching from the feeder');
   const problem = whyBehind(observed, info, order.offset, receivedAt);
   if (problem) return reply(order, problem);
-  return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'feeder-request'), memory };
+  return { ...save(asPromoting(observed, { ...record, promotedOffset: order.offset }), 'feeder-request'), memory };
 }
 
 /**
  * Returns why a server has not reached `offset`, or undefined if all have. Every server must hold all imported data,
- * because any of them may be elected if server 0 fails during the promotion.
+ * because any of them may be elected if the head fails during the promotion.
  */
 function whyBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): string | undefined {
   const { plan } = observed;
-  if (head.loading || head.offset < offset) return `Server 0 has not reached offset ${offset}.`;
+  if (head.loading || head.offset < offset) return `The head has not reached offset ${offset}.`;
   for (const address of otherServers(observed)) {
     const info = freshInfo(observed.servers.get(address), since);
     const isListed = head.replicas.some((replica) => replica.address === address && replica.online);

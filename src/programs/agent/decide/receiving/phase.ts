@@ -3,7 +3,6 @@ import { event } from '../../events.js';
 import { idle, type Step } from '../orders.js';
 import {
   headOf,
-  isHead,
   isPastReceiving,
   newestSite,
   otherMembers,
@@ -14,21 +13,21 @@ import {
 
 /**
  * Decides this pod's import phase, from the contents of its volume and the phases of the other members. The phase is
- * `new` while undecided, `receiving` while data is imported, `promoting` while server 0 becomes master, and `active` in
- * normal operation.
+ * `new` while undecided, `receiving` while data is imported, `promoting` while the head passes on the order to become
+ * writable, and `active` in normal operation.
  *
  * | This pod's phase | Condition | Action |
  * |---|---|---|
  * | None or `new` | The volume has data or a Sentinel epoch, or the server is running | Become `active` |
  * | None | The volume is empty | Become `new` |
- * | `new` | Any peer is `promoting` or `active` | Become `active` |
+ * | `new` | Any peer is `active` | Become `active` |
  * | `new` | No import is expected | Start normally |
  * | `new` | A peer does not reply | Wait |
- * | `new` | This pod is server 0, and has no data set ID | Propose a new ID |
+ * | `new` | This pod is server 0, and has no data set ID | Propose the ID that a peer has, or a new one |
  * | `new` | This pod is server 0, and all peers have adopted its ID | Become `receiving`, and copy their import state |
  * | `new` or `receiving` | Server 0 has a different ID, and all peers are `new` or `receiving` | Adopt that ID, and become `receiving` |
- * | `receiving` | All peers, or one with the same ID, are `promoting` or `active` | Become `active`. Server 0 becomes `promoting` instead |
- * | `receiving` | Server 0 has recorded a different import state | Copy that state |
+ * | `receiving` | All peers, or one with the same ID, are `active`, or are `promoting` in the current epoch | Become `active` |
+ * | `receiving` | The head has recorded a different import state | Copy that state |
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {
   const { record, isSaving } = observed.incarnation;
@@ -47,7 +46,7 @@ export function decidePhase(observed: ReceivingState): Step<undefined> {
  * The result is true if this pod is configured for an import, or if any member has recorded an unfinished one. The
  * second condition keeps an import running even if `migrateFrom` or `restore` is removed from the topology file.
  */
-export function expectsToReceive({ incarnation }: ReceivingState): boolean {
+export function expectsToReceive({ incarnation }: Pick<ReceivingState, 'incarnation'>): boolean {
   const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];
   return incarnation.mayReceive || records.some((record) => record?.id !== undefined && !isPastReceiving(record));
 }
@@ -59,7 +58,7 @@ function hasHistory({ data, server, sentinelState }: ReceivingState): boolean {
 function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
   const { plan, incarnation } = observed;
   const peers = [...incarnation.peers.values()].map((report) => report.record);
-  const promoted = peers.find(isPastReceiving);
+  const promoted = peers.find(({ phase }) => phase === 'active');
   if (promoted) return save({ ...promoted, phase: 'active', hasReceived: undefined }, 'peer-is-active');
   if (!expectsToReceive(observed)) return idle(undefined, 'no data is expected', WATCH_PEERS);
   const missing = unconfirmedMembers(observed);
@@ -67,13 +66,13 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
     return wait(
       `the volume is empty; waiting for the agents at ${missing.join(' ')} to report whether the topology already has data`,
     );
-  if (!isHead(plan))
+  if (!plan.hasServer || plan.ordinal !== 0)
     return (
-      joinHead(observed, record) ?? wait('waiting for the agent of server 0 to propose an ID for the new data set')
+      joinFirstServer(observed, record) ??
+      wait('waiting for the agent of server 0 to propose an ID for the new data set')
     );
-  if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
-  // Wait until all members have adopted the new ID. They then ignore a delayed promotion that server 0 made with its
-  // previous volume.
+  if (record.id === undefined)
+    return save({ phase: 'new', id: peers.find(({ id }) => id !== undefined)?.id ?? incarnation.unusedId }, 'proposed');
   const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
   if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the ID of the new data set`);
   const loads = peers.map(({ load }) => load);
@@ -91,10 +90,9 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
   if (promotedPeer) {
     const { load = record.load, promotedOffset, site } = promotedPeer;
-    const phase = isHead(plan) ? 'promoting' : 'active';
-    return save({ ...record, phase, load, promotedOffset, site }, 'peer-is-active');
+    return save({ ...record, phase: 'active', load, promotedOffset, site }, 'peer-is-active');
   }
-  const head = incarnation.peers.get(headOf(plan))?.record;
+  const head = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record;
   if (
     head?.phase === 'receiving' &&
     head.id === record.id &&
@@ -102,11 +100,11 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   ) {
     return { ...save({ ...record, load: head.load }, 'copying the load record'), log: [] };
   }
-  return joinHead(observed, record) ?? idle(undefined, 'receiving', WATCH_PEERS);
+  return joinFirstServer(observed, record) ?? idle(undefined, 'receiving', WATCH_PEERS);
 }
 
-function joinHead(observed: ReceivingState, record: IncarnationRecord): Step<undefined> | undefined {
-  const head = observed.incarnation.peers.get(headOf(observed.plan))?.record;
+function joinFirstServer(observed: ReceivingState, record: IncarnationRecord): Step<undefined> | undefined {
+  const head = observed.incarnation.peers.get(observed.plan.servers[0] as string)?.record;
   if (head?.id === undefined || head.id === record.id || unconfirmedMembers(observed).length > 0) return undefined;
   const [load, site] = [head.load ?? record.load, newestSite([head, record])];
   return save({ phase: 'receiving', id: head.id, load, hasReceived: true, site }, 'joining-server-0');

@@ -3,7 +3,7 @@ import type { SiteRecord } from '../../../../contract/site.js';
 import { freshInfo, localServer } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
 import { save } from './phase.js';
-import { isHead } from './state.js';
+import type { ReceivingState } from './state.js';
 
 export type SiteOrder = OrderOf<'site' | 'allow-start' | 'keep-dump'>;
 
@@ -21,8 +21,8 @@ export function isSiteOrder(order: ReceiveOrder): order is SiteOrder {
  * | `site` | The new record's version is not the stored version plus 1 | Refuse |
  * | `site` | The pod is `active`, and has no site record yet | Store the record |
  * | `site` | The pod is `active`, and the new role is `demoted` or `fenced` | Enter the phase `receiving` |
- * | `site` | The pod is server 0 and `receiving`, and the new role is `active` | Stop replicating, enter `promoting` |
- * | `site` | The pod is server 0 and `receiving`, and the new role is not `active` | Store the record |
+ * | `site` | The pod is the head and `receiving`, and the new role is `active` | Stop replicating, enter `promoting` |
+ * | `site` | The pod is the head and `receiving`, and the new role is not `active` | Store the record |
  * | `site` | Otherwise | Refuse |
  * | `allow-start` | Always | Allow the waiting server to start |
  * | `keep-dump` | The pod is `receiving` | Preserve `dump.rdb` under a second file name |
@@ -45,17 +45,17 @@ function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
     const isFirst = site.role === 'active' && !record.site;
     return isFirst ? store({ ...record, site }) : reply(order, 'An active site can only be demoted or fenced.');
   }
-  if (record.phase !== 'receiving' || !isHead(observed.plan)) {
-    return reply(order, 'Only the agent of server 0 can change the role of a read-only site.');
+  if (record.phase !== 'receiving' || !observed.isHead) {
+    return reply(order, 'Only the agent of the head can change the role of a read-only site.');
   }
-  if (site.role === 'active') return detach(context, order) ?? store(asPromoting(record, site));
+  if (site.role === 'active') return detach(context, order) ?? store(asPromoting(observed, { ...record, site }));
   // The time of the last sync changes every 10 s, which is not worth a line in the log.
   return { ...store({ ...record, site }), ...(site.role === record.site?.role && { log: [] }) };
 }
 
 /**
- * Disconnects server 0 from the bridge to the other site, so that no full sync can start during the promotion.
- * @returns undefined once server 0 is disconnected
+ * Disconnects the head from the bridge to the other site, so that no full sync can start during the promotion.
+ * @returns undefined once the head is disconnected
  */
 function detach(context: OrderContext, order: SiteOrder): OrderStep | undefined {
   const { observed, memory, receivedAt } = context;
@@ -63,8 +63,8 @@ function detach(context: OrderContext, order: SiteOrder): OrderStep | undefined 
   const info = freshInfo(localServer(observed), memory.command?.sentAt ?? receivedAt);
   if (info?.master === me && !info.loading) return undefined;
   if (memory.command) return poll(memory, 'detaching from the bridge');
-  if (!info || info.loading) return waitOrRefuse(context, order, 'Server 0 is not running, or is loading its data.');
-  return send(context, (number) => ({ do: 'follow', server: me, master: me, number }));
+  if (!info || info.loading) return waitOrRefuse(context, order, 'The head is not running, or is loading its data.');
+  return send(context, (number) => ({ do: 'set-feeder', number }));
 }
 
 function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep {
@@ -84,12 +84,7 @@ export function asReadOnly({ id }: IncarnationRecord, site: SiteRecord): Incarna
   return { phase: 'receiving', id, hasReceived: true, site };
 }
 
-/**
- * Returns the record that server 0 stores when its disaster recovery site is promoted. If the site has held data,
- * `load` is set to `complete`. `decidePromotion` then verifies that server 0 still has the data, so that an empty
- * server cannot become master.
- */
-export function asPromoting(record: IncarnationRecord, site: SiteRecord): IncarnationRecord {
-  const hasData = record.site?.syncedAt !== undefined || record.site?.role === 'fenced';
-  return { ...record, phase: 'promoting', site, ...(hasData && { load: { source: 'site', state: 'complete' } }) };
+/** Returns the record that the head stores when it is ordered to make the topology writable. */
+export function asPromoting({ epochRecord }: ReceivingState, record: IncarnationRecord): IncarnationRecord {
+  return { ...record, phase: 'promoting', promotedIn: epochRecord?.term.epoch };
 }

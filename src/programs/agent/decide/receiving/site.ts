@@ -1,10 +1,11 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
+import { isWritable } from '../reports.js';
 import { freshInfo, otherServers } from '../views.js';
 import { save } from './phase.js';
 import { asReadOnly } from './site-orders.js';
-import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
+import { isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /**
  * The longest time that a server waits for the bridge pod after a full outage. The bridge, which connects two disaster
@@ -23,7 +24,7 @@ const LACKS_STANDBY_OF =
  * |---|---|
  * | The peer's volume is from an earlier topology (its data set ID and site pair both differ) | Ignore the peer |
  * | The peer's site record is not newer than this pod's | None |
- * | The record's role is `active`, and this pod is `receiving` | Copy the record and become `active`. Server 0 becomes `promoting` instead |
+ * | The record's role is `active`, and this pod is `receiving` | Copy the record and become `active` |
  * | The record's role is read-only, and this pod is `active` or `promoting` | If the topology has `standbyOf`, copy the record and become `receiving` |
  * | Otherwise | Copy the record and keep the phase |
  */
@@ -38,7 +39,7 @@ export function decideSite(observed: ReceivingState): Step<undefined> {
   if ((site.role === 'active') === isPastReceiving(record)) return { ...save({ ...record, site }, reason), log: [] };
   if (site.role !== 'active') return isSite ? save(asReadOnly(record, site), reason) : noAction;
   const { load } = peers.find((peer) => peer.site === site) ?? {};
-  return save({ ...record, phase: isHead(observed.plan) ? 'promoting' : 'active', load, site }, reason);
+  return save({ ...record, phase: 'active', load, site }, reason);
 }
 
 function relatedPeers({ incarnation }: ReceivingState, { id, site }: IncarnationRecord): IncarnationRecord[] {
@@ -47,16 +48,24 @@ function relatedPeers({ incarnation }: ReceivingState, { id, site }: Incarnation
 }
 
 /**
- * Returns `observed` without the peers that have missed the site's demotion. Those peers still report that the site is
- * active, and following them would undo the demotion.
+ * Returns `observed` without the peers whose phase must not be copied: those that have missed the site's demotion, and a
+ * former head whose promotion has expired.
  */
 export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
   const { record, peers } = observed.incarnation;
-  const newest = newestSite([record, ...[...peers.values()].map((peer) => peer.record)]);
-  if (!newest) return observed;
-  const isCurrent = (peer: IncarnationRecord) => newest.role === 'active' || !isPastReceiving(peer);
-  const current = new Map([...peers].filter(([, peer]) => isCurrent(peer.record)));
+  const valid = [...peers].filter(([, peer]) => !hasExpired(observed, peer.record));
+  const newest = newestSite([record, ...valid.map(([, peer]) => peer.record)]);
+  const isCurrent = (peer: IncarnationRecord) =>
+    !newest || !isPastReceiving(peer) || (newest.role === 'active' && (peer.site?.term ?? 1) >= newest.term);
+  const current = new Map(valid.filter(([, peer]) => isCurrent(peer.record)));
   return { ...observed, incarnation: { ...observed.incarnation, peers: current } };
+}
+
+/** A promotion that only the head has recorded expires once this agent has promised to elect another head. */
+function hasExpired({ plan, epochRecord, isSavingRecord }: ReceivingState, peer: IncarnationRecord): boolean {
+  // Two servers cannot elect another head without the first.
+  if (peer.phase !== 'promoting' || plan.servers.length <= 2) return false;
+  return !epochRecord || isSavingRecord === true || epochRecord.promised.epoch > (peer.promotedIn ?? 0);
 }
 
 /**
@@ -66,6 +75,7 @@ export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
 export function holdStart<Memory>(observed: ObservedState, memory: Memory): Step<Memory> | undefined {
   const { incarnation, server, now } = observed;
   if (!incarnation?.record?.site || incarnation.isFormerSite || server.state !== 'waiting') return undefined;
+  if (!isWritable(observed)) return undefined;
   // A GitOps tool may have applied a file from before `standbyOf`, which has no bridge that could fence this site.
   if (!incarnation.isSite) return { ...idle(memory, LACKS_STANDBY_OF), again: 1000 };
   const { startAllowedAt = Number.NEGATIVE_INFINITY } = incarnation;

@@ -1,20 +1,31 @@
-import { HEAD_ORDINAL, type IncarnationRecord } from '../../../../contract/receiving.js';
-import type { SiteRecord } from '../../../../contract/site.js';
-import type { MemberAddress, ObservedIncarnation, ObservedState, PodConfig } from '../observed-state.js';
+import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { compareSites, type SiteRecord } from '../../../../contract/site.js';
+import type { MemberAddress, ObservedIncarnation, ObservedState, PodConfig, ServerInfo } from '../observed-state.js';
 import type { PollNeeds } from '../orders.js';
 
 /** An `ObservedState` in which `incarnation` (the data set ID and the state of any import) is always set. */
-export type ReceivingState = ObservedState & { readonly incarnation: ObservedIncarnation };
+export type ReceivingState = ObservedState & {
+  readonly incarnation: ObservedIncarnation;
+  /** Whether the local server is the head: the elected server that replicates from the process that imports data. */
+  readonly isHead: boolean;
+};
 
 /** Requests long polling of all other members' agents, so that changes to their phase or data set ID arrive at once. */
 export const WATCH_PEERS: PollNeeds = { agents: 2000 };
 
-export function headOf(plan: PodConfig): MemberAddress {
-  return plan.servers[HEAD_ORDINAL] as MemberAddress;
+/** Returns the ordinal of the head, or undefined while the head is being elected. */
+export function headOf({ epochRecord: record }: ObservedState): number | undefined {
+  return record?.term.isWritable === false && record.term.epoch === record.promised.epoch
+    ? record.term.master
+    : undefined;
 }
 
-export function isHead(plan: PodConfig): boolean {
-  return plan.hasServer && plan.ordinal === HEAD_ORDINAL;
+/**
+ * Whether the local server is configured to replicate from the feeder (the process that imports data). Any master that is
+ * not one of the topology's servers counts as a feeder.
+ */
+export function isAttached({ plan }: Pick<ObservedState, 'plan'>, info: ServerInfo | undefined): boolean {
+  return info?.role === 'replica' && !plan.servers.includes(info.master);
 }
 
 /** The addresses of all other pods that run an agent, including separate Sentinels. */
@@ -38,8 +49,8 @@ export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGA
   });
 }
 
-/** Returns the site record with the highest version among `records`. The first one wins a tie. */
+/** Returns the newest site record among `records`. The first one wins a tie. */
 export function newestSite(records: readonly (IncarnationRecord | undefined)[]): SiteRecord | undefined {
   const sites = records.flatMap((record) => record?.site ?? []);
-  return sites.find(({ version }) => sites.every((other) => other.version <= version));
+  return sites.find((site) => sites.every((other) => compareSites(site, other) >= 0));
 }

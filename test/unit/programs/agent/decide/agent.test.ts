@@ -7,7 +7,7 @@ const SETTLE_MS = 5000;
 
 function idle(me: string, props = {}) {
   const scene = new Scene({ me, ...props });
-  const play = playAgent(scene, { seenAsMaster: me === 's0', linked: me !== 's0' }).run(SETTLE_MS);
+  const play = playAgent(scene, { seenAsMaster: me === 's0' }).run(SETTLE_MS);
   play.given.length = 0;
   play.logged.length = 0;
   play.decisions = 0;
@@ -20,10 +20,10 @@ describe('an idle, healthy topology', () => {
   it.each([
     // The local INFO and the Sentinels are polled once a second. A strict master also sends WAIT four times a second.
     // Requests that are due within 0.25 s are sent along with it, so they run every 0.75 s.
-    { me: 's0', strict: true, asked: { info: 80, view: 240, confirmed: 240, position: 0, replicas: 0 } },
-    { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, position: 0, replicas: 0 } },
-    { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, position: 0, replicas: 0 } },
-    { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, position: 0, replicas: 0 } },
+    { me: 's0', strict: true, asked: { info: 80, view: 240, confirmed: 240, replicas: 0 } },
+    { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, replicas: 0 } },
+    { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
+    { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
   ])(
     'needs few requests per minute, no commands except marks, and no log lines ($me, strict: $strict)',
     ({ me, strict, asked }) => {

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type AnnouncementMemory, decideAnnouncement } from '../../../../../src/programs/agent/decide/announcement.js';
-import type { Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
+import {
+  type AnnouncementMemory,
+  announceSentinelPromotion,
+  decideAnnouncement,
+  type SentinelPromotionMemory,
+} from '../../../../../src/programs/agent/decide/announcement.js';
+import type { AgentReport, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
+import { ballotOf, recordOf, reportOf, termOf } from '../../../../support/agent/protocol.js';
 import { Play, playAgent } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 
@@ -8,7 +14,7 @@ const BY_Q2 = { leader: 'id-q2', epoch: 6 };
 
 /** Creates a scene in which Sentinel q2 is running a failover and has just promoted the local server s1. */
 function promoted(props: SceneProps = {}, flags = 'slave,promoted'): Scene {
-  return new Scene({ me: 's1', ...props })
+  return new Scene({ me: 's1', strict: false, ...props })
     .says('s1', { role: 'master' })
     .says('s0', 'silent')
     .sentinelsSay({ failoverInProgress: true }, ['q2'])
@@ -19,12 +25,10 @@ function promoted(props: SceneProps = {}, flags = 'slave,promoted'): Scene {
 
 function play(scene: Scene, vote: (sentinel: string) => Omit<Vote, 'order'> | undefined = () => BY_Q2, ours = false) {
   const next = counter();
-  let was: string | undefined = 's0';
-  const scenario = new Play<AnnouncementMemory>(scene, {}, (observed, memory) => {
-    const step = decideAnnouncement(observed, memory, was, ours, next);
-    was = undefined;
-    return step;
-  });
+  const own = reportOf(1, ours ? recordOf(6, 1) : recordOf(5, 0));
+  const scenario = new Play<SentinelPromotionMemory>(scene, {}, (observed, memory) =>
+    announceSentinelPromotion(observed, memory, own, next),
+  );
   scenario.onOrder = (order) => {
     if (order.do !== 'ask-given-votes') return false;
     for (const sentinel of scene.plan.sentinels) {
@@ -39,12 +43,7 @@ function play(scene: Scene, vote: (sentinel: string) => Omit<Vote, 'order'> | un
 describe('a server that a Sentinel has just promoted', () => {
   it('is announced immediately, in the epoch of the elected Sentinel', () => {
     const scenario = play(promoted()).run(2000);
-    expect(scenario.orders()).toMatchObject([
-      { do: 'ask-given-votes', old: 's0' },
-      { do: 'announce', master: 's1', epoch: 6 },
-      { do: 'follow', server: 's0', master: 's1' },
-      { do: 'follow', server: 's2', master: 's1' },
-    ]);
+    expect(scenario.orders()).toMatchObject([{ do: 'ask-given-votes' }, { do: 'announce', master: 's1', epoch: 6 }]);
     expect(scenario.logged).toEqual(['promotion-announced epoch=6 elected=2 oldMaster=s0']);
   });
 
@@ -70,6 +69,8 @@ describe('a server that a Sentinel has just promoted', () => {
     ['the Sentinels have lost their votes', promoted(), () => ({ leader: '*', epoch: 6 })],
     ['the elected Sentinel is not promoting this server', promoted({}, 'slave'), () => BY_Q2],
     ['the elected Sentinel does not reply', promoted().sentinelsSay('silent', ['q2']), () => BY_Q2],
+    ['the topology is strict', promoted({ strict: true })],
+    ['the votes went to an agent', promoted(), () => ({ leader: 'agent-0', epoch: 6 })],
     ['it is not master', promoted().says('s1', { role: 'replica' }).askAll()],
   ])('is not announced if %s', (_, scene, vote) => {
     expect(play(scene, vote).run(10_000).orders('announce')).toEqual([]);
@@ -99,9 +100,9 @@ describe('a server that a Sentinel has just promoted', () => {
 });
 
 describe('the complete agent', () => {
-  it('detects the promotion of its replica, and announces it once', () => {
-    const scene = new Scene({ me: 's1' });
-    const scenario = playAgent(scene, { linked: true }).run(2000);
+  it('detects the promotion of its replica, announces it, and adopts the term', () => {
+    const scene = new Scene({ me: 's1', strict: false });
+    const scenario = playAgent(scene).run(2000);
     scenario.onOrder = (order) => {
       if (order.do !== 'ask-given-votes') return false;
       for (const sentinel of scene.plan.sentinels) scene.vote(sentinel, { order: order.number, ...BY_Q2 });
@@ -109,53 +110,42 @@ describe('the complete agent', () => {
     };
     scene.says('s0', 'silent').says('s1', { role: 'master' }).flag('q2', 's1', 'slave,promoted');
     scenario.run(10_000);
-    expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
-  });
-
-  it('does not mistake its own promotion for one by a Sentinel', () => {
-    const scene = new Scene({ me: 's1' });
-    const scenario = playAgent(scene, { linked: true }).run(2000);
-    scene.says('s0', 'silent').says('s1', { heardMs: 3000 }).says('s2', { heardMs: 3000 });
-    scene.sentinelsSay({ subjectivelyDown: true });
-    scenario.run(10_000);
-    expect(scenario.orders('ask-given-votes')).toEqual([]);
-    expect(scenario.orders('announce')).toHaveLength(1);
-  });
-
-  it('announces nothing if its server is already master when it starts', () => {
-    const scenario = playAgent(promoted()).run(5000);
-    expect(scenario.orders('ask-given-votes')).toEqual([]);
+    expect(scenario.logged).toContain('promotion-announced epoch=6 elected=2 oldMaster=s0');
+    expect(scenario.memory.member.report).toMatchObject({ term: { epoch: 6, master: 1 }, isLeading: true });
   });
 });
 
-describe('a server that an agent has just promoted', () => {
-  const BY_AGENT = { leader: 'id-of-an-agent', epoch: 6 };
+describe('an elected master', () => {
+  function announcing(scene: Scene, changes: Partial<AgentReport> = {}) {
+    const own = reportOf(scene.plan.ordinal, recordOf(6, 0), changes);
+    return new Play<AnnouncementMemory>(scene, {}, (observed, memory) => ({
+      ...decideAnnouncement(observed, memory, own),
+      needs: { sentinels: 100 },
+    }));
+  }
 
-  it('is announced by that agent', () => {
-    const scene = promoted();
-    const scenario = play(scene, () => BY_AGENT).run(300);
-    scene.sentinelsSay({ master: 's1', epoch: 6 });
-    scenario.run(5000);
-    expect(scenario.orders('announce')).toEqual([]);
+  it.each([
+    ['by its own agent at once', new Scene(), 0, 5],
+    ['after 50 ms if no replica has connected', new Scene().says('s0', { replicas: [] }).askAll(), 50, 60],
+    ["by a replica's agent if the master's agent has failed to", new Scene({ me: 's1' }), 500, 1100],
+  ])('is announced %s', (_, scene, earliest, latest) => {
+    const { given } = announcing(scene).run(5000);
+    expect(given).toMatchObject([{ order: { do: 'announce', master: 's0', epoch: 6 } }]);
+    expect(given[0]?.at).toBeGreaterThanOrEqual(earliest);
+    expect(given[0]?.at).toBeLessThanOrEqual(latest);
   });
 
-  it('is announced by its own agent after 0.5 s if that agent was lost with the old master', () => {
-    const scenario = play(promoted(), () => BY_AGENT).run(450);
-    expect(scenario.orders('announce')).toEqual([]);
-    scenario.run(2000);
-    expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
-    expect(scenario.logged).toEqual(['promotion-announced epoch=6 elected=agent oldMaster=s0']);
+  it('is announced again to a Sentinel that was unreachable', () => {
+    const scenario = announcing(new Scene().sentinelsSay('refused', ['q2'])).run(5000);
+    scenario.scene.sentinelsSay({}, ['q2']);
+    expect(scenario.run(5000).orders('announce')).toHaveLength(2);
   });
 
-  it('is not announced while the old master is still master, because the promotion was manual and the votes are old', () => {
-    const scene = promoted().says('s0', { role: 'master' });
-    const scenario = play(scene, () => BY_AGENT).run(20_000);
-    expect(scenario.orders('announce')).toEqual([]);
-  });
-
-  it('is not announced if the Sentinels report a newer epoch', () => {
-    const scene = promoted().sentinelsSay({ master: 's2', epoch: 7 });
-    const scenario = play(scene, () => BY_AGENT).run(5000);
-    expect(scenario.orders('announce')).toEqual([]);
+  it.each<[string, Partial<AgentReport>]>([
+    ['before its promotion', { isLeading: false, isPreparing: true }],
+    ['once a later ballot exists', { ballot: ballotOf(7) }],
+    ['in a read-only topology', { term: termOf(6, 0, { isWritable: false }) }],
+  ])('is not announced %s', (_, changes) => {
+    expect(announcing(new Scene(), changes).run(5000).orders()).toEqual([]);
   });
 });

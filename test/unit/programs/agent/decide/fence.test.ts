@@ -1,17 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { decideFence, type FenceState } from '../../../../../src/programs/agent/decide/fence.js';
 import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { decidePause, type PauseMemory } from '../../../../../src/programs/agent/decide/pause.js';
 import { Play, playAgent } from './play.js';
-import { EPOCH, OFFSET, Scene, type SceneProps } from './scene.js';
+import { counter, EPOCH, OFFSET, Scene, type SceneProps } from './scene.js';
 
+const SENTINELS_MAY_PROMOTE = { strict: false, detectNodeLoss: true };
 const BUSY_REPLICA_MS = 30_000;
 
 function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<FenceState> {
   const memory: FenceState = {
     fence: {},
-    durable: { seenAsMaster: true, linked: false, fenced: false, patient: false, ...durable },
+    durable: { seenAsMaster: true, paused: false, fenced: false, patient: false, ...durable },
   };
-  return new Play(scene, memory, (observed, before) => decideFence(observed, before, undisturbed));
+  const next = counter();
+  let pause: PauseMemory = { mayBePaused: false };
+  return new Play(scene, memory, (observed, before) => {
+    const step = decideFence(observed, before, undisturbed);
+    const pausing = decidePause(observed, pause, step.memory.durable.fenced ? 'fenced' : undefined, next);
+    pause = pausing.memory;
+    return { ...step, orders: pausing.orders, again: Math.min(step.again ?? Infinity, pausing.again ?? Infinity) };
+  });
 }
 
 /**
@@ -40,56 +49,7 @@ function cutOff(scene: Scene): void {
   replicasReport(scene, () => last);
 }
 
-function heal(scene: Scene): void {
-  scene.confirms = 2;
-  scene.sentinelsSay({}, scene.plan.sentinels.slice(1));
-  replicasReport(scene, () => secondOf(scene));
-}
-
 describe('the fence of a strict master', () => {
-  it.each([
-    [['q0', 'q1'], []],
-    [['q0', 'q1', 'q2'], ['fenced replying=3 sentinels=3 reason=no-sentinel-reaches-master']],
-  ])('with confirming replicas, applies only if all Sentinels mark the master as down: %j', (sentinels, said) => {
-    const scene = new Scene();
-    const scenario = play(scene).run(6000);
-    scene.sentinelsSay({ subjectivelyDown: true }, sentinels);
-    scene.askAll();
-    expect(scenario.run(1000).logged).toEqual(said);
-  });
-
-  it.each([
-    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1600, forMs: 1000, fenced: true },
-    { sentinels: ['q0', 'q1'], pingPendingMs: 1600, forMs: 1000, fenced: false },
-    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1400, forMs: 1000, fenced: false },
-    { sentinels: ['q0', 'q1', 'q2'], pingPendingMs: 1600, forMs: 200, fenced: false },
-  ])('with confirming replicas, applies once all PINGs stay overdue for half of downAfter: %j', (row) => {
-    const scene = new Scene();
-    const scenario = play(scene).run(6000);
-    scene.sentinelsSay({ pingPendingMs: row.pingPendingMs }, row.sentinels);
-    scene.askAll();
-    scenario.run(row.forMs);
-    scene.sentinelsSay({ pingPendingMs: 0 });
-    expect(scenario.run(1000).orders('pause').length > 0).toBe(row.fenced);
-  });
-
-  it('polls the Sentinels less often once only one of them has missed the master for downAfter', () => {
-    const scene = new Scene();
-    const scenario = play(scene).run(6000);
-    scene.sentinelsSay({ subjectivelyDown: true }, [scene.plan.nearest]);
-    scene.askAll();
-    expect(scenario.run(1000).needs.sentinels).toBe(50);
-    expect(scenario.run(scene.plan.downAfter).needs.sentinels).toBe(250);
-  });
-
-  it('does not apply during a slow script, for which the Sentinels have a longer down-after', () => {
-    const scene = new Scene();
-    const scenario = play(scene).run(6000);
-    scene.sentinelsSay({ pingPendingMs: 5000, downAfter: 23_000 });
-    scene.askAll();
-    expect(scenario.run(1000).orders('pause')).toEqual([]);
-  });
-
   it.each<[string, (scene: Scene) => void, boolean]>([
     ['enough replicas confirm and a majority of Sentinels replies', () => {}, false],
     ['enough replicas confirm and no Sentinel replies', (scene) => scene.sentinelsSay('silent'), false],
@@ -234,6 +194,7 @@ describe('the fence of a strict master', () => {
   });
 
   it.each<[string, SceneProps]>([
+    ['that is durable', { holdsReplies: true }],
     ['that is not strict', { strict: false }],
     ['that requires no confirming replica', { minReplicas: 0 }],
   ])('is disabled and sends no requests in a topology %s', (_, props) => {
@@ -257,8 +218,8 @@ describe('the fence of a strict master', () => {
 });
 
 describe('paused writes', () => {
-  function fenced(): Play<FenceState> {
-    const scene = new Scene();
+  function fenced(props: SceneProps = {}): Play<FenceState> {
+    const scene = new Scene(props);
     const scenario = play(scene).run(2000);
     cutOff(scene);
     scenario.until(() => scenario.memory.durable.fenced, 3000);
@@ -267,12 +228,11 @@ describe('paused writes', () => {
     return scenario;
   }
 
-  it('stay paused during the partition, with the pause renewed every second', () => {
+  it('stay paused during the partition, with the pause renewed twice a second', () => {
     const scenario = fenced().run(10_000);
-    expect(scenario.orders().length).toBeGreaterThanOrEqual(9);
-    expect(scenario.orders().length).toBeLessThanOrEqual(10);
-    expect(new Set(scenario.orders().map((order) => order.do))).toEqual(new Set(['pause']));
-    expect(scenario.orders('pause')[0]).toEqual({ do: 'pause', ms: 9000 });
+    expect(scenario.orders('pause').length).toBeGreaterThanOrEqual(16);
+    expect(scenario.orders('pause').length).toBeLessThanOrEqual(20);
+    expect(scenario.orders('unpause')).toEqual([]);
     expect(scenario.logged).toEqual([]);
   });
 
@@ -290,7 +250,7 @@ describe('paused writes', () => {
     expect(scenario.memory.durable.fenced).toBe(false);
   });
 
-  it.each<[string, (scene: Scene) => void]>([
+  it.each<[string, (scene: Scene) => void, SceneProps?]>([
     [
       'has had no recent reply from the master and may soon mark it down',
       (scene) => scene.sentinelsSay({ heardMs: 2500 }, ['q1']),
@@ -299,13 +259,17 @@ describe('paused writes', () => {
       'marks the master down and may have voted for another',
       (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q1']),
     ],
-    ['is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q1'])],
+    [
+      'is running a failover',
+      (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q1']),
+      SENTINELS_MAY_PROMOTE,
+    ],
     [
       'reports another master in a newer epoch',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }, ['q1']),
     ],
-  ])('stay paused while a Sentinel %s', (_, change) => {
-    const scenario = fenced().run(1500);
+  ])('stay paused while a Sentinel %s', (_, change, props) => {
+    const scenario = fenced(props).run(1500);
     scenario.scene.sentinelsSay({}, ['q1']);
     change(scenario.scene);
     scenario.run(3000);
@@ -327,15 +291,19 @@ describe('paused writes', () => {
     expect(scenario.orders('unpause')).toHaveLength(1);
   });
 
-  it.each<[string, (scene: Scene) => void]>([
+  it.each<[string, (scene: Scene) => void, SceneProps?]>([
     ['marks the master down', (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q0'])],
-    ['is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q0'])],
+    [
+      'is running a failover',
+      (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q0']),
+      SENTINELS_MAY_PROMOTE,
+    ],
     [
       'reports another master in a newer epoch',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }, ['q0']),
     ],
-  ])('stay paused despite replica acknowledgements while the only reachable Sentinel %s', (_, change) => {
-    const scenario = fenced().run(1500);
+  ])('stay paused despite replica acknowledgements while the only reachable Sentinel %s', (_, change, props) => {
+    const scenario = fenced(props).run(1500);
     replicasReport(scenario.scene, () => secondOf(scenario.scene));
     change(scenario.scene);
     scenario.run(15_000);
@@ -369,17 +337,15 @@ describe('paused writes', () => {
     expect(scenario.logged).toEqual(['fence-lifted']);
   });
 
-  it('are taken over by a switchover, which pauses them for longer', () => {
+  it('stay paused when the isolated pod stops', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     cutOff(scene);
+    scene.says('s1', 'silent').says('s2', 'silent');
     scenario.until(() => scenario.memory.durable.fenced, 3000);
     scene.stopRequestedAt = scene.now;
-    scenario.until(() => scenario.memory.switchoverPhase.phase === 'catch-up', 5000);
-    heal(scene);
-    const before = scenario.given.length;
-    scenario.run(100);
-    expect(scenario.given.slice(before).map(({ order }) => order.do)).not.toContain('unpause');
-    expect(scenario.memory.durable.fenced).toBe(false);
+    scenario.run(30_000);
+    expect(scenario.orders('release-hook')).toHaveLength(1);
+    expect(scenario.orders('unpause')).toEqual([]);
   });
 });

@@ -187,7 +187,7 @@ describe('while writes are paused', () => {
 });
 
 describe('hang detection in the complete agent', () => {
-  it('kills a hung strict master, and promotes a replica as soon as it has exited', () => {
+  it('kills a hung strict master, and opens a ballot as soon as it has exited', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(3000);
     hang(scene);
@@ -197,8 +197,8 @@ describe('hang detection in the complete agent', () => {
       return true;
     };
     const began = scenario.at;
-    scenario.until(() => scenario.orders('announce').length > 0, 10_000);
-    expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
+    scenario.until(() => scenario.memory.member.ballot.epoch > 5, 10_000);
+    expect(scenario.logged).toContain('election-started epoch=6 reason=server-exited');
     expect(scenario.at - began).toBeLessThan(3000);
   });
 
@@ -208,5 +208,29 @@ describe('hang detection in the complete agent', () => {
     scene.says('s0', 'silent');
     scenario.run(60_000);
     expect(scenario.orders('end-server').length).toBeGreaterThan(0);
+  });
+});
+
+describe('a server that still replies', () => {
+  it.each<[string, SceneProps, boolean, number | undefined]>([
+    ['strict', {}, false, 13],
+    ['strict and isolated', {}, true, 2],
+    ['durable and isolated', { holdsReplies: true }, true, 13],
+    ['not strict', { strict: false }, true, undefined],
+  ])('has a time limit for scripts that depends on the master being %s', (_, props, isIsolated, seconds) => {
+    const scene = new Scene(props);
+    if (isIsolated) scene.reports.clear();
+    const observed = scene.advance(10).observed();
+    const isKilled = (after: number) =>
+      decideHang({ ...observed, busySince: observed.now - 1000 * after }, {}, true).orders.length > 0;
+    expect([1, 2, 12, 13, 60].find(isKilled)).toBe(seconds);
+  });
+
+  it.each([
+    ['is killed once it is sealed', 's1', 1],
+    ['may try again while it has a master', 's0', 0],
+  ])('after a full sync that failed to load %s', (_, master, kills) => {
+    const scene = new Scene({ me: 's1' }).says('s1', { master, streamOffset: undefined, hasStoppedAof: true });
+    expect(play(scene.askAll(), false).run(500).orders('end-server')).toHaveLength(kills);
   });
 });

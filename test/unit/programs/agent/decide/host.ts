@@ -1,5 +1,6 @@
 import { Clock } from '../../../../../src/programs/agent/clock.js';
 import type { ObservedState } from '../../../../../src/programs/agent/decide/observed-state.js';
+import { HEARTBEAT_MS } from '../../../../../src/programs/agent/decide/reports.js';
 import {
   type Decide,
   Driver,
@@ -9,6 +10,7 @@ import {
 } from '../../../../../src/programs/agent/drive/driver.js';
 import { FILE_CHECK_INTERVAL_MS } from '../../../../../src/programs/agent/drive/periodic.js';
 import type { AgentEvent } from '../../../../../src/programs/agent/events.js';
+import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
 import type { Query } from './connection.js';
 import { WorldTransport } from './transport.js';
 import type { World } from './world.js';
@@ -47,10 +49,11 @@ export class WorldHost implements DriverHost {
       host: this,
       plan: world.plan,
       transport: this.transport,
-      observed: this.files(),
+      observed: { ...this.files(), agentId: `agent-${world.plan.ordinal}` },
       savedMemory: {},
       decide: (observed, memory) => (this.player?.decide ?? decideNothing)(observed, memory),
     });
+    this.deliverReports();
     this.driver.runOnce();
   }
 
@@ -91,20 +94,40 @@ export class WorldHost implements DriverHost {
     this.player?.log(event);
   }
 
+  saveRecord(record: EpochRecord, done: (isSaved: boolean) => void): void {
+    this.world.epochRecord = record;
+    done(true);
+  }
+
+  publish(): void {}
+
   persist(): void {}
 
   decided(): void {}
 
   private takeIn(): void {
     this.transport.deliver();
+    this.deliverReports();
     // In a pod, a file watcher wakes the driver.
     if (this.haveFilesChanged()) this.driver.changed();
+  }
+
+  private deliverReports(): void {
+    const { driver, world } = this;
+    const { agents } = driver.observed;
+    for (const ordinal of agents.keys()) if (!world.reports.has(ordinal)) driver.agentDisconnected(ordinal);
+    for (const report of world.reports.values()) {
+      const seen = agents.get(report.ordinal);
+      const isDue = seen?.report !== report || world.now - seen.receivedAt >= HEARTBEAT_MS;
+      if (isDue && world.muteOf(report.address) !== 'silent') driver.reportReceived(report);
+    }
   }
 
   private files() {
     const { server, sentinel, data, sentinelState, stopRequestedAt, promoteOrdered, isProxied, cpu } = this.world;
     const requests = { stopRequestedAt, promoteOrdered, switchover: this.world.switchover };
-    return { server, sentinel, data, sentinelState, ...requests, isProxied, sentinelCpu: cpu };
+    const { epochRecord } = this.world;
+    return { server, sentinel, data, epochRecord, sentinelState, ...requests, isProxied, sentinelCpu: cpu };
   }
 
   private haveFilesChanged(): boolean {

@@ -3,17 +3,18 @@ import { decideMaintenance, type MaintenanceState } from '../../../../../src/pro
 import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../src/programs/agent/decide/orders.js';
+import { recordOf } from '../../../../support/agent/protocol.js';
 import { Play } from './play.js';
 import { EPOCH, NEVER_AUTHENTICATED, ORPHAN, Scene, type SceneProps } from './scene.js';
-
-const POSITION = { epoch: 4, offset: 10, bytes: 0 };
 
 function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<MaintenanceState> {
   const memory: MaintenanceState = {
     maintenance: {},
-    durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
+    durable: { seenAsMaster: false, paused: false, fenced: false, patient: false, ...durable },
   };
-  return new Play(scene, memory, (observed, before) => decideMaintenance(observed, before, undisturbed));
+  return new Play(scene, memory, (observed, before) =>
+    decideMaintenance(observed, before, undisturbed ? scene.epochRecord?.term.epoch : undefined),
+  );
 }
 
 function replicaOf(what: Partial<ServerInfo> = {}, props: SceneProps = {}) {
@@ -31,7 +32,6 @@ const COMPLETE: Order[] = [
   { do: 'set-fact', fact: 'outdated', holds: false },
 ];
 const OUTDATED: Order = { do: 'set-fact', fact: 'outdated', holds: true };
-const FACTS: Order[] = [...COMPLETE, { do: 'set-fact', fact: 'first-start', holds: false }];
 const IN_STEP: Partial<ServerInfo> = { linkUp: true, linkDownMs: 0, heardMs: 0 };
 const COPIES: Partial<ServerInfo> = { linkUp: false, syncing: true, loading: true };
 
@@ -69,16 +69,6 @@ describe('a replica', () => {
     expect(play(replicaOf(what)).run(10).needs).toEqual({ own, nearest: 1000 });
   });
 
-  it('is polled immediately, but not repeatedly, when its Sentinel reports it as master', () => {
-    const scene = replicaOf();
-    const scenario = play(scene);
-    scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }).ask('view', scenario.scene.plan.nearest);
-    expect(scenario.until(() => scenario.decisions > 0, 10).needs.own).toBe(0);
-    const looks = scene.asked.info ?? 0;
-    scenario.run(500);
-    expect((scene.asked.info ?? 0) - looks).toBeLessThanOrEqual(2);
-  });
-
   it('has its data marked complete only once it is in sync', () => {
     const scene = replicaOf(NEVER_AUTHENTICATED);
     const scenario = play(scene).run(2000);
@@ -86,47 +76,41 @@ describe('a replica', () => {
     scene.says('s1', IN_STEP);
     scenario.run(2000);
     expect(scenario.orders('set-fact')).toEqual(COMPLETE);
-    expect(scenario.memory.durable.linked).toBe(true);
   });
 
   it('has its file marked outdated from the start of a full sync until the AOF rewrite ends', () => {
     const scene = replicaOf(COPIES);
     const scenario = play(scene).run(2000);
     expect(scenario.orders()).toEqual([OUTDATED]);
-    scene.says('s1', { ...IN_STEP, rewriting: true, loading: false, syncing: false });
+    scene.says('s1', { ...IN_STEP, isOnDisk: false, loading: false, syncing: false });
     scenario.run(2000);
-    scene.says('s1', { ...ORPHAN, rewriting: true });
+    scene.says('s1', { ...ORPHAN, isOnDisk: false });
     scenario.run(2000);
     expect(scenario.orders('set-fact')).toEqual([OUTDATED]);
-    scene.says('s1', { ...IN_STEP, rewriting: false });
+    scene.says('s1', { ...IN_STEP, isOnDisk: true });
     scenario.run(2000);
     expect(scenario.orders('set-fact')).toEqual([OUTDATED, ...COMPLETE]);
   });
 
   it.each<[string, Partial<DurableMemory>, Partial<ServerInfo>]>([
     ['it has just started', {}, NEVER_AUTHENTICATED],
-    ['its link was down', { linked: true }, ORPHAN],
-    ['it was master before', { linked: true, seenAsMaster: true }, IN_STEP],
+    ['its link was down', {}, ORPHAN],
+    ['it was master before', { seenAsMaster: true }, IN_STEP],
   ])('has its file marked outdated if an AOF rewrite is running when it gets in sync: %s', (_, durable, before) => {
     const scene = replicaOf(before);
     const scenario = play(scene, durable);
     if (durable.seenAsMaster !== true) scenario.run(1000);
-    scene.says('s1', { ...IN_STEP, rewriting: true }).askAll();
+    scene.says('s1', { ...IN_STEP, isOnDisk: false }).askAll();
     scenario.run(2000);
     expect(scenario.orders('set-fact')).toEqual([OUTDATED]);
   });
 
-  it.each<[string, Partial<DurableMemory>]>([
-    ['the agent saw the rewrite start', {}],
-    ['the agent restarted during the rewrite', { linked: true }],
-  ])('keeps a complete file during an AOF rewrite that starts while it is in sync: %s', (_, durable) => {
-    const scene = replicaOf(durable.linked ? { rewriting: true } : {});
-    const scenario = play(scene, durable).run(2000);
-    scene.says('s1', { rewriting: true });
-    scenario.run(2000);
-    scene.says('s1', { rewriting: false });
-    scenario.run(2000);
-    expect(scenario.orders('set-fact')).toEqual(COMPLETE);
+  it('keeps a complete file during an ordinary AOF rewrite', () => {
+    expect(
+      play(replicaOf({ rewriting: true }))
+        .run(2000)
+        .orders('set-fact'),
+    ).toEqual(COMPLETE);
   });
 
   it('never has its file marked outdated without persistence', () => {
@@ -134,19 +118,9 @@ describe('a replica', () => {
     expect(play(scene).run(2000).orders('set-fact')).toEqual([]);
   });
 
-  it('withdraws its candidacy once its replication link is up', () => {
-    const scene = replicaOf(NEVER_AUTHENTICATED);
-    const scenario = play(scene, { candidate: { position: POSITION } }).run(2000);
-    expect(scenario.memory.durable.candidate).toEqual({ position: POSITION });
-    scene.says('s1', { linkUp: true, linkDownMs: 0 });
-    scenario.run(2000);
-    expect(scenario.orders('show-position')).toEqual([{ do: 'show-position' }]);
-    expect(scenario.memory.durable.candidate).toBeUndefined();
-  });
-
   it('that was master before is no longer recorded as master', () => {
     const scenario = play(replicaOf(ORPHAN), { seenAsMaster: true }).run(10);
-    expect(scenario.memory.durable).toMatchObject({ seenAsMaster: false, linked: false });
+    expect(scenario.memory.durable).toMatchObject({ seenAsMaster: false });
   });
 
   it('drops a manual promotion request only if it is in sync', () => {
@@ -159,9 +133,9 @@ describe('a replica', () => {
 });
 
 describe('a master', () => {
-  it('gets priority 0, and its incomplete, outdated and first-start flags are cleared', () => {
+  it('gets priority 0, and its incomplete and outdated flags are cleared', () => {
     const scenario = play(new Scene()).run(5000);
-    expect(scenario.orders().slice(0, 4)).toEqual([...FACTS, { do: 'set-priority', value: 0 }]);
+    expect(scenario.orders().slice(0, 3)).toEqual([...COMPLETE, { do: 'set-priority', value: 0 }]);
     expect(scenario.orders('set-priority')).toHaveLength(1);
     expect(scenario.memory.durable.seenAsMaster).toBe(true);
   });
@@ -169,20 +143,18 @@ describe('a master', () => {
   it('that was promoted with an outdated file keeps that flag until the AOF rewrite ends', () => {
     const scene = replicaOf(COPIES);
     const scenario = play(scene).run(1000);
-    scene.says('s1', { role: 'master', priority: -1, rewriting: true, loading: false, syncing: false });
+    scene.says('s1', { role: 'master', priority: -1, isOnDisk: false, loading: false, syncing: false });
     scenario.run(2000);
-    expect(scenario.orders('set-fact')).toEqual([OUTDATED, FACTS.at(-1)]);
-    scene.says('s1', { rewriting: false });
+    expect(scenario.orders('set-fact')).toEqual([OUTDATED]);
+    scene.says('s1', { isOnDisk: true });
     scenario.run(2000);
-    expect(scenario.orders('set-fact')).toEqual([OUTDATED, FACTS.at(-1), ...COMPLETE]);
+    expect(scenario.orders('set-fact')).toEqual([OUTDATED, ...COMPLETE]);
   });
 
-  it('clears its linked flag, its candidacy and any manual promotion request', () => {
+  it('clears a manual promotion request', () => {
     const scene = new Scene();
     scene.promoteOrdered = true;
-    const scenario = play(scene, { linked: true, candidate: { position: POSITION } }).run(10);
-    expect(scenario.memory.durable).toMatchObject({ seenAsMaster: true, linked: false, candidate: undefined });
-    expect(scenario.orders('show-position')).toEqual([{ do: 'show-position' }]);
+    const scenario = play(scene).run(10);
     expect(scenario.orders('forget-promote')).toHaveLength(1);
   });
 
@@ -198,12 +170,12 @@ describe('a master', () => {
     expect(play(scene).run(10).needs.sentinels).toBe(1000);
   });
 
-  it('that was an in-sync replica clears the first-start flag and keeps a complete file', () => {
+  it('that was an in-sync replica keeps a complete file', () => {
     const scene = replicaOf();
     const scenario = play(scene).run(1500);
     scene.says('s1', { role: 'master' });
     scenario.run(1500);
-    expect(scenario.orders('set-fact')).toEqual(FACTS);
+    expect(scenario.orders('set-fact')).toEqual(COMPLETE);
     expect(scenario.orders('set-priority')).toEqual([{ do: 'set-priority', value: 0 }]);
   });
 });
@@ -215,13 +187,13 @@ describe('the position mark', () => {
     const scene = withNews(new Scene());
     const scenario = play(scene);
     for (let second = 0; second < 20; second++) {
-      scene.says('s0', { changes: 1000 * second, offset: 5000 * second });
+      scene.says('s0', { changes: 1000 * second, offset: 5000 * (second + 1) });
       scenario.run(1000);
     }
     const marks = scenario.orders('mark').length;
     expect(marks).toBeGreaterThanOrEqual(20 - SLACK);
     expect(marks).toBeLessThanOrEqual(20 + SLACK);
-    expect(scenario.orders('mark').at(-1)).toMatchObject({ epoch: 5, offset: 5000 * 19 });
+    expect(scenario.orders('mark').at(-1)).toMatchObject({ epoch: 5, offset: 5000 * 20 });
   });
 
   // The driver polls up to 0.25 s early, to batch its requests.
@@ -229,7 +201,7 @@ describe('the position mark', () => {
     const scene = withNews(new Scene());
     const scenario = play(scene);
     for (let look = 0; look < 20; look++) {
-      scene.says('s0', { changes: 1000 * look, offset: 5000 * look }).ask('info', 's0');
+      scene.says('s0', { changes: 1000 * look, offset: 5000 * (look + 1) }).ask('info', 's0');
       scenario.run(750);
     }
     expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(20 - SLACK);
@@ -256,28 +228,23 @@ describe('the position mark', () => {
     expect(scenario.orders('mark')).toHaveLength(1);
   });
 
-  it('is written again after a failed attempt', () => {
+  it('is written again after a failed attempt, but never twice at one offset', () => {
     const scenario = play(withNews(new Scene()));
     scenario.onOrder = (order) => order.do === 'mark';
-    scenario.run(5500);
-    expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(5);
+    scenario.run(5500).scene.says('s0', { offset: 1014 });
+    expect(scenario.run(1500).orders('mark')).toMatchObject([{ offset: 1000 }, { offset: 1014 }]);
   });
 
   it('is written immediately in a new epoch', () => {
     const scene = new Scene();
     const scenario = play(scene).run(1500);
-    scene.sentinelsSay({ epoch: 6 });
+    scene.epochRecord = recordOf(6, 0);
     scenario.run(1200);
     expect(scenario.orders('mark')).toMatchObject([{ epoch: 5 }, { epoch: 6 }]);
   });
 
-  it('uses epoch 1 before the first election', () => {
-    const scenario = play(new Scene().sentinelsSay({ epoch: 0 }).askAll()).run(100);
-    expect(scenario.orders('mark')).toMatchObject([{ epoch: 1 }]);
-  });
-
   it('is written soon after the full sync of a replica, whose new file contains no mark', () => {
-    const scene = new Scene().says('s0', { replicas: [] }).askAll();
+    const scene = new Scene({ minReplicas: 0 }).says('s0', { replicas: [] }).askAll();
     const scenario = play(scene).run(3000);
     expect(scenario.orders('mark')).toHaveLength(1);
     scene.says('s0', { replicas: [{ address: 's1', offset: 0, lagMs: 0, online: false }] });
@@ -289,10 +256,7 @@ describe('the position mark', () => {
   });
 
   it.each<[string, (scene: Scene) => void, SceneProps?, boolean?]>([
-    ['only one Sentinel reports this server as master', (scene) => scene.sentinelsSay('silent', ['q1', 'q2'])],
-    ['the latest epoch has another master', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q1'])],
-    ['the Sentinels report two masters', (scene) => scene.sentinelsSay({ master: 's1' }, ['q1'])],
-    ['the server is loading', (scene) => scene.says('s0', { loading: true })],
+    ['too few replicas are connected', (scene) => scene.says('s0', { replicas: [] })],
     ['persistence is off', () => {}, { persistent: false }],
     ['writes are paused by a fence or a switchover', () => {}, {}, false],
   ])('is not written if %s', (_, change, props = {}, undisturbed = true) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideNodeLoss, type NodeLossMemory } from '../../../../../src/programs/agent/decide/node-loss.js';
-import { Play } from './play.js';
+import { decideNodeLoss, isNodeLost, type NodeLossMemory } from '../../../../../src/programs/agent/decide/node-loss.js';
+import { Play, withDownAfter } from './play.js';
 import { counter, Scene, type SceneProps } from './scene.js';
 
 /**
@@ -17,10 +17,17 @@ function play(props: SceneProps = {}) {
     renewedAt = scene.now;
     scene.driver.leaseRenewed();
   };
-  const scenario = new Play<NodeLossMemory>(scene, {}, (observed, memory) => {
-    const step = decideNodeLoss(observed, memory, next);
-    return { ...step, needs: { own: 1000, nearest: 1000, ...step.needs } };
-  });
+  const scenario = new Play<NodeLossMemory>(
+    scene,
+    {},
+    withDownAfter(
+      (observed, memory) => {
+        const step = decideNodeLoss(observed, memory, next);
+        return { ...step, needs: { own: 1000, nearest: 1000, ...step.needs } };
+      },
+      (memory) => ({ isNodeLost: isNodeLost(memory) }),
+    ),
+  );
   scenario.onOrder = (order) => {
     if (order.do === 'probe' && heard.machineAnswers) scene.results.set(order.number, 'done');
     return false;
@@ -28,7 +35,7 @@ function play(props: SceneProps = {}) {
   return { scenario, scene, heard };
 }
 
-const LOST = { do: 'set-down-after', ms: 400, of: 'own' };
+const LOST = { do: 'set-down-after', ms: 400 };
 
 describe('a replica whose master stops renewing its lease', () => {
   it('reports a lost node after 1 s if the host does not respond to probes either', () => {
@@ -48,7 +55,7 @@ describe('a replica whose master stops renewing its lease', () => {
     heard.goesOn = false;
     scenario.run(2000);
     heard.goesOn = true;
-    expect(scenario.run(2000).orders('set-down-after')).toEqual([LOST, { do: 'set-down-after', ms: 3000, of: 'own' }]);
+    expect(scenario.run(2000).orders('set-down-after')).toEqual([LOST, { do: 'set-down-after', ms: 3000 }]);
   });
 
   it('keeps the normal down-after if the host responds, because the master is only busy', () => {
@@ -83,12 +90,8 @@ describe('a replica whose master stops renewing its lease', () => {
 
   it('restores a down-after that a previous agent lowered', () => {
     const { scenario, scene } = play();
-    scene.sentinelsSay({ downAfter: LOST.ms });
-    scenario.onOrder = (order) => {
-      if (order.do === 'set-down-after') scene.sentinelsSay({ downAfter: order.ms });
-      return false;
-    };
-    expect(scenario.run(5000).orders()).toEqual([{ do: 'set-down-after', ms: 3000, of: 'own' }]);
+    scene.sentinelsSay({ downAfter: LOST.ms }).askAll();
+    expect(scenario.run(5000).orders()).toEqual([{ do: 'set-down-after', ms: 3000 }]);
   });
 
   it('remembers that the host responded, even after minutes without a lease', () => {

@@ -1,10 +1,11 @@
 import { type Decision, decide, newMemory } from '../../../../../src/programs/agent/decide/agent.js';
+import { type DownAfterMemory, decideDownAfter } from '../../../../../src/programs/agent/decide/down-after.js';
 import type { DurableMemory, Memory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ObservedState, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order, PollNeeds, Step } from '../../../../../src/programs/agent/decide/orders.js';
 import { formatEvent } from '../../../../../src/programs/agent/events.js';
 import type { Player } from './host.js';
-import type { Scene } from './scene.js';
+import { NEVER_AUTHENTICATED, type Scene } from './scene.js';
 
 const UP = { subjectivelyDown: false, objectivelyDown: false, failoverInProgress: false };
 
@@ -100,9 +101,10 @@ export class Play<M> {
   private castVotes(order: Extract<Order, { do: 'ask-votes' }>): void {
     const { scene } = this;
     const { plan } = scene;
+    const { agentId } = scene.driver.observed;
     for (const address of plan.sentinels) {
       if (!scene.viewOf(address)) continue;
-      const vote = this.votes ? this.votes(address, order.epoch) : { leader: plan.electorId, epoch: order.epoch };
+      const vote = this.votes ? this.votes(address, order.epoch) : { leader: agentId, epoch: order.epoch };
       if (vote) scene.vote(address, { order: order.number, ...vote });
     }
   }
@@ -114,39 +116,38 @@ export class Play<M> {
     switch (order.do) {
       case 'start-server':
         scene.serverIs('running');
-        scene.says(plan.me, order.as === 'master' ? { role: 'master' } : { role: 'replica', master: order.master });
-        if (order.as !== 'master') scene.says(plan.me, { linkUp: false, priority: 0, linkDownMs: Infinity });
+        scene.says(plan.me, { ...NEVER_AUTHENTICATED, master: plan.me, replicationId: 'new', streamOffset: undefined });
         break;
       case 'set-priority':
         if (scene.infoOf(plan.me)?.role === 'replica') scene.says(plan.me, { priority: order.value });
         break;
-      case 'follow':
-        if (!scene.infoOf(order.server)) break;
-        scene.says(order.server, infoAfter(order));
-        scene.driver.peers.expireServer(order.server);
+      case 'set-role':
+        if (!scene.infoOf(plan.me)) break;
+        scene.says(plan.me, infoAfter(order, plan.me));
+        scene.driver.peers.expireServer(plan.me);
         done(order.number);
         break;
-      case 'mark':
-        if (scene.infoOf(plan.me)) scene.says(plan.me, { changes: (scene.infoOf(plan.me)?.changes ?? 0) + 2 });
+      case 'mark': {
+        const info = scene.infoOf(plan.me);
+        if (info) scene.says(plan.me, { changes: info.changes + 2, offset: info.offset + 100 });
         break;
-      case 'show-position':
-        scene.shows(plan.me, order.position);
-        break;
+      }
       case 'announce':
         for (const address of plan.sentinels) {
           const before = scene.viewOf(address);
           if (before && before.epoch < order.epoch)
             scene.sentinelsSay({ master: order.master, epoch: order.epoch, ...UP }, [address]);
         }
-        done(order.number);
         break;
       case 'ask-votes':
         this.castVotes(order);
         break;
+      case 'set-down-after':
+        if (scene.viewOf(plan.nearest)) scene.sentinelsSay({ downAfter: order.ms }, [plan.nearest]);
+        break;
       case 'pause':
       case 'unpause':
-      case 'flush-sentinels':
-      case 'set-down-after':
+      case 'read-position':
         done(order.number);
         break;
       default:
@@ -154,13 +155,28 @@ export class Play<M> {
   }
 }
 
-function infoAfter({ server, master }: Extract<Order, { do: 'follow' }>): Parameters<Scene['says']>[1] {
-  if (master === undefined) return { role: 'master' };
-  if (master === server) return { role: 'replica', master, linkUp: false, heardMs: Infinity };
-  return { role: 'replica', master, linkUp: true, heardMs: 0, linkDownMs: 0 };
+function infoAfter({ role, master }: Extract<Order, { do: 'set-role' }>, me: string): Parameters<Scene['says']>[1] {
+  if (role.kind === 'follower') return { role: 'replica', master, linkUp: true, heardMs: 0, linkDownMs: 0 };
+  if (role.kind === 'leader') return role.isWritable ? { role: 'master' } : { role: 'replica' };
+  return role.staysMaster ? { replicas: [] } : { role: 'replica', master: me, linkUp: false, heardMs: Infinity };
 }
 
 /** Runs the complete agent, with all decisions. */
 export function playAgent(scene: Scene, durable: Partial<DurableMemory> = {}): Play<Memory> {
   return new Play<Memory>(scene, newMemory(durable), decide);
+}
+
+/** Adds the orders of the down-after decision to a step whose memory is an input of that decision. */
+export function withDownAfter<M>(
+  decideStep: (observed: ObservedState, memory: M) => Step<M>,
+  inputOf: (memory: M) => Partial<Parameters<typeof decideDownAfter>[2]>,
+): typeof decideStep {
+  let memory: DownAfterMemory = {};
+  return (observed, before) => {
+    const step = decideStep(observed, before);
+    const input = { isPatient: false, isNodeLost: false, isMaster: false, ...inputOf(step.memory) };
+    const downAfter = decideDownAfter(observed, memory, input);
+    memory = downAfter.memory;
+    return { ...step, orders: [...step.orders, ...downAfter.orders], needs: { ...step.needs, ...downAfter.needs } };
+  };
 }

@@ -2,19 +2,23 @@ import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { decideSentinel } from '../../../../../src/programs/agent/decide/sentinel.js';
 import type { SentinelSupervision } from '../../../../../src/programs/agent/decide/sentinel-start.js';
-import { Play, playAgent } from './play.js';
+import { Play, playAgent, withDownAfter } from './play.js';
 import { Scene, type SceneProps } from './scene.js';
 
 const NO_FILE = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
 function play(scene: Scene, patient = false, hadDataRecorded = false): Play<SentinelSupervision> {
   const { sentinel, durable } = newMemory({ patient });
-  return new Play(scene, { sentinel: { ...sentinel, hadDataRecorded }, durable }, decideSentinel);
+  return new Play(
+    scene,
+    { sentinel: { ...sentinel, hadDataRecorded }, durable },
+    withDownAfter(decideSentinel, (memory) => ({ isPatient: memory.durable.patient })),
+  );
 }
 
 /** Creates a scene in which the local Sentinel waits to start and has no state file. */
 function waiting(props: SceneProps = {}): Scene {
-  const scene = new Scene(props).sentinelsSay('refused', ['q0']);
+  const scene = new Scene({ strict: false, ...props }).sentinelsSay('refused', ['q0']);
   scene.sentinel = { state: 'waiting', since: scene.now - 1000 };
   scene.sentinelState = NO_FILE;
   return scene.forget();
@@ -154,18 +158,18 @@ describe('a running Sentinel', () => {
     return scene.forget();
   }
 
-  const PATIENT = { do: 'set-down-after', ms: 60_000, of: 'own' };
-  const DEFAULT = { do: 'set-down-after', ms: 3000, of: 'own' };
+  const PATIENT = { do: 'set-down-after', ms: 60_000 };
+  const DEFAULT = { do: 'set-down-after', ms: 3000 };
 
   it('keeps a long down-after until it reaches the master, if there was never any data', () => {
-    const scenario = play(started(false, false).sentinelsSay({ epoch: 1 }), true).run(120_000);
+    const scenario = play(started(false, false).sentinelsSay({ epoch: 0 }), true).run(120_000);
     expect(scenario.orders()).toEqual([PATIENT]);
     expect(scenario.memory.durable.patient).toBe(true);
   });
 
   it.each([
-    { what: 'there was data', hadData: true, epoch: 1 },
-    { what: 'there was a failover that its volume has no record of', hadData: false, epoch: 2 },
+    { what: 'there was data', hadData: true, epoch: 0 },
+    { what: 'there was an election that its volume has no record of', hadData: false, epoch: 1 },
   ])('keeps a long down-after for only 10 s if $what', ({ hadData, epoch }) => {
     const scenario = play(started(false, hadData).sentinelsSay({ epoch }), true);
     scenario.until(() => scenario.orders().length > 1, 60_000);

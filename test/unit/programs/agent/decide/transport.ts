@@ -46,10 +46,6 @@ export class WorldTransport implements Transport<Query> {
         Object.assign(seen, { info, infoAt });
         return isSame ? 'same' : 'answered';
       }),
-      position: this.query('position', (positionAt) => {
-        Object.assign(seen, { position: world.positionOf(address), positionAt });
-        return 'answered';
-      }),
     };
   }
 

@@ -1,6 +1,6 @@
 import type {
+  AgentReport,
   Contact,
-  DataPosition,
   EngineProcess,
   MasterView,
   MemberAddress,
@@ -10,6 +10,8 @@ import type {
   ServerInfo,
   VolumeData,
 } from '../../../../../src/programs/agent/decide/observed-state.js';
+import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
+import { RUN, recordOf, reportOf } from '../../../../support/agent/protocol.js';
 
 /** The ways in which a member can fail to reply normally. */
 export type Mute = Exclude<Contact, 'answered' | 'unknown'>;
@@ -42,9 +44,9 @@ export class World {
   /** How far real time is ahead of the agent's time because of stalls, in milliseconds. */
   stalledMs = 0;
   readonly plan: PodConfig;
-  server: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
-  sentinel: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
-  data: VolumeData = { there: true, firstStart: false, position: { epoch: EPOCH, offset: OFFSET, bytes: 50 } };
+  server: EngineProcess = { state: 'running', run: RUN, since: BEGIN - RAN_FOR_MS };
+  sentinel: EngineProcess = { state: 'running', run: RUN, since: BEGIN - RAN_FOR_MS };
+  data: VolumeData = { there: true, position: { epoch: EPOCH, offset: OFFSET, bytes: 50 } };
   sentinelState: SavedSentinelState = {
     master: 's0',
     configEpoch: EPOCH,
@@ -52,6 +54,9 @@ export class World {
     currentEpoch: EPOCH,
     hadData: true,
   };
+  epochRecord?: EpochRecord;
+  /** The report that each connected agent sends, by ordinal. These agents do not react to the agent under test. */
+  readonly reports = new Map<number, AgentReport>();
   /** Whether the local server replies BUSY because of a script. */
   runsScript = false;
   stopRequestedAt?: number;
@@ -66,13 +71,14 @@ export class World {
   /** The number of requests sent so far, by kind. */
   readonly asked: Record<string, number> = {};
   private readonly infos = new Map<MemberAddress, ServerInfo | Mute>();
-  private readonly positions = new Map<MemberAddress, DataPosition>();
   private readonly views = new Map<MemberAddress, MasterView | Mute>();
   private readonly flags = new Map<MemberAddress, Map<MemberAddress, string>>();
 
   constructor(props: SceneProps = {}) {
     this.plan = planOf(props);
     const { servers, sentinels } = this.plan;
+    this.epochRecord = recordOf(EPOCH, 0, servers.length);
+    for (const ordinal of servers.keys()) if (ordinal !== this.plan.ordinal) this.agentSays(ordinal, {});
     this.confirms = servers.length - 1;
     for (const address of servers) this.infos.set(address, address === 's0' ? master() : replica());
     for (const address of sentinels) {
@@ -104,9 +110,10 @@ export class World {
     return typeof info === 'object' ? info : undefined;
   }
 
-  shows(address: MemberAddress, position: DataPosition | undefined): this {
-    if (position) this.positions.set(address, position);
-    else this.positions.delete(address);
+  /** Changes the report that another agent sends from now on. */
+  agentSays(ordinal: number, changes: Partial<AgentReport>): this {
+    const before = this.reports.get(ordinal) ?? reportOf(ordinal, recordOf(EPOCH, 0, this.plan.servers.length));
+    this.reports.set(ordinal, { ...before, ...changes });
     return this;
   }
 
@@ -135,10 +142,6 @@ export class World {
     return new Map(this.flags.get(sentinel));
   }
 
-  positionOf(address: MemberAddress): DataPosition | undefined {
-    return this.positions.get(address);
-  }
-
   /** Returns how a server or Sentinel fails, or undefined if it replies normally. */
   muteOf(address: MemberAddress): Mute | undefined {
     const said = this.infos.get(address) ?? this.views.get(address);
@@ -147,7 +150,7 @@ export class World {
 
   /** Sets the state of the local server process. Unless it is running, it refuses connections. */
   serverIs(state: EngineProcess['state'], at = this.now): this {
-    this.server = { state, since: at };
+    this.server = { state, run: state === 'running' ? `run-${at}` : undefined, since: at };
     if (state !== 'running') this.says(this.plan.me, 'refused');
     return this;
   }
@@ -173,18 +176,18 @@ function planOf(props: SceneProps): PodConfig {
     servers: addresses,
     sentinels: observers,
     nearest: `q${ordinal % sentinels}`,
-    electorId: `agent-${ordinal}`,
     sentinelIds: observers.map((address) => `id-${address}`),
     downAfter: 3000,
     failoverTimeout: 10_000,
     minReplicas: 1,
     maxLag: 2000,
     strict: true,
+    holdsReplies: false,
+    syncsWrites: props.strict ?? true,
     detectNodeLoss: false,
     persistent: true,
     whenEmpty: 'stay-down',
     whenEmptyAfter: 30_000,
-    whenAbandoned: 'promote-if-certain',
     whenAbandonedAfter: 30_000,
     grace: 60_000,
     ...rest,
@@ -207,6 +210,9 @@ export function master(): ServerInfo {
     replicas: [],
     changes: 10,
     rewriting: false,
+    replicationId: `stream-${EPOCH}`,
+    streamOffset: OFFSET,
+    isOnDisk: true,
   };
 }
 
@@ -229,6 +235,7 @@ function view(): MasterView {
     elected: false,
     met: true,
     heardMs: 200,
+    downAfter: 3000,
     hasLinkedReplica: true,
   };
 }

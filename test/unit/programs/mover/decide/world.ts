@@ -29,7 +29,7 @@ class ModelAgents implements Agents {
     phase: 'receiving' | 'active',
     private readonly target: ModelServer,
   ) {
-    this.statuses = [0, 1, 2].map(() => ({ version: 1, id: 'id', phase, nonce: '' }));
+    this.statuses = [0, 1, 2].map(() => ({ version: 1, id: 'id', phase, head: 0, nonce: '' }));
   }
 
   async status(ordinal = 0): Promise<IncarnationStatus> {

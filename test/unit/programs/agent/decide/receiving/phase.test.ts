@@ -1,11 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { NO_DATA } from '../../../../../../src/programs/agent/decide/position.js';
-import { ACTIVE, COMPLETE, HEAD, NEW, ordersAfter, PROMOTING, RECEIVING, type Scene, THIRD, WAITING } from './scene.js';
+import {
+  ACTIVE,
+  allOrders,
+  COMPLETE,
+  EPOCH,
+  NEW,
+  ordersAfter,
+  PROMOTING,
+  RECEIVING,
+  type Scene,
+  WAITING,
+} from './scene.js';
 
 const PROPOSED = { ...NEW, id: 'B' };
 const JOINED = { ...COMPLETE, id: 'B' };
-const WITH_DATA = { ...WAITING, data: { there: true, firstStart: false, position: NO_DATA } };
-const SENTINEL = 'start Sentinel in epoch 0';
+const WITH_DATA = { ...WAITING, data: { there: true, position: NO_DATA } };
 
 describe('an empty volume', () => {
   it.each<[string, Scene, string[]]>([
@@ -13,21 +23,17 @@ describe('an empty volume', () => {
     ['is not judged before it was inspected', { observed: { server: { state: 'absent', since: 0 } } }, []],
     ['waits for a peer that does not reply', { record: NEW, peers: [NEW] }, []],
     ['is active if one peer is', { record: NEW, peers: [RECEIVING, ACTIVE] }, ['save active A old complete']],
+    ['waits while the head is promoting', { ordinal: 1, record: NEW, peers: [PROMOTING, COMPLETE] }, []],
+    ['of server 0 keeps the ID of its peers', { record: NEW, peers: [COMPLETE, COMPLETE] }, ['save new A']],
+    ['of server 0 proposes an ID', { record: NEW }, ['save new B']],
+    ['of server 0 waits until all repeat its ID', { record: PROPOSED, peers: [JOINED, COMPLETE] }, []],
     [
-      'is active if the head is promoting',
-      { ordinal: 1, record: NEW, peers: [PROMOTING] },
-      ['save active A old complete'],
-    ],
-    ['of the head proposes an ID', { record: NEW }, ['save new B']],
-    ['of the head waits until all repeat its ID', { record: PROPOSED, peers: [JOINED, COMPLETE] }, []],
-    [
-      'of the head then inherits the load',
+      'of server 0 then inherits the load',
       { record: PROPOSED, peers: [JOINED, JOINED] },
       ['save receiving B old complete'],
     ],
-    ['waits for the ID of the head', { ordinal: 1, record: NEW }, []],
-    ['joins the head', { ordinal: 1, record: NEW, peers: [PROPOSED, NEW] }, ['save receiving B']],
-    ['starts as usual if no data is expected', { record: NEW, peers: [], mayReceive: false }, [SENTINEL]],
+    ['waits for the ID of server 0', { ordinal: 1, record: NEW }, []],
+    ['joins server 0', { ordinal: 1, record: NEW, peers: [PROPOSED, NEW] }, ['save receiving B']],
     [
       'joins receiving peers although the key was removed from the file',
       { ordinal: 1, record: NEW, peers: [COMPLETE, COMPLETE], mayReceive: false },
@@ -49,17 +55,23 @@ it.each<[string, Scene['observed']]>([
   expect(ordersAfter({ observed })).toEqual(['save active']);
 });
 
+it('an empty volume starts its Sentinel only if no data is expected', () => {
+  const scene = { record: NEW, peers: [], observed: { ...WAITING, epochRecord: undefined } };
+  expect(allOrders(scene)).toEqual([]);
+  expect(allOrders({ ...scene, mayReceive: false })).toEqual(['start Sentinel in epoch 0']);
+});
+
 describe('a receiving member', () => {
   const FOREIGN = { phase: 'active', id: 'Z' } as const;
   it.each<[string, Scene, string[]]>([
-    ['starts no Sentinel', {}, []],
     ['keeps receiving if the key is removed from the topology file', { mayReceive: false }, []],
     [
-      'kills a Sentinel that was started too early',
-      { observed: { sentinel: { state: 'running', since: 0 } } },
-      ['end-sentinel'],
+      'copies the load record of a new head',
+      { head: 2, peers: [RECEIVING, COMPLETE] },
+      ['save receiving A old complete'],
     ],
-    ['starts its server as a replica', { observed: WITH_DATA }, ['start replica']],
+    ['ignores the load record of a former head', { head: 2, peers: [COMPLETE, RECEIVING] }, []],
+    ['ignores the promotion of a former head', { head: 2, epoch: EPOCH + 1, peers: [PROMOTING, RECEIVING] }, []],
     ['copies the load record of the head', { peers: [COMPLETE] }, ['save receiving A old complete']],
     ['records the promotion of the head', { peers: [PROMOTING] }, ['save active A old complete']],
     ['learns of the promotion from any peer', { peers: [undefined, ACTIVE] }, ['save active A old complete']],
@@ -71,20 +83,19 @@ describe('a receiving member', () => {
       ['save receiving B old complete'],
     ],
     ['keeps its ID while a peer may be promoted', { peers: [PROPOSED] }, []],
-    ['demotes a master that was not promoted by an agent', { servers: { 1: { role: 'master' } } }, [`follow ${HEAD}`]],
-    ['returns from another server to the head', { servers: { 1: { master: THIRD } } }, [`follow ${HEAD}`]],
-    [
-      'leaves a master alone while a peer does not reply',
-      { peers: [RECEIVING], servers: { 1: { role: 'master' } } },
-      [],
-    ],
   ])('%s', (_, scene, orders) => {
     expect(ordersAfter({ ordinal: 1, record: RECEIVING, ...scene })).toEqual(orders);
   });
 
+  it('starts its server, but runs no Sentinel', () => {
+    const scene = { ordinal: 1, record: RECEIVING };
+    expect(allOrders({ ...scene, observed: WITH_DATA })).toEqual(['start-server']);
+    expect(allOrders({ ...scene, observed: { sentinel: { state: 'running', since: 0 } } })).toContain('end-sentinel');
+  });
+
   it.each([
     [29_000, { linkUp: false }, []],
-    [30_000, { linkUp: false }, [`follow ${HEAD}`]],
+    [30_000, { linkUp: false }, ['detach']],
     [30_000, { linkUp: false, syncing: true }, []],
   ])('that is the head, after %i ms with %j, issues %j', (afterMs, info, orders) => {
     const scene = { record: RECEIVING, servers: { 0: info } };
@@ -117,20 +128,5 @@ describe('the ID of an active server', () => {
     ],
   ])('%s', (_, scenes, orders) => {
     expect(ordersAfter(...scenes).filter((order) => order.startsWith('save'))).toEqual(orders);
-  });
-
-  it.each([
-    ['is replaced before an empty master starts', WAITING, ['forget-promote', 'save active B', 'start master']],
-    ['is kept if the master has data', WITH_DATA, ['forget-promote', 'start master']],
-  ])('%s', (_, observed, orders) => {
-    const servers = { 1: { priority: 0 }, 2: { priority: 0 } };
-    const sentinel = { state: 'running', since: 0 } as const;
-    const scene = {
-      record: ACTIVE,
-      servers,
-      sentinels: [{}, {}, {}],
-      observed: { ...observed, sentinel, promoteOrdered: true },
-    };
-    expect(ordersAfter(scene)).toEqual(orders);
   });
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   ACTIVE,
   COMPLETE,
+  EPOCH,
   HEAD,
   OFFSET,
   ordersAfter,
@@ -9,7 +10,6 @@ import {
   RECEIVING,
   type Scene,
   SECOND,
-  WAITING,
 } from './scene.js';
 
 const ATTACH = { order: 'attach', host: 'feeder', port: 1, source: 'old' } as const;
@@ -18,14 +18,25 @@ const RECORD_COMPLETE = { order: 'record', load: COMPLETE.load } as const;
 const MIGRATION = { order: 'migration', record: { version: 1 } } as const;
 const LOADING = { ...RECEIVING, load: { source: 'old', state: 'loading' } } as const;
 const DETACHED = { 0: { master: HEAD, linkUp: false } };
-const DETACH = `follow ${HEAD}`;
+const DETACH = 'detach';
 
 describe('a command from the feeder', () => {
   it.each<[string, Scene, string]>([
     ['to an active topology', { record: ACTIVE, order: { ...ATTACH, discard: true } }, 'The topology is active'],
     ['during the promotion', { record: PROMOTING, order: ATTACH }, 'The topology is promoting'],
-    ['to a server other than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of server 0'],
+    ['to a server other than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of the head'],
     ['while a peer is active', { peers: [{ phase: 'active' }], order: ATTACH }, `The member at ${SECOND} is active`],
+    ['to a former head', { head: 1, order: ATTACH }, 'Only the agent of the head'],
+    [
+      'to replace data that a peer records as complete',
+      { record: LOADING, peers: [LOADING, COMPLETE], order: ATTACH },
+      'server 2 has not recorded',
+    ],
+    [
+      'to record a new load while a peer does not reply',
+      { record: LOADING, peers: [LOADING], order: { order: 'record', load: LOADING.load } },
+      'server 2 has not recorded',
+    ],
     ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another data set'],
     ['with a stale nonce', { order: PROMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
     [
@@ -46,7 +57,7 @@ describe('a command from the feeder', () => {
     ],
     ['to promote an incomplete load', { record: LOADING, order: PROMOTE }, 'The load is not complete'],
     ['to promote a head that has restarted', { order: { ...PROMOTE, offset: 0 }, servers: DETACHED }, 'no link'],
-    ['to promote a head that is behind', { order: { ...PROMOTE, offset: OFFSET + 1 } }, 'Server 0 has not reached'],
+    ['to promote a head that is behind', { order: { ...PROMOTE, offset: OFFSET + 1 } }, 'The head has not reached'],
     [
       'to promote while a replica is behind',
       { order: PROMOTE, servers: { 2: { offset: 1 } } },
@@ -74,13 +85,13 @@ describe('a command from the feeder', () => {
     ],
   ])('is rejected %s', (_, scene, refusal) => {
     const orders = ordersAfter({ record: COMPLETE, afterMs: 2000, ...scene });
-    expect(orders.filter((order) => !order.startsWith('start Sentinel'))).toEqual([expect.stringContaining(refusal)]);
+    expect(orders).toEqual([expect.stringContaining(refusal)]);
   });
 
   it.each<[string, Scene, string[]]>([
     ['attach first records the load', { record: RECEIVING, order: ATTACH }, ['save receiving A old loading']],
-    ['attach then follows the feeder', { record: LOADING, order: ATTACH }, ['follow-feeder']],
-    ['attach keeps a complete copy of the same source', { order: ATTACH }, ['follow-feeder']],
+    ['attach then follows the feeder', { record: LOADING, order: ATTACH }, ['attach']],
+    ['attach keeps a complete copy of the same source', { order: ATTACH }, ['attach']],
     [
       'attach discards on request',
       { order: { ...ATTACH, source: 'x', discard: true } },
@@ -97,7 +108,7 @@ describe('a command from the feeder', () => {
   });
 
   it.each<[string, Scene, string]>([
-    ['a repeated promote', { order: PROMOTE, hasCurrentNonce: false }, 'accepted'],
+    ['a repeated promote', { order: PROMOTE, hasCurrentNonce: false, afterMs: 4000 }, 'accepted'],
     ['a migration record', { order: MIGRATION }, 'save active A old complete'],
   ])('an active server accepts %s', (_, scene, order) => {
     expect(ordersAfter({ record: ACTIVE, ordinal: 1, ...scene })).toContain(order);
@@ -108,7 +119,7 @@ describe('a command from the feeder', () => {
     [
       'refuses if a full sync came first',
       { 0: { ...DETACHED[0], offset: 1 } },
-      `Server 0 has not reached offset ${OFFSET}.`,
+      `The head has not reached offset ${OFFSET}.`,
     ],
   ])('promote, once the head is detached, %s', (_, servers, order) => {
     const scene = { record: COMPLETE, order: PROMOTE };
@@ -116,41 +127,23 @@ describe('a command from the feeder', () => {
   });
 });
 
-describe('a head that has recorded the promotion', () => {
-  const SENTINEL = 'start Sentinel in epoch 2';
-  const ACTIVATE = 'save active A old complete';
-  const synced = { record: COMPLETE };
-  it.each<[string, Scene, string[]]>([
-    ['waits for a majority of the servers', { peers: [COMPLETE, COMPLETE], sentinels: [{}, {}] }, []],
-    ['waits for a majority of Sentinels', { sentinels: [{}] }, [SENTINEL]],
-    ['becomes master', { sentinels: [{}, {}] }, ['follow no one', SENTINEL]],
-    ['is active once it is master', { servers: { 0: { role: 'master' } } }, [ACTIVATE, SENTINEL]],
-    ['is active as an isolated master', { peers: [], servers: { 0: { role: 'master' } } }, [ACTIVATE]],
-    ['never starts its server itself', { observed: WAITING }, [ACTIVATE, SENTINEL]],
-    ['yields to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
-    ['yields to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
-  ])('%s', (_, scene, orders) => {
-    expect(ordersAfter(synced, { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, ...scene })).toEqual(orders);
-  });
-
-  // A server that hangs would execute the pending REPLICAOF NO ONE after another server has been elected.
-  it('kills its server at once if a failover begins just after it sent REPLICAOF NO ONE', () => {
-    const scene = { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, sentinels: [{}, {}] };
-    const down = { ...scene, sentinels: [{}, { subjectivelyDown: true }], afterMs: 10 };
-    expect(ordersAfter(synced, scene, down)).toEqual(['end-server']);
-  });
-
-  it('yields to a replica if it does not have the loaded data', () => {
-    const scene = { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, sentinels: [{}, {}] };
-    expect(ordersAfter(scene)).toEqual(['end-server', SENTINEL]);
-  });
+it.each<[string, Scene, string[]]>([
+  ['waits until a peer has recorded it too', { peers: [COMPLETE, COMPLETE] }, []],
+  ['is active once a peer is', { peers: [ACTIVE] }, ['save active A old complete']],
+  [
+    'drops it if another head was elected',
+    { head: 1, epoch: EPOCH + 1, peers: [COMPLETE, COMPLETE] },
+    ['save receiving A old complete'],
+  ],
+])('a head that has recorded the promotion %s', (_, scene, orders) => {
+  expect(ordersAfter({ record: PROMOTING, servers: DETACHED, ...scene })).toEqual(orders);
 });
 
 it.each<[string, Scene, string[]]>([
   ['promotes a detached head', { servers: DETACHED }, ['save promoting A old complete']],
   ['first detaches from a feeder that is gone', { servers: { 0: { linkUp: false } } }, [DETACH]],
   ['is dropped while a feeder is connected', { servers: { 0: { syncing: true } } }, ['forget-promote']],
-  ['is dropped on another server', { ordinal: 1, servers: { 1: { linkUp: false } } }, ['forget-promote']],
+  ['is dropped on a replica of the head', { ordinal: 1 }, ['forget-promote']],
   ['is dropped when the receiving phase ends', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
 ])('a manual promotion %s', (_, scene, orders) => {
   expect(ordersAfter({ record: COMPLETE, observed: { promoteOrdered: true }, ...scene })).toEqual(orders);

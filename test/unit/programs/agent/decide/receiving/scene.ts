@@ -1,26 +1,40 @@
 import type { IncarnationRecord, ReceiveOrder } from '../../../../../../src/contract/receiving.js';
 import { decide } from '../../../../../../src/programs/agent/decide/agent.js';
-import { type Memory, newMemory } from '../../../../../../src/programs/agent/decide/memory.js';
+import { decideIncarnationId } from '../../../../../../src/programs/agent/decide/incarnation-id.js';
+import { newMemory } from '../../../../../../src/programs/agent/decide/memory.js';
 import type {
+  AgentReport,
   MasterView,
   ObservedServer,
   ObservedState,
   ServerInfo,
 } from '../../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../../src/programs/agent/decide/orders.js';
+import { decideReceiving } from '../../../../../../src/programs/agent/decide/receiving/receiving.js';
+import { Round } from '../../../../../../src/programs/agent/decide/round.js';
 import { ADDRESSES, NOW, observedState, REPLICA } from '../../../../../support/agent/observed-state.js';
+import { recordOf } from '../../../../../support/agent/protocol.js';
 
 export const [HEAD = '', SECOND = '', THIRD = ''] = ADDRESSES;
+export const EPOCH = 4;
 export const OFFSET = 4711;
 export const NEW: IncarnationRecord = { phase: 'new' };
 export const RECEIVING: IncarnationRecord = { phase: 'receiving', id: 'A', hasReceived: true };
 export const COMPLETE: IncarnationRecord = { ...RECEIVING, load: { source: 'old', state: 'complete' } };
-export const PROMOTING: IncarnationRecord = { ...COMPLETE, phase: 'promoting', promotedOffset: OFFSET };
+export const PROMOTING: IncarnationRecord = {
+  ...COMPLETE,
+  phase: 'promoting',
+  promotedOffset: OFFSET,
+  promotedIn: EPOCH,
+};
 export const ACTIVE: IncarnationRecord = { ...PROMOTING, phase: 'active' };
 
 /** What one agent observes. By default it is the head of a chain that is in sync with its feeder. */
 export interface Scene {
   readonly ordinal?: number;
+  /** The elected head, and the epoch of its term. */
+  readonly head?: number;
+  readonly epoch?: number;
   readonly record?: IncarnationRecord;
   /** The records of the two other members. Undefined stands for an agent that does not reply. */
   readonly peers?: readonly (IncarnationRecord | undefined)[];
@@ -59,8 +73,10 @@ function observedOf(scene: Scene): ObservedState {
     return { contact: view ? 'answered' : 'refused', askedAt: now, view, viewAt: now, replicasAt: now } as const;
   };
   const others = ADDRESSES.filter((address) => address !== me);
+  const { promised, term, ...rest } = recordOf(scene.epoch ?? EPOCH, scene.head ?? 0);
   return {
     ...base,
+    epochRecord: { ...rest, promised: { ...promised, isWritable: false }, term: { ...term, isWritable: false } },
     now,
     plan: { ...base.plan, ordinal, me, nearest: me },
     servers: new Map(ADDRESSES.map((address, at) => [address, serverOf(at)])),
@@ -89,12 +105,24 @@ function observedOf(scene: Scene): ObservedState {
   };
 }
 
-/** Takes all decisions once for each scene, with one memory, and returns the orders of the last one in short form. */
+/** Takes the decisions about the phase and the ID once for each scene, and returns the last orders in short form. */
 export function ordersAfter(...scenes: readonly Scene[]): string[] {
-  let memory: Memory = newMemory();
+  let memory = newMemory();
   let orders: readonly Order[] = [];
-  for (const scene of scenes) ({ memory, orders } = decide(observedOf(scene), memory));
+  for (const observed of scenes.map(observedOf)) {
+    const round = new Round(memory.numbers);
+    const term = observed.epochRecord?.term;
+    const own = { term, isLeading: term?.master === observed.plan.ordinal } as AgentReport;
+    const receiving = decideReceiving(observed, memory.receiving, own, round);
+    const incarnationId = round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));
+    ({ memory, orders } = round.finish({ ...memory, receiving, incarnationId, numbers: round.numbers }));
+  }
   return orders.flatMap(describe);
+}
+
+/** Takes all of the agent's decisions once, and returns the orders in short form. */
+export function allOrders(scene: Scene): string[] {
+  return decide(observedOf(scene), newMemory()).orders.flatMap(describe);
 }
 
 /** The reasons of all decisions in one scene, by the name of the decision. */
@@ -110,10 +138,10 @@ function describe(order: Order): string[] {
     }
     case 'reply-to-feeder':
       return [order.refusal ?? 'accepted'];
-    case 'follow':
-      return [`follow ${order.master ?? 'no one'}`];
-    case 'start-server':
-      return [`start ${order.as}`];
+    case 'set-feeder':
+      return [order.feeder ? 'attach' : 'detach'];
+    case 'set-role':
+      return [order.role.kind === 'leader' && !order.role.isWritable ? 'become head' : order.role.kind];
     case 'start-sentinel':
       return [`start Sentinel in epoch ${order.configEpoch}`];
     case 'set-fact':

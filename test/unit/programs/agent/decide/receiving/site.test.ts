@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { IncarnationRecord } from '../../../../../../src/contract/receiving.js';
 import type { SiteRecord, SiteRole } from '../../../../../../src/contract/site.js';
 import { NOW } from '../../../../../support/agent/observed-state.js';
-import { HEAD, OFFSET, ordersAfter, type Scene, SECOND, WAITING, whyAfter } from './scene.js';
+import { recordOf } from '../../../../../support/agent/protocol.js';
+import { allOrders, EPOCH, HEAD, ordersAfter, type Scene, SECOND, WAITING, whyAfter } from './scene.js';
 
 const site = (role: SiteRole, version: number, term = 1): SiteRecord => ({
   version,
@@ -22,6 +23,7 @@ const DEMOTED = record('receiving', site('demoted', 2));
 const STANDBY = record('receiving', site('standby', 2));
 const DEMOTE = { order: 'site', site: site('demoted', 2) } as const;
 const PROMOTE = { order: 'site', site: site('active', 3, 2) } as const;
+const PROMOTING = { ...record('promoting', PROMOTE.site), promotedIn: EPOCH };
 const ATTACH = { order: 'attach', host: 'bridge', port: 1, source: 'X' } as const;
 const RUNNING = { sentinel: { state: 'running', since: 0 } } as const;
 const orders = (...scenes: Scene[]) => ordersAfter(...scenes.map((scene) => ({ isSite: true, ...scene }))).join(', ');
@@ -37,7 +39,7 @@ test.each<[string, Scene, string]>([
     'can only be',
   ],
   ['attaching an active site', { record: ACTIVE, order: ATTACH }, 'The topology is active'],
-  ['attaching a standby', { record: STANDBY, order: ATTACH }, 'follow-feeder'],
+  ['attaching a standby', { record: STANDBY, order: ATTACH }, 'attach'],
   [
     'attaching a standby to another source',
     { record: STANDBY, order: { ...ATTACH, source: 'Y', discard: true } },
@@ -45,13 +47,13 @@ test.each<[string, Scene, string]>([
   ],
   ['attaching a fenced site', { record: record('receiving', site('fenced', 2)), order: ATTACH }, 'only accepts data'],
   ["a mover's promotion", { record: STANDBY, order: { order: 'promote', offset: 0 } }, 'only accepts data'],
-  ['a promotion of an attached head', { record: STANDBY, order: PROMOTE }, `follow ${HEAD}`],
+  ['a promotion of an attached head', { record: STANDBY, order: PROMOTE }, 'detach'],
   [
     'a promotion of a detached head',
     { record: STANDBY, order: PROMOTE, servers: { 0: { master: HEAD } } },
     'save promoting A',
   ],
-  ['a promotion of another server', { record: STANDBY, order: PROMOTE, ordinal: 1 }, 'Only the agent of server 0'],
+  ['a promotion of another server', { record: STANDBY, order: PROMOTE, ordinal: 1 }, 'Only the agent of the head'],
 ])('handles the command for %s', (_, scene, expected) => {
   expect(orders(scene)).toContain(expected);
 });
@@ -69,10 +71,26 @@ test.each<[string, Scene, string | undefined]>([
     undefined,
   ],
   ['members that have missed a demotion do not undo it', { record: DEMOTED, peers: [ACTIVE, ACTIVE] }, undefined],
+  ['a member copies a promotion', { record: STANDBY, ordinal: 1, peers: [PROMOTING] }, 'save active A'],
   [
-    'a member copies a promotion',
-    { record: STANDBY, ordinal: 1, peers: [record('promoting', PROMOTE.site)] },
-    'save active A',
+    'a member ignores the promotion of a former head',
+    { record: STANDBY, ordinal: 1, head: 1, epoch: EPOCH + 1, peers: [PROMOTING, STANDBY] },
+    undefined,
+  ],
+  [
+    'a former head drops its promotion',
+    { record: PROMOTING, head: 1, epoch: EPOCH + 1, peers: [STANDBY, STANDBY] },
+    'save receiving A',
+  ],
+  [
+    'a member that has missed a demotion does not confirm a promotion',
+    { record: PROMOTING, peers: [ACTIVE] },
+    undefined,
+  ],
+  [
+    'the higher version of a former head does not undo a promotion',
+    { record: record('active', PROMOTE.site), ordinal: 1, peers: [record('receiving', site('standby', 9))] },
+    undefined,
   ],
   [
     'an empty volume does not copy an outdated member',
@@ -89,39 +107,22 @@ test('the master of a demoted site stops accepting writes without waiting for it
     ordinal: 1,
     peers: [],
     servers: { 1: { role: 'master' } },
-    observed: RUNNING,
+    observed: { ...RUNNING, epochRecord: recordOf(EPOCH, 1) },
   } as const;
-  expect(orders(scene)).toBe(`end-sentinel, follow ${SECOND}, drop-clients, unpause`);
+  expect(allOrders(scene)).toEqual(['become head', 'end-sentinel']);
 });
 
-test('after a demotion, the head leaves its old master only once it has the last write', () => {
-  const scene = (offset: number): Scene => ({
-    record: DEMOTED,
-    servers: { 0: { master: SECOND, offset }, 1: { master: SECOND, offset: 100, linkUp: false } },
-  });
-  expect([orders(scene(99)), orders(scene(100))]).toEqual(['', `follow ${HEAD}`]);
-});
-
-test('the old master does not follow a head that still follows it', () => {
-  const scene = (master: string): Scene => ({
-    record: DEMOTED,
-    ordinal: 1,
-    servers: { 0: { master }, 1: { master: SECOND, linkUp: false } },
-  });
-  expect([orders(scene(SECOND)), orders(scene(HEAD))]).toEqual(['', `follow ${HEAD}`]);
-});
-
-test('the Sentinels of a promoted site start in an epoch above all epochs of earlier terms', () => {
+test('the Sentinels of a promoted site start in the epoch of its head', () => {
   const sentinelState = { master: SECOND, configEpoch: 57, leaderEpoch: 57, currentEpoch: 57, hadData: true };
-  const scene = { record: record('active', site('active', 3, 2)), ordinal: 1, observed: { sentinelState } };
-  expect(orders(scene)).toContain('start Sentinel in epoch 1000002');
+  const scene = { record: record('active', site('active', 3, 2)), ordinal: 1, epoch: 60, observed: { sentinelState } };
+  expect(allOrders(scene)).toContain('start Sentinel in epoch 60');
 });
 
 test('after a full outage, the master of an active site waits for the bridge, or for 30 s', () => {
   const observed = {
     server: { state: 'waiting', since: NOW } as const,
     servers: new Map(),
-    data: { there: true, firstStart: false, position: { epoch: 1, offset: 1, bytes: 1 } },
+    data: { there: true, position: { epoch: 1, offset: 1, bytes: 1 } },
   };
   const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, observed, ...scene }).start;
   expect(reason({})).toContain('up to 30 s for the bridge pod');
@@ -129,22 +130,11 @@ test('after a full outage, the master of an active site waits for the bridge, or
     expect(reason(scene)).not.toContain('bridge');
 });
 
-test('a head without an offset is not promoted while another server of the site has data', () => {
-  const scene = (offset: number): Scene => ({
-    record: record('promoting', PROMOTE.site),
-    peers: [record('active', PROMOTE.site), record('active', PROMOTE.site)],
-    servers: { 0: { master: HEAD, linkUp: false, offset } },
-    sentinels: [{}, {}, {}],
-  });
-  expect(orders(scene(1))).toContain('end-server');
-  expect(orders(scene(OFFSET))).toContain('follow no one');
-});
-
 test('a server of an active site does not start from a file that lacks standbyOf', () => {
   const scene = { record: ACTIVE, ordinal: 1, isSite: false, afterMs: 3_600_000, observed: WAITING };
   const running = { ...scene, servers: { 0: { role: 'master' } }, sentinels: [{}, {}, {}] } as const;
-  expect(orders(running)).not.toContain('start replica');
+  expect(allOrders(running)).not.toContain('start-server');
   expect(whyAfter(running).start).toContain("'standbyOf: none'");
-  expect(orders({ ...running, isFormerSite: true })).toContain('start replica');
-  expect(orders({ ...running, record: { phase: 'active', id: 'A' } })).toContain('start replica');
+  expect(allOrders({ ...running, isFormerSite: true })).toContain('start-server');
+  expect(allOrders({ ...running, record: { phase: 'active', id: 'A' } })).toContain('start-server');
 });

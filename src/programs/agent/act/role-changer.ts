@@ -1,0 +1,131 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { derivedPassword } from '../../../redis/internal-users.js';
+import type { AgentContext } from '../agent-context.js';
+import { hashOf, loginOf } from '../auth/accounts.js';
+import type { OrderResult } from '../decide/observed-state.js';
+import type { Order } from '../decide/orders.js';
+import { readText, replaceFile } from '../files.js';
+import { Link } from '../observe/link.js';
+import { serverLink } from '../observe/servers.js';
+import { CLOSED_PORT } from '../render/redis-conf.js';
+import { resultOf } from './result-of.js';
+
+/** The ACL user with which a pod's own agent changes its server's role. Only that pod has the user's password. */
+const LOCAL_USER = 'agent:local';
+const LOCAL_PERMISSIONS = '-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client';
+const PASSWORD_FILE = 'local-password';
+/** A role change can wait for two slow fsyncs. */
+const COMMAND_TIMEOUT_MS = 3000;
+const DROP_CLIENTS = ['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes'];
+
+type Command = readonly string[];
+
+/** Creates the local user's password for one server process, and returns the user's line for `redis.conf`. */
+export function newLocalUser(runDir: string): string {
+  const password = randomBytes(24).toString('hex');
+  replaceFile(join(runDir, PASSWORD_FILE), password);
+  return `user ${LOCAL_USER} on #${hashOf(password)} ${LOCAL_PERMISSIONS}`;
+}
+
+/** Returns the ACL user with which replicas log in during one epoch. Only that epoch's master has this user (rule 5). */
+function replicaUser(epoch: number): string {
+  return `replica:epoch-${epoch}`;
+}
+
+/**
+ * Sends REPLICAOF to the local server. It is the only code in the agent that does.
+ *
+ * The commands of one change are pipelined instead of being a transaction, because a server whose memory is full refuses
+ * transactions.
+ */
+export class RoleChanger {
+  private readonly link: Link;
+
+  /** @param lastTerm returns the epoch of the last term that the server has joined */
+  constructor(
+    private readonly context: AgentContext,
+    private readonly lastTerm: () => number,
+  ) {
+    const { local, runDir } = context.settings;
+    this.link = new Link({
+      ...serverLink(context, local, 'role'),
+      keys: {
+        user: LOCAL_USER,
+        get used() {
+          return readText(join(runDir, PASSWORD_FILE)) ?? 'none';
+        },
+      },
+      // The connection stays open, so that the server can be sealed even if it has reached `maxclients`.
+      onClosed: (wasEstablished) => wasEstablished && setImmediate(() => this.link.ask(['PING'], () => {})),
+    });
+  }
+
+  setRole({ role, master, wasMaster }: Extract<Order, { do: 'set-role' }>, done: (result: OrderResult) => void): void {
+    const { plan, settings, passwords } = this.context;
+    const demotion = wasMaster ? [DROP_CLIENTS] : [];
+    if (role.kind === 'sealed') {
+      // Deleting a user also closes its connections.
+      const dropReplicas = ['ACL', 'DELUSER', replicaUser(this.lastTerm())];
+      this.send(role.staysMaster ? [dropReplicas] : [dropReplicas, this.detach(), ...demotion], done);
+    } else if (role.kind === 'leader') {
+      const asHead = wasMaster ? [this.detach(), DROP_CLIENTS] : [];
+      this.send([this.admitReplicas(role.epoch), ...(role.isWritable ? [['REPLICAOF', 'NO', 'ONE']] : asHead)], done);
+    } else {
+      const password = loginOf(settings, 'replication', passwords.used).password ?? 'none';
+      // If the Sentinels may promote, a replica needs a login that every master accepts.
+      const login = plan.strict
+        ? [['CONFIG', 'SET', 'masteruser', replicaUser(role.epoch), 'masterauth', password]]
+        : [];
+      this.send([...login, ['REPLICAOF', master as string, String(settings.redisPort)], ...demotion], done);
+    }
+  }
+
+  setFeeder({ feeder }: Extract<Order, { do: 'set-feeder' }>, done: (result: OrderResult) => void): void {
+    const { settings, passwords } = this.context;
+    const { user = '', password = '' } = loginOf(settings, 'replication', passwords.used);
+    const login = ['CONFIG', 'SET', 'masteruser', user, 'masterauth', password];
+    this.send(feeder ? [login, ['REPLICAOF', feeder.host, String(feeder.port)]] : [this.detach()], done);
+  }
+
+  private detach(): Command {
+    return ['REPLICAOF', this.context.plan.me, String(CLOSED_PORT)];
+  }
+
+  private admitReplicas(epoch: number): Command {
+    const { used, accepted } = this.context.passwords;
+    // While ACL users are being turned on, some replicas send the topology's password, and others the derived one.
+    const passwords = [used, accepted].flatMap((one) =>
+      one === undefined ? [] : [one, derivedPassword(one, 'replication')],
+    );
+    const logins = passwords.length > 0 ? passwords.map((one) => `#${hashOf(one)}`) : ['nopass'];
+    return [
+      'ACL',
+      'SETUSER',
+      replicaUser(epoch),
+      'on',
+      'resetpass',
+      ...logins,
+      '+ping',
+      '+psync',
+      '+sync',
+      '+replconf',
+    ];
+  }
+
+  private send(commands: readonly Command[], done: (result: OrderResult) => void): void {
+    // A stalled server may still have an older change in the socket of an earlier connection or agent process.
+    const all = [['CLIENT', 'KILL', 'USER', LOCAL_USER, 'SKIPME', 'yes'], ...commands];
+    const results: OrderResult[] = [];
+    for (const command of all) {
+      this.link.ask(
+        command,
+        (outcome) => {
+          if (results.push(resultOf(outcome)) === all.length)
+            done(results.every((one) => one === 'done') ? 'done' : 'failed');
+        },
+        COMMAND_TIMEOUT_MS,
+      );
+    }
+  }
+}

@@ -1,0 +1,125 @@
+// Failure detection. It decides only when an election starts. A wrong verdict costs a short outage, but no confirmed
+// write.
+
+import type { Member } from '../protocol/rules.js';
+import type { Term } from '../protocol/state.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
+import { idle, type Step } from './orders.js';
+import { addressOf, HEARTBEAT_MS, isWritable, ordinalOf, recentReport } from './reports.js';
+import { freshInfo, freshView, isOpaque, majority, otherServers, receivesFromMaster, runningInfo } from './views.js';
+
+const VIEW_MAX_AGE_MS = 1500;
+/** How long the Sentinels may report another member before the master's agent corrects them. */
+const WRONG_MASTER_TIMEOUT_MS = 5000;
+/** How long the master of a demoted site waits for its replicas to receive its last writes. */
+const DRAIN_TIMEOUT_MS = 1000;
+
+export type ElectionReason =
+  | 'first-start'
+  | 'server-exited'
+  | 'master-down'
+  | 'switchover'
+  | 'phase-changed'
+  | 'sentinels-report-wrong-master'
+  | 'election-stalled'
+  | 'manual-promotion';
+
+/** A reason to elect a master. */
+export interface Trigger {
+  readonly reason: ElectionReason;
+  /** The server to choose among equally up-to-date ones. */
+  readonly preferred?: number;
+  /** How long the reason must persist before the election starts, in milliseconds. */
+  readonly afterMs?: number;
+  /** Whether this agent starts the election without giving the other agents a turn first. */
+  readonly isOwn?: boolean;
+  /** Whether the agent only gets the Sentinels' votes for now, and does not open the ballot yet. */
+  readonly isHeld?: boolean;
+}
+
+/**
+ * Decides whether the master of the current term must be replaced or confirmed. The first matching row applies.
+ *
+ * | Condition | Reason for the election |
+ * |---|---|
+ * | The master's process has exited or restarted, according to its agent | `server-exited` |
+ * | The topology has become writable or read-only | `phase-changed` |
+ * | This server is master, and a Sentinel reports another in the same or a later epoch | `sentinels-report-wrong-master` |
+ * | The master's agent reports a responsive server, and its node is not declared lost | None |
+ * | The topology is read-only, and the head or its agent has not replied for `downAfter` | `master-down` |
+ * | A majority of the Sentinels considers the master down | `master-down` |
+ */
+export function detectFailure(
+  observed: ObservedState,
+  member: Member,
+  term: Term,
+  own: AgentReport,
+  isNodeLost: boolean,
+): Step<Trigger | undefined> {
+  const { plan, now } = observed;
+  const isOwn = term.master === member.ordinal;
+  const master = isOwn ? own : recentReport(observed, term.master, 1.2 * HEARTBEAT_MS);
+  const isCurrent = master !== undefined && (master.ballot.epoch === term.epoch || master.server === 'recovering');
+  if (isCurrent && !master.isLeading && !master.isPreparing) {
+    return idle({ reason: 'server-exited', isOwn }, "the master's process has exited");
+  }
+  if (term.isWritable !== isWritable(observed)) {
+    const afterMs = term.isWritable && !(isOwn && haveReplicasDrained(observed)) ? DRAIN_TIMEOUT_MS : 0;
+    const needs = { own: 20, servers: 20, reconnect: 10 };
+    return idle({ reason: 'phase-changed', preferred: term.master, isOwn, afterMs }, 'the phase has changed', needs);
+  }
+  if (isOwn) return term.isWritable ? checkSentinels(observed, term) : MASTER_IS_UP;
+  if (master && master.server !== 'unresponsive' && !isNodeLost) return MASTER_IS_UP;
+  if (!term.isWritable) return idle({ reason: 'master-down', afterMs: plan.downAfter }, 'the head does not reply');
+  const info = runningInfo(observed);
+  const isReplicating = info !== undefined && receivesFromMaster(info) && !isNodeLost;
+  const isSuspected =
+    !isReplicating || freshView(observed.sentinels.get(plan.nearest), now - VIEW_MAX_AGE_MS)?.subjectivelyDown;
+  if (!isSuspected) return MASTER_IS_UP;
+  const needs = { sentinels: 100, servers: 500 };
+  // After a certificate has expired, only the existing connections work. A new master would have no replicas.
+  const isRejected = isReplicating && isOpaque(observed.servers.get(addressOf(observed, term.master) ?? ''));
+  if (isRejected || !isConsideredDown(observed, term.epoch)) {
+    return idle(
+      undefined,
+      `the master, server ${term.master}, does not reply. Waiting for the Sentinels to agree`,
+      needs,
+    );
+  }
+  return idle({ reason: 'master-down' }, 'a majority of the Sentinels considers the master down', needs);
+}
+
+const MASTER_IS_UP = idle(undefined, 'the master is up');
+
+/** Whether a majority of the Sentinels considers the master of `epoch`, or of a later epoch, down. */
+export function isConsideredDown({ sentinels, plan, now }: ObservedState, epoch: number): boolean {
+  let down = 0;
+  for (const seen of sentinels.values()) {
+    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    if (view?.subjectivelyDown && view.epoch >= epoch) down++;
+  }
+  return down >= majority(plan.sentinels.length);
+}
+
+/** Only a higher epoch corrects a Sentinel that has accepted a forged hello message, or was reconfigured by hand. */
+function checkSentinels(observed: ObservedState, term: Term): Step<Trigger | undefined> {
+  const { plan, now } = observed;
+  for (const seen of observed.sentinels.values()) {
+    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    if (!view || view.epoch < term.epoch || view.master === plan.me) continue;
+    // A member may really have been promoted, in which case this agent is about to learn of its term.
+    const afterMs = ordinalOf(observed, view.master) === undefined ? 0 : WRONG_MASTER_TIMEOUT_MS;
+    const trigger = { reason: 'sentinels-report-wrong-master', preferred: plan.ordinal, isOwn: true, afterMs } as const;
+    return idle(trigger, `a Sentinel reports ${view.master} as master`, { sentinels: 200 });
+  }
+  return MASTER_IS_UP;
+}
+
+function haveReplicasDrained(observed: ObservedState): boolean {
+  const own = runningInfo(observed);
+  if (own?.role !== 'replica') return false;
+  return otherServers(observed).every((address) => {
+    const info = freshInfo(observed.servers.get(address), observed.now - VIEW_MAX_AGE_MS);
+    return info?.replicationId === own.replicationId && info.streamOffset === own.streamOffset;
+  });
+}

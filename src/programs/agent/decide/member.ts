@@ -1,0 +1,315 @@
+// Runs the failover protocol for this pod. The rules are in ../protocol. This file feeds them with observations, and
+// turns their results into orders and into the report for the other agents.
+
+import { type AgentEvent, event } from '../events.js';
+import { memoryPosition, storedPosition } from '../protocol/local-position.js';
+import { NO_MEMBERSHIP } from '../protocol/membership.js';
+import { type Position, stillHolds } from '../protocol/position.js';
+import {
+  beginTerm,
+  currentTerm,
+  hasPromised,
+  highestBallot,
+  isChosen,
+  isForeign,
+  joinTerm,
+  type Member,
+  promise,
+  requiredRole,
+  settle,
+} from '../protocol/rules.js';
+import {
+  type Ballot,
+  type Choice,
+  type EpochRecord,
+  isSameBallot,
+  NO_BALLOT,
+  NO_COORDINATOR,
+  type Role,
+} from '../protocol/state.js';
+import { isBusyWithScript } from './down-after.js';
+import type { AgentReport, ObservedState, ServerCondition } from './observed-state.js';
+import { idle, type Order, type Step } from './orders.js';
+import { hasDiscardedData, storedData } from './position.js';
+import { adoptSentinelFailover, decideRecovery, epochOnVolume } from './recovery.js';
+import { addressOf, isWritable, peerReports } from './reports.js';
+import { decideRole, hasTakenRole, infoInRole, type RoleMemory } from './role.js';
+import type { Round } from './round.js';
+import {
+  infoAt,
+  isDetached,
+  isServerDown,
+  isSilent,
+  localServer,
+  majority,
+  reportedMaster,
+  runningInfo,
+} from './views.js';
+
+/** How long a replaced master keeps its clients while the Sentinels do not report the new master yet. */
+const ANNOUNCEMENT_WAIT_MS = 100;
+/**
+ * The time that proxies need to find the new master: their 100 ms check interval
+ * (src/constructs/access/proxy-config.ts), plus 50 ms for the reply.
+ */
+const PROXY_DISCOVERY_MS = 150;
+
+export interface MemberMemory {
+  /** The highest ballot that this agent has seen or opened, and the choice for that ballot. */
+  readonly ballot: Ballot;
+  readonly choice?: Choice;
+  readonly role: RoleMemory;
+  /** The order that reads the AOF of the sealed server, and the time at which that server was sealed. */
+  readonly scan?: { readonly number: number; readonly sealedAt?: number; readonly isDone?: boolean };
+  /** The time at which this master's agent learned of the next master, and whether it has disconnected the clients. */
+  readonly replaced?: { readonly at: number; readonly hasRedirected?: boolean };
+  /** Whether the server is a master that must not accept writes, because a later ballot exists. */
+  readonly isDeposed?: boolean;
+  /** The report for the other agents. Undefined until the volume has been inspected. */
+  readonly report?: AgentReport;
+}
+
+/** The facts that `decideMember` needs from the other decisions. */
+export interface MemberInput {
+  /** The time at which the server confirmed the current pause of writes. */
+  readonly pausedAt?: number;
+  readonly isStopping: boolean;
+}
+
+/** Returns this agent's view of the protocol, or undefined if its volume has no valid record. */
+export function memberOf(observed: ObservedState, memory: Pick<MemberMemory, 'ballot' | 'choice'>): Member | undefined {
+  const { plan, agents, epochRecord: record } = observed;
+  if (!record) return undefined;
+  const peers = peerReports(observed);
+  if (
+    peers.length < agents.size &&
+    isForeign(
+      record,
+      [...agents.values()].map(({ report }) => report),
+    )
+  )
+    return undefined;
+  const own = memory.ballot.epoch > record.promised.epoch ? memory.ballot : record.promised;
+  // If the Sentinels may promote, a ballot without a coordinator stands for their failover. Sealing the server for such
+  // a ballot would depose the new master, so each agent adopts that failover directly from the Sentinels.
+  const opened = plan.strict ? peers : peers.filter(({ ballot }) => ballot.coordinator !== NO_COORDINATOR);
+  const ballot = highestBallot(own, opened);
+  const hasChoice = (one: Pick<MemberMemory, 'ballot' | 'choice'>) => one.choice && isSameBallot(one.ballot, ballot);
+  const choice = hasChoice(memory) ? memory.choice : peers.find(hasChoice)?.choice;
+  return { ordinal: plan.ordinal, size: plan.servers.length, record, ballot, choice, peers };
+}
+
+/** Advances the protocol by one step: writes the next record, sets the server's role, and updates the report. */
+export function decideMember(
+  observed: ObservedState,
+  before: MemberMemory,
+  member: Member | undefined,
+  input: MemberInput,
+  round: Round,
+): MemberMemory {
+  if (!member) return withoutRecord(observed, before, round);
+  const { ballot, choice, record } = member;
+  const required = roleOf(observed, member);
+  const isDeposed = required.kind === 'sealed' && runningInfo(observed)?.role === 'master';
+  const handover = isDeposed ? round.add('demotion', decideDemotion(observed, member, before.replaced)) : undefined;
+  const role = required.kind === 'sealed' && handover?.staysMaster ? { ...required, staysMaster: true } : required;
+  const roleMemory = round.add('role', decideRole(observed, before.role, role, input.pausedAt, round.nextNumber));
+
+  let position = role.kind === 'sealed' ? sealedPosition(observed, member, roleMemory, role) : undefined;
+  const scan = position?.stream && round.add('scan', decideScan(observed, member, before.scan, roleMemory, round));
+  if (position && scan?.isDone) position = { ...position, file: storedPosition(record, -1, storedData(observed)).file };
+
+  const adopted = round.add('adoption', adoptSentinelFailover(observed, member));
+  const next = observed.isSavingRecord ? undefined : (adopted ?? nextRecord(observed, member, role, position));
+  if (next) round.add('record', saveRecord(observed, record, next));
+
+  const server = conditionOf(observed);
+  const isAlive = server !== 'down' && server !== 'unresponsive';
+  const isLeading = role.kind === 'leader' && server !== 'down' && hasTakenRole(roleMemory, role);
+  const isChoiceValid =
+    choice !== undefined && isChosen(member) && (!position || stillHolds(position, choice.position));
+  const report: AgentReport = {
+    ordinal: member.ordinal,
+    size: member.size,
+    address: observed.plan.me,
+    server,
+    canServe: canServe(observed, input),
+    ballot,
+    position: hasPromised(member) && isInPhase(observed, ballot) ? position : undefined,
+    choice,
+    term: record.term,
+    membership: record.membership,
+    isLeading,
+    isPreparing: isChoiceValid ? isAlive : role.kind === 'leader' && server !== 'down' && !isLeading,
+    hasCaughtUp: role.kind === 'follower' && hasCaughtUp(observed, record),
+  };
+  const { replaced } = handover ?? {};
+  return { ballot, choice, role: roleMemory, scan, replaced, isDeposed, report: unlessEqual(report, before.report) };
+}
+
+/** Whether the pod's phase lets it vote on `ballot`. A head that has begun a promotion must not help to elect another. */
+function isInPhase(observed: ObservedState, ballot: Ballot): boolean {
+  // The record that is being written may be a promotion.
+  if (!ballot.isWritable && observed.incarnation?.isSaving) return false;
+  return ballot.isWritable === isWritable(observed) && observed.incarnation?.record?.phase !== 'promoting';
+}
+
+function withoutRecord(observed: ObservedState, before: MemberMemory, round: Round): MemberMemory {
+  // Until the volume is inspected, a report could make the other agents mistake the topology for a new one.
+  if (observed.server.state === 'absent') return before;
+  round.add('recovery', decideRecovery(observed, round.nextNumber));
+  const epoch = observed.epochRecord ? 0 : epochOnVolume(observed);
+  const isSame = before.report?.ballot === NO_BALLOT && before.report.term.epoch === epoch;
+  const report: AgentReport = {
+    ordinal: observed.plan.ordinal,
+    size: observed.plan.servers.length,
+    address: observed.plan.me,
+    server: 'recovering',
+    canServe: false,
+    ballot: NO_BALLOT,
+    term: isSame ? before.report.term : { epoch, isWritable: true, startOffset: 0 },
+    membership: NO_MEMBERSHIP,
+    isLeading: false,
+    isPreparing: false,
+    hasCaughtUp: false,
+  };
+  return { ballot: NO_BALLOT, role: {}, report: unlessEqual(report, before.report) };
+}
+
+/** Returns the role that the protocol requires, unless the server has lost the right to accept writes in another way. */
+function roleOf(observed: ObservedState, member: Member): Role {
+  const role = requiredRole(member, observed.server.run);
+  if (role.kind !== 'leader' || !role.isWritable) return role;
+  // The master of a demoted site keeps its replicas, so that they receive its last writes.
+  if (!isWritable(observed)) return { ...role, isWritable: false };
+  const info = runningInfo(observed);
+  if (info?.role !== 'replica') return role;
+  const awaitsPromotion =
+    isDetached(info, observed.plan.me) && info.replicationId === member.record.joinedWith?.replicationId;
+  return awaitsPromotion ? role : { kind: 'sealed', epoch: role.epoch, staysMaster: false };
+}
+
+/**
+ * Decides when a sealed master becomes a replica. Its clients wait in the pause of writes until they can find the new
+ * master. If they were disconnected earlier, they would come back and get READONLY errors.
+ */
+function decideDemotion(
+  observed: ObservedState,
+  member: Member,
+  before: MemberMemory['replaced'],
+): Step<{ readonly staysMaster: boolean; readonly replaced?: MemberMemory['replaced'] }> {
+  const { now, plan } = observed;
+  if (isChosen(member) || !isWritable(observed)) return idle({ staysMaster: false }, 'demoting the server');
+  const term = currentTerm(member);
+  if (!term || term.master === plan.ordinal) return idle({ staysMaster: true }, 'waiting for the next master');
+  const replaced = before ?? { at: now };
+  const { epoch, votes } = reportedMaster(observed, replaced.at);
+  const isAnnounced = epoch >= term.epoch && votes >= majority(plan.sentinels.length);
+  const waited = now - replaced.at;
+  if (!isAnnounced && waited < ANNOUNCEMENT_WAIT_MS && !replaced.hasRedirected) {
+    return { ...idle({ staysMaster: true, replaced }, 'waiting for the announcement', { sentinels: 0 }), again: 10 };
+  }
+  const staysMaster = observed.isProxied === true && waited < PROXY_DISCOVERY_MS;
+  const step = idle({ staysMaster, replaced: { ...replaced, hasRedirected: true } }, 'redirecting the clients');
+  return { ...step, orders: staysMaster && !replaced.hasRedirected ? [{ do: 'drop-clients' }] : [], again: 10 };
+}
+
+/** Returns the server's position once it can no longer change. A server that has not started is sealed by nature. */
+function sealedPosition(observed: ObservedState, member: Member, memory: RoleMemory, role: Role): Position | undefined {
+  const { record, ordinal } = member;
+  const { state, run } = observed.server;
+  const stored = storedPosition(record, ordinal, storedData(observed));
+  if (state === 'waiting') return stored;
+  const info = infoInRole(observed, memory, role);
+  if (!info || run === undefined || hasDiscardedData(observed)) return undefined;
+  return memoryPosition(record, ordinal, { run, info }) ?? stored;
+}
+
+/** Reads the running server's AOF if another server has restarted. Their positions are comparable only as files. */
+function decideScan(
+  observed: ObservedState,
+  { peers }: Member,
+  scan: MemberMemory['scan'],
+  { since: sealedAt }: RoleMemory,
+  round: Round,
+): Step<MemberMemory['scan']> {
+  if (scan && scan.sealedAt === sealedAt) {
+    return idle({ ...scan, isDone: scan.isDone || observed.results.get(scan.number) === 'done' }, 'reading the AOF');
+  }
+  const isNeeded = peers.some(({ position }) => position?.file && !position.wasMaster);
+  if (!isNeeded || !observed.plan.syncsWrites || !runningInfo(observed)?.isOnDisk) return idle(undefined, 'not needed');
+  const number = round.nextNumber();
+  return { ...idle({ number, sealedAt }, 'reading the AOF'), orders: [{ do: 'read-position', number }] };
+}
+
+function nextRecord(
+  observed: ObservedState,
+  member: Member,
+  role: Role,
+  position: Position | undefined,
+): EpochRecord | undefined {
+  if (role.kind !== 'sealed') return settle(member);
+  const { plan, server } = observed;
+  const info = runningInfo(observed);
+  const promised = promise(member);
+  if (promised || !position || !info || server.run === undefined) return promised;
+  const sealed = { run: server.run, info, position };
+  return beginTerm(member, sealed, plan.strict && plan.syncsWrites) ?? joinTerm(member, sealed);
+}
+
+function saveRecord(observed: ObservedState, before: EpochRecord, record: EpochRecord): Step<undefined> {
+  const { plan, incarnation } = observed;
+  const { epoch, master } = record.term;
+  const orders: Order[] = [];
+  const log: AgentEvent[] = [];
+  if (record.term !== before.term && master !== plan.ordinal) {
+    const name =
+      before.term.master === plan.ordinal && before.joinedWith?.run === observed.server.run ? 'demote' : 'follow';
+    log.push(event(name, { newMaster: addressOf(observed, master), epoch }));
+  } else if (record.term !== before.term) {
+    log.push(event('elected', { epoch }));
+    if (record.term.isWritable && runningInfo(observed)?.isOnDisk) {
+      for (const fact of ['incomplete', 'outdated'] as const) orders.push({ do: 'set-fact', fact, holds: false });
+    }
+    // An empty master gets a new data set ID, which keeps its backups separate from those of the lost data.
+    const isEmpty = record.joinedWith?.position.epoch === 0 && record.promised.coordinator !== NO_COORDINATOR;
+    if (incarnation && record.term.isWritable && isEmpty) {
+      const { unusedId: id, record: old } = incarnation;
+      orders.push({ do: 'save-incarnation', record: { phase: 'active', id, site: old?.site } });
+    }
+  }
+  return { ...idle(undefined, 'writing to the volume'), orders: [...orders, { do: 'save-record', record }], log };
+}
+
+function hasCaughtUp(observed: ObservedState, record: EpochRecord): boolean {
+  const [info, { run }] = [runningInfo(observed), observed.server];
+  if (!info?.linkUp || run === undefined) return false;
+  return memoryPosition(record, observed.plan.ordinal, { run, info })?.epoch === record.term.epoch;
+}
+
+function conditionOf(observed: ObservedState): ServerCondition {
+  const { server, now, data } = observed;
+  if (server.state === 'waiting') return data.there && data.foreign ? 'incompatible' : 'stopped';
+  if (server.state === 'absent') return 'down';
+  // A process that has just been started refuses connections until it has opened its port.
+  if (isServerDown(observed)) return infoAt(observed) < server.since ? 'loading' : 'down';
+  if (observed.busySince !== undefined) return isBusyWithScript(observed) ? 'busy' : 'unresponsive';
+  if (isSilent(localServer(observed), now)) return 'unresponsive';
+  return runningInfo(observed)?.loading === false ? 'running' : 'loading';
+}
+
+function canServe(observed: ObservedState, { isStopping }: MemberInput): boolean {
+  const { strict, syncsWrites } = observed.plan;
+  const awaitsDisk = strict && syncsWrites && runningInfo(observed)?.isOnDisk === false;
+  return !isStopping && !awaitsDisk;
+}
+
+/** Returns `before` if `report` has the same content, because the driver sends each new report object to all peers. */
+function unlessEqual(report: AgentReport, before: AgentReport | undefined): AgentReport {
+  if (!before) return report;
+  for (const name in report) {
+    const key = name as keyof AgentReport;
+    if (report[key] !== before[key] && JSON.stringify(report[key]) !== JSON.stringify(before[key])) return report;
+  }
+  return before;
+}

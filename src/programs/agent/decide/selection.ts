@@ -1,0 +1,194 @@
+import { isMajority, sizesInForce } from '../protocol/membership.js';
+import { compareFiles, type Position } from '../protocol/position.js';
+import { isElectable } from '../protocol/rules.js';
+import type { Choice } from '../protocol/state.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
+import { addressOf, isWritable, nameServers, recentReport } from './reports.js';
+import { freshInfo, isOpaque, isSilent, reportedMaster } from './views.js';
+
+/** How long an election waits for the promise of a running server whose agent is reachable. */
+const PROMISE_WAIT_MS = 2000;
+/** How long an election that may lose data waits for a server that does not reply at all. */
+const SILENT_SERVER_WAIT_MS = 3000;
+const REPLY_MAX_AGE_MS = 1500;
+
+export type Promised = AgentReport & { readonly position: Position };
+
+export interface SelectionInput {
+  readonly promises: readonly Promised[];
+  /** This agent's own report. */
+  readonly own: AgentReport;
+  /** The server to choose among equally up-to-date ones. */
+  readonly preferred?: number;
+  /** The time since which the servers have been sealed. */
+  readonly since: number;
+}
+
+/** A choice, or the reason why the election must wait. */
+export type Selection = { readonly choice: Choice; readonly isCertain: boolean } | { readonly waitsFor: string };
+
+/**
+ * Chooses the master among the servers that have promised. The profiles differ only here: `strict` and `durable` choose a
+ * server only if it provably has every confirmed write. The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | An operator ran `promote` | Choose that server |
+ * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
+ * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to `whenAbandonedAfter`, because only that server has the unconfirmed writes |
+ * | A server provably has every confirmed write | Choose the most up-to-date such server |
+ * | `strict` and `durable` | Wait |
+ * | A server that has not promised is master, or may have newer data | Wait |
+ * | A server that has not promised does not reply | Wait up to 3 s |
+ * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
+ * | No server has data, and `whenEmpty` is `start` | Choose an empty server after `whenEmptyAfter` |
+ */
+export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
+  const { plan, now } = observed;
+  const { promises, own, preferred, since } = input;
+  const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, preferred));
+  const forced = observed.promoteOrdered && ranked.find(({ ordinal }) => ordinal === plan.ordinal);
+  if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
+
+  const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
+  const missing = [...Array(length).keys()].filter((ordinal) => !promises.some((one) => one.ordinal === ordinal));
+  const conditionOf = (ordinal: number) => (ordinal === plan.ordinal ? own : recentReport(observed, ordinal))?.server;
+  const [lastTerm] = [own, ...promises].map(({ term }) => term).sort((a, b) => b.epoch - a.epoch);
+  const isLost = (ordinal: number) =>
+    ordinal === lastTerm?.master && ordinal !== plan.ordinal && (observed.agents.get(ordinal)?.receivedAt ?? 0) < since;
+  const [best] = ranked;
+  const isLive = best !== undefined && wasInSync(best);
+  const awaited = missing.filter(
+    (ordinal) =>
+      !isLost(ordinal) && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
+  );
+  if (!best || (awaited.length > 0 && now - since < PROMISE_WAIT_MS)) return waitFor(best ? awaited : missing);
+
+  // The Sentinels of a new topology start with server 0 as master.
+  if (lastTerm?.epoch === 0 && missing.includes(0) && conditionOf(0) !== undefined) return waitFor([0]);
+
+  const master = lastTerm?.master;
+  const hasRestarted = !isLive && best.position.epoch > 0;
+  if (
+    hasRestarted &&
+    !(plan.holdsReplies && lastTerm?.isWritable) &&
+    master !== undefined &&
+    missing.includes(master)
+  ) {
+    const limit = `Another server can be promoted after ${plan.whenAbandonedAfter / 1000} s`;
+    if (now - since < plan.whenAbandonedAfter)
+      return { waitsFor: `the last master, server ${master}, is not back. ${limit}` };
+  }
+  const certain = ranked.find((candidate) => isElectable(candidate, promises));
+  // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
+  const needsProof = plan.strict && lastTerm?.isWritable && (plan.syncsWrites || missing.length > 0);
+  if (certain && (needsProof || (certain === best && isLive))) return { choice: choiceOf(certain), isCertain: true };
+  if (needsProof) return waitForProof(missing);
+  const isLoading = (ordinal: number) => !isLive && conditionOf(ordinal) === 'loading';
+  const rivals = missing.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
+  if (rivals.length > 0) return waitFor(rivals);
+  return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+}
+
+/** Whether a server that has not promised may be a better master than `best`, judging by its replies to INFO. */
+function mayBeAhead(
+  observed: ObservedState,
+  ordinal: number,
+  best: Promised,
+  lastMaster: number | undefined,
+  since: number,
+): boolean {
+  const { now } = observed;
+  const seen = observed.servers.get(addressOf(observed, ordinal) ?? '');
+  const info = freshInfo(seen, Math.max(since, now - REPLY_MAX_AGE_MS));
+  const isLive = wasInSync(best);
+  if (info)
+    return (
+      info.role === 'master' ||
+      (info.priority > 0 && (!isLive || (isWritable(observed) && info.offset > (best.position.stream?.offset ?? 0))))
+    );
+  if (!seen || (isLive && ordinal === lastMaster)) return false;
+  if (seen.askedAt >= since && !isSilent(seen, now)) return isOpaque(seen) && !isLive;
+  return now - since < SILENT_SERVER_WAIT_MS;
+}
+
+/** Returns why the most up-to-date server cannot be chosen without proof, or undefined if it can. */
+function whyNotBest(
+  observed: ObservedState,
+  { promises, since }: SelectionInput,
+  best: Promised,
+  missing: readonly number[],
+): Selection | undefined {
+  const { plan, now } = observed;
+  const hasMajority = isMajority(
+    promises.map(({ ordinal }) => ordinal),
+    plan.servers.length,
+  );
+  // A read-only topology has no Sentinels, so only a majority of promises makes the choice unique.
+  if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
+  if (!isWritable(observed)) return undefined;
+  if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
+  if (best.position.epoch > 0) {
+    // The election of the head has already waited for the missing servers.
+    if (hasMajority && !best.term.isWritable) return undefined;
+    const isLastMaster = reportedMaster(observed, now - REPLY_MAX_AGE_MS).master === best.address;
+    const isAbandoned = hasMajority && now - since >= plan.whenAbandonedAfter;
+    return missing.length === 0 || isAbandoned || (isLastMaster && best.position.wasMaster)
+      ? undefined
+      : waitFor(missing);
+  }
+  if (plan.whenEmpty !== 'start') {
+    const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
+    return {
+      waitsFor: `no reachable server has data.${cause} If all servers have lost their data, run promote (see the runbook)`,
+    };
+  }
+  if (now - since >= plan.whenEmptyAfter) return undefined;
+  return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
+}
+
+/** Whether the server is running with data that has been current: it has synced since its start or its last demotion. */
+function wasInSync({ position, term }: Promised): boolean {
+  return position.stream !== undefined && !(position.wasMaster && position.epoch < term.epoch);
+}
+
+function waitForProof(missing: readonly number[]): Selection {
+  const remedy = 'To accept a possible loss of data, run promote on the most up-to-date server (see the runbook)';
+  const cause =
+    missing.length > 0 ? `Waiting for ${nameServers(missing)}` : 'Data has been lost on at least one server';
+  return { waitsFor: `no reachable server provably has every confirmed write. ${cause}. ${remedy}` };
+}
+
+function waitFor(ordinals: readonly number[]): Selection {
+  if (ordinals.length === 0) return { waitsFor: 'no server can load its data files' };
+  return { waitsFor: `the election is waiting for ${nameServers(ordinals)}, which may have the newest data` };
+}
+
+function choiceOf({ ordinal, position }: Promised): Choice {
+  return { master: ordinal, position };
+}
+
+/** Returns a positive number if `one` is the better master. The lowest ordinal wins a tie, because a rolling update replaces it last. */
+function compare(one: Promised, other: Promised, preferred: number | undefined): number {
+  const by = (holds: (report: Promised) => boolean | undefined) => Number(holds(one) ?? 0) - Number(holds(other) ?? 0);
+  return (
+    compareData(one.position, other.position) ||
+    by(({ ordinal }) => ordinal === preferred) ||
+    by(({ canServe }) => canServe) ||
+    by(({ position }) => position.wasMaster) ||
+    by(({ position }) => !position.mayHaveLostWrites) ||
+    other.ordinal - one.ordinal
+  );
+}
+
+/** Estimates which server has more data. Unlike `covers`, the result proves nothing. */
+function compareData(one: Position, other: Position): number {
+  if (one.stream && one.stream.id === other.stream?.id) return one.stream.offset - other.stream.offset;
+  if (one.epoch !== other.epoch) return one.epoch - other.epoch;
+  const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
+  if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
+  if (!one.stream && !other.stream) return one.file && other.file ? compareFiles(one.file, other.file) : byRole;
+  // A running server needs no time to load, so it wins unless the file has a mark that the running server has missed.
+  const offsetOf = ({ stream, file, epoch }: Position) => stream?.offset ?? (file?.epoch === epoch ? file.offset : 0);
+  return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);
+}

@@ -1,0 +1,51 @@
+// How up to date a server is, and when one server provably has every write that another has confirmed.
+
+/** A point in an append-only file (AOF): the epoch and offset in the file's last mark, and the bytes after that mark. */
+export interface FilePosition {
+  readonly epoch: number;
+  readonly offset: number;
+  readonly bytes: number;
+}
+
+/**
+ * A lower bound on the data that a server has, and an upper bound on the writes that it has confirmed. The bounds differ
+ * if the server has lost data, or if its file has no recent mark.
+ */
+export interface Position {
+  /** The server has every acknowledged write of all epochs below this one. 0 if it has no data. */
+  readonly epoch: number;
+  /** The server has confirmed no write of an epoch above this one. */
+  readonly maxEpoch: number;
+  /** Whether the server was the master of `epoch`. A master has every acknowledged write of its own epoch. */
+  readonly wasMaster?: boolean;
+  /** The replication ID and offset of the data in memory. Undefined if the server has not synced since its start. */
+  readonly stream?: { readonly id: string; readonly offset: number };
+  /** The end of the AOF. Undefined if the file has no mark, or has not been read. */
+  readonly file?: FilePosition;
+  /** Whether the data comes from a file that may lack writes that the server had confirmed from memory. */
+  readonly mayHaveLostWrites?: boolean;
+}
+
+/** Whether the server at the position `holder` provably has every acknowledged write that `other` has confirmed. */
+export function covers(holder: Position, other: Position): boolean {
+  if (holder.stream && holder.stream.id === other.stream?.id) return holder.stream.offset >= other.stream.offset;
+  if (other.maxEpoch === 0) return true;
+  if (holder.epoch !== other.maxEpoch) return holder.epoch > other.maxEpoch;
+  if (holder.wasMaster && !holder.mayHaveLostWrites) return true;
+  // A master and a replica can encode one command differently, so their files' sizes prove nothing.
+  if (holder.wasMaster || other.wasMaster || other.mayHaveLostWrites) return false;
+  if (holder.file?.epoch !== holder.epoch || !other.file) return false;
+  return compareFiles(holder.file, other.file) >= 0;
+}
+
+/** Whether a server that is at the position `now` still has the data that it reported as `reported`. */
+export function stillHolds(now: Position, reported: Position): boolean {
+  if (reported.stream) return now.stream?.id === reported.stream.id && now.stream.offset >= reported.stream.offset;
+  if (now.epoch !== reported.epoch || now.wasMaster !== reported.wasMaster) return false;
+  return !reported.file || (now.file !== undefined && compareFiles(now.file, reported.file) >= 0);
+}
+
+/** Returns a positive number if `one` is later than `other`, and 0 if both are equal. */
+export function compareFiles(one: FilePosition, other: FilePosition): number {
+  return one.epoch - other.epoch || one.offset - other.offset || one.bytes - other.bytes;
+}

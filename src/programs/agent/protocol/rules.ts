@@ -1,0 +1,197 @@
+// The safety rules of the failover protocol.
+//
+// Invariant: the master of an epoch has every write that was acknowledged in an earlier epoch.
+//
+// An acknowledged write is on a majority of the servers. A new master needs promises from a majority, so one server is in
+// both. That server confirmed the write before it promised, because it is sealed afterwards. Its position therefore
+// includes the write, and the new master's position covers that position.
+
+import type { RunningServer } from './local-position.js';
+import { isMajority, mergeMemberships, sizesInForce } from './membership.js';
+import { covers, type Position, stillHolds } from './position.js';
+import {
+  type Ballot,
+  type Choice,
+  type EpochRecord,
+  isSameBallot,
+  NO_BALLOT,
+  type Report,
+  type Role,
+  type Term,
+} from './state.js';
+
+/** One agent's view of the protocol. */
+export interface Member {
+  readonly ordinal: number;
+  /** The number of servers in this pod's configuration. */
+  readonly size: number;
+  readonly record: EpochRecord;
+  /** The highest ballot that the agent has seen. It may not be on disk yet. */
+  readonly ballot: Ballot;
+  readonly choice?: Choice;
+  /** The latest report of each other agent. */
+  readonly peers: readonly Report[];
+}
+
+/** A running server that is sealed in the member's ballot. */
+export interface SealedServer extends RunningServer {
+  readonly position: Position;
+}
+
+/** Returns the ballot with the highest epoch. `own` wins a tie, so an agent promises only one ballot in each epoch. */
+export function highestBallot(own: Ballot, peers: readonly Report[]): Ballot {
+  let highest = own;
+  for (const { ballot } of peers) if (ballot.epoch > highest.epoch) highest = ballot;
+  return highest;
+}
+
+/** Rule 2: returns the record that promises the member's ballot, or undefined if the volume already has it. */
+export function promise({ record, ballot }: Member): EpochRecord | undefined {
+  if (record.promised.epoch >= ballot.epoch) return undefined;
+  const proposed = ballot.sizes.map((size) => ({ size, epoch: ballot.epoch }));
+  return { ...record, promised: ballot, membership: mergeMemberships([record.membership, { proposed }]) };
+}
+
+/** Rule 2: whether the agent may report its sealed server's position. */
+export function hasPromised({ record, ballot }: Member): boolean {
+  return isSameBallot(record.promised, ballot);
+}
+
+/**
+ * Rules 1, 2 and 5: returns the role that the agent must give its server.
+ * @param run the ID of the running server process
+ */
+export function requiredRole({ ordinal, record, ballot }: Member, run: string | undefined): Role {
+  const { epoch, master, isWritable } = record.term;
+  const sealed: Role = { kind: 'sealed', epoch: ballot.epoch, staysMaster: false };
+  if (epoch < ballot.epoch || master === undefined) return sealed;
+  if (master !== ordinal) return { kind: 'follower', epoch, master };
+  // A master that has restarted may have lost data, so it needs a new election like any other server.
+  return run !== undefined && run === record.joinedWith?.run ? { kind: 'leader', epoch, isWritable } : sealed;
+}
+
+/** Returns the reports that are promises for `ballot`. */
+export function promisesFor<R extends Report>(ballot: Ballot, reports: readonly R[]): (R & { position: Position })[] {
+  return reports.filter(
+    (report): report is R & { position: Position } =>
+      report.position !== undefined && isSameBallot(report.ballot, ballot),
+  );
+}
+
+/** Rules 3 and 8: whether `candidate` provably has every acknowledged write. */
+export function isElectable(
+  candidate: Report & { position: Position },
+  promises: readonly (Report & { position: Position })[],
+): boolean {
+  const covered = promises.filter(({ position }) => covers(candidate.position, position)).map(({ ordinal }) => ordinal);
+  const sizes = sizesInForce(promises.map(({ membership }) => membership));
+  return candidate.ballot.sizes.includes(candidate.size) && sizes.every((size) => isMajority(covered, size));
+}
+
+/** Whether the coordinator has chosen this member, and the member has not yet acted on that choice. */
+export function isChosen({ ordinal, record, ballot, choice }: Member): boolean {
+  return choice?.master === ordinal && record.term.epoch < ballot.epoch;
+}
+
+/**
+ * Rules 3 and 4: returns the record with which a chosen server begins its term, or undefined if it may not yet.
+ * @param needsDisk whether the server's data must be on disk, because it will claim all writes after a restart
+ */
+export function beginTerm(member: Member, server: SealedServer, needsDisk: boolean): EpochRecord | undefined {
+  const { ordinal, size, record, ballot, choice, peers } = member;
+  if (!choice || !isChosen(member) || !stillHolds(server.position, choice.position)) return undefined;
+  if (needsDisk && !server.info.isOnDisk) return undefined;
+  const { epoch, isWritable, coordinator } = ballot;
+  const lineage = record.term.lineage ?? commonLineage(peers) ?? coordinator;
+  const term = { epoch, master: ordinal, isWritable, startOffset: server.info.streamOffset ?? 0, lineage };
+  const joined = join(member, server, term);
+  return joined && choice.isForced ? { ...joined, membership: { settled: { size, epoch }, proposed: [] } } : joined;
+}
+
+/** Returns the term of the member's ballot, or undefined if no master is known to have begun it. */
+export function currentTerm({ record, ballot, peers }: Member): Term | undefined {
+  const isCurrent = ({ epoch, master }: Term) => epoch === ballot.epoch && master !== undefined;
+  if (isCurrent(record.term)) return record.term;
+  // A replica that connects before its master accepts replicas would wait a second for its next attempt.
+  return peers.find(({ ordinal, term, isLeading }) => isCurrent(term) && (isLeading || term.master !== ordinal))?.term;
+}
+
+/** Rules 4 and 5: returns the record with which a sealed server follows the current master, if there is one. */
+export function joinTerm(member: Member, server: SealedServer): EpochRecord | undefined {
+  const term = currentTerm(member);
+  return term && term.master !== member.ordinal ? join(member, server, term) : undefined;
+}
+
+function join(member: Member, { run, info, position }: SealedServer, term: Term): EpochRecord | undefined {
+  // A former master is demoted first. Its replication ID then changes only by a sync or a promotion.
+  if (!hasPromised(member) || info.role !== 'replica') return undefined;
+  const membership = mergeMemberships([member.record, ...member.peers].map((one) => one.membership));
+  return { ...member.record, term, membership, joinedWith: { run, replicationId: info.replicationId, position } };
+}
+
+/** Rule 8: returns a record that drops the sizes of earlier terms, or undefined if they are still needed or gone. */
+export function settle({ ordinal, size, record, peers }: Member): EpochRecord | undefined {
+  const { epoch, master } = record.term;
+  if (record.membership.settled?.epoch === epoch) return undefined;
+  const caughtUp = peers.filter(({ term, hasCaughtUp }) => hasCaughtUp && term.epoch === epoch);
+  const settled =
+    master === ordinal && isMajority([ordinal, ...caughtUp.map((peer) => peer.ordinal)], size)
+      ? { size, epoch }
+      : peers.find(({ membership }) => membership.settled?.epoch === epoch)?.membership.settled;
+  return settled && { ...record, membership: mergeMemberships([record.membership, { settled, proposed: [] }]) };
+}
+
+/**
+ * Rule 7: returns the ordinals whose reports an agent without a record still needs.
+ *
+ * A majority is not enough. The forgotten promise may be known only to a coordinator that is still collecting others.
+ */
+export function missingForRecovery(ordinal: number, size: number, peers: readonly Report[]): number[] {
+  const length = Math.max(size, ...sizesInForce(ofCommonLineage(peers).map(({ membership }) => membership)));
+  const all = Array.from({ length }, (_, other) => other);
+  return all.filter((other) => other !== ordinal && !peers.some((peer) => peer.ordinal === other));
+}
+
+/**
+ * Rule 7: returns a record that assumes the worst about a forgotten one. The agent may have promised every ballot that
+ * its peers have seen, and its server may have confirmed writes in every term. In a new topology, both epochs are 0.
+ * @param knownEpoch the highest epoch that has had a master, according to sources other than the peers
+ */
+export function recover(reports: readonly Report[], knownEpoch: number): EpochRecord {
+  const peers = ofCommonLineage(reports);
+  const epoch = Math.max(knownEpoch, ...peers.map(({ term }) => term.epoch));
+  const { epoch: promised, isWritable } = highestBallot({ ...NO_BALLOT, epoch }, peers);
+  const proposed = peers.flatMap(({ ballot }) => ballot.sizes.map((size) => ({ size, epoch: ballot.epoch })));
+  return {
+    // The forgotten promise may have gone to another coordinator, so the agent does not vote in this epoch.
+    promised: { ...NO_BALLOT, epoch: promised, isWritable },
+    term: { epoch, isWritable, startOffset: 0, lineage: commonLineage(peers) },
+    membership: mergeMemberships([{ proposed }, ...peers.map(({ membership }) => membership)]),
+  };
+}
+
+/** Whether a peer's epochs are comparable with those of `lineage`. They are not if its volume is from another topology. */
+export function isRelated({ term }: Report, lineage: string | undefined): boolean {
+  return lineage === undefined || term.lineage === undefined || term.lineage === lineage;
+}
+
+/** Whether this volume is left over from another topology: a majority of the servers has a master of another lineage. */
+export function isForeign({ term }: EpochRecord, peers: readonly Report[]): boolean {
+  const leader = peers.find((peer) => peer.isLeading && !isRelated(peer, term.lineage));
+  if (!leader) return false;
+  const ordinals = peers.filter((peer) => peer.term.lineage === leader.term.lineage).map(({ ordinal }) => ordinal);
+  return isMajority(ordinals, leader.size);
+}
+
+function ofCommonLineage(peers: readonly Report[]): Report[] {
+  const lineage = commonLineage(peers);
+  return peers.filter((peer) => isRelated(peer, lineage));
+}
+
+/** Returns the lineage of the current master, or else the lineage that most peers have. */
+function commonLineage(peers: readonly Report[]): string | undefined {
+  const count = ({ term }: Report) => peers.filter((peer) => peer.term.lineage === term.lineage).length;
+  const joined = peers.filter(({ term }) => term.lineage !== undefined);
+  joined.sort((one, other) => Number(other.isLeading) - Number(one.isLeading) || count(other) - count(one));
+  return joined[0]?.term.lineage;
+}

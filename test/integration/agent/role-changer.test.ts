@@ -1,0 +1,147 @@
+import { once } from 'node:events';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { newLocalUser, RoleChanger } from '../../../src/programs/agent/act/role-changer.js';
+import type { Role } from '../../../src/programs/agent/protocol/state.js';
+import { commonAclRules } from '../../../src/programs/agent/relay.js';
+import { redisConf } from '../../../src/programs/agent/render/redis-conf.js';
+import { Connection } from '../../../src/redis/connection.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { hasEngine, PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { startPolling } from '../../support/agent/polling.js';
+import { testContext } from '../../support/agent/test-context.js';
+import { until } from '../../support/agent/wait.js';
+
+/** Starts a sealed server with the configuration that an agent renders. */
+async function member(engine: string, strict = true) {
+  const me = freshAddress();
+  const context = testContext([me], { ENGINE: engine, FENCE: strict ? 'yes' : 'no' });
+  const { settings, accounts, passwords } = context;
+  const [dir, config] = [join(settings.dataDir, 'redis'), join(settings.runDir, 'redis.conf')];
+  mkdirSync(dir);
+  const authLines = [...accounts.lines('server', passwords, commonAclRules(settings)), newLocalUser(settings.runDir)];
+  const common = 'appendonly yes\nsave ""\nrepl-diskless-sync-delay 0';
+  const place = { bind: me, me, port: PORT, dir, pidFile: join(dir, 'pid') };
+  writeFileSync(config, redisConf({ ...place, common, authLines, busyReplyMs: 1000, login: { password: PASSWORD } }));
+  const server = await startServer({ engine, host: me, config });
+  let lastTerm = 0;
+  const changer = new RoleChanger(context, () => lastTerm);
+  const take = (role: Role, master?: string, wasMaster = false) => {
+    if (role.kind !== 'sealed') lastTerm = role.epoch;
+    return new Promise((done) => changer.setRole({ do: 'set-role', role, master, wasMaster, number: 1 }, done));
+  };
+  return {
+    ...server,
+    context,
+    lead: (epoch: number) => take({ kind: 'leader', epoch, isWritable: true }),
+    follow: (epoch: number, host: string) => take({ kind: 'follower', epoch, master: 0 }, host),
+    seal: (staysMaster = false) => take({ kind: 'sealed', epoch: lastTerm + 1, staysMaster }, undefined, true),
+    shows: (text: string) => until(async () => String(await server.redis('INFO')).includes(text), text),
+    rejects: (user: string) => until(async () => String(await server.redis('ACL', 'LOG')).includes(user), user),
+  };
+}
+
+function clientOf(host: string): Connection {
+  const client = Connection.open({ host, port: PORT, password: PASSWORD });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+describe.each(['redis', 'valkey'])('on %s', (engine) => {
+  const test = it.skipIf(!hasEngine(engine));
+
+  async function pair() {
+    const [master, replica] = [await member(engine), await member(engine)];
+    await master.lead(1);
+    await master.redis('SET', 'key', 'first');
+    await replica.follow(1, master.host);
+    await replica.shows('master_link_status:up');
+    return { master, replica };
+  }
+
+  test('a replica of an old epoch cannot log in, even to the same master', async () => {
+    const { master, replica } = await pair();
+    expect([await master.seal(), await master.lead(2)]).toEqual(['done', 'done']);
+    await master.redis('SET', 'key', 'second');
+    await master.redis('ACL', 'LOG', 'RESET');
+    await master.rejects('replica:epoch-1');
+    expect(await replica.redis('GET', 'key')).toBe('first');
+    await replica.seal();
+    await replica.follow(2, master.host);
+    await until(async () => (await replica.redis('GET', 'key')) === 'second', 'the second write');
+    expect(await master.redis('INFO', 'stats')).toContain('sync_full:1\r');
+  });
+
+  test('a sealed master gets no confirmation, and keeps its clients until it is demoted', async () => {
+    const { master } = await pair();
+    const client = clientOf(master.host);
+    await client.send(['PING']);
+    expect(await master.seal(true)).toBe('done');
+    await master.rejects('replica:epoch-1');
+    expect(await client.send(['SET', 'key', 'second'])).toMatchObject({ reply: 'OK' });
+    expect(await client.send(['WAIT', '1', '100'])).toMatchObject({ reply: 0 });
+    await master.seal();
+    expect((await client.send(['PING'])).kind).not.toBe('reply');
+  });
+
+  test('a role change cancels a late one on an earlier connection', async () => {
+    const server = await member(engine);
+    const earlier = connect(PORT, server.host).on('error', () => {});
+    const password = readFileSync(join(server.context.settings.runDir, 'local-password'), 'utf8');
+    earlier.write(`AUTH agent:local ${password}\r\nREPLICAOF NO`);
+    expect(String(await once(earlier, 'data'))).toBe('+OK\r\n');
+    expect(await server.follow(2, freshAddress())).toBe('done');
+    earlier.end(' ONE\r\n');
+    await until(() => earlier.destroyed, 'closed');
+    expect(await server.redis('ROLE')).toContain('slave');
+  });
+
+  test.each(['CONFIG SET maxmemory 1', 'CONFIG SET maxclients 1', 'CLIENT PAUSE 60000 WRITE'])(
+    'every role can be set after %s',
+    async (command) => {
+      const server = await member(engine);
+      await server.lead(1);
+      await server.redis(...command.split(' '));
+      const results = [
+        await server.seal(true),
+        await server.seal(),
+        await server.follow(2, freshAddress()),
+        await server.lead(3),
+      ];
+      expect(results).toEqual(['done', 'done', 'done', 'done']);
+    },
+  );
+
+  test('a role change fails if one of its commands does', async () => {
+    const server = await member(engine);
+    await server.redis('ACL', 'SETUSER', 'agent:local', '-acl');
+    expect(await server.seal()).toBe('failed');
+  });
+
+  test('only strict denies role changes to the default user', async () => {
+    const server = await member(engine);
+    for (const command of ['REPLICAOF NO ONE', 'SLAVEOF NO ONE', 'FAILOVER']) {
+      await expect(server.redis(...command.split(' '))).rejects.toThrow('NOPERM');
+    }
+    expect(await (await member(engine, false)).redis('REPLICAOF', 'NO', 'ONE')).toBe('OK');
+  });
+
+  test('the data is not on disk during the rewrite after a full sync, but is during a later rewrite', async () => {
+    const [master, replica] = [await member(engine), await member(engine)];
+    await master.lead(1);
+    await master.redis('SET', 'key', 'value');
+    await replica.redis('CONFIG', 'SET', 'rdb-key-save-delay', '2000000');
+    const { peers } = startPolling(replica.context, { own: 20 });
+    const info = () => peers.servers.get(replica.host)?.info;
+    const isOnDiskWhen = async (rewriting: boolean) => {
+      await until(() => info()?.linkUp === true && info()?.rewriting === rewriting, `rewriting: ${rewriting}`);
+      return info()?.isOnDisk;
+    };
+    await replica.follow(1, master.host);
+    expect([await isOnDiskWhen(true), await isOnDiskWhen(false)]).toEqual([false, true]);
+    await replica.redis('BGREWRITEAOF');
+    expect([await isOnDiskWhen(true), await isOnDiskWhen(false)]).toEqual([true, true]);
+  });
+});

@@ -1,0 +1,51 @@
+import { writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { Profile } from '../../../src/index.js';
+import { untilLogged } from './support/agent.js';
+import { ALL, fill, kept } from './support/data.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { onVolume } from './support/volume.js';
+
+it('turns SENTINEL FAILOVER into a switchover that loses no write, and denies REPLICAOF', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
+  const writer = rehearsal.writer({ perSecond: 0, writers: 4, timeoutMs: 10_000 });
+  await acknowledged(rehearsal, writer, 200);
+  await expect(rehearsal.view.redis('cache-1', 'REPLICAOF', 'NO', 'ONE')).rejects.toThrow('NOPERM');
+  // A Sentinel refuses until its next INFO poll has shown it a promotable replica.
+  const isAccepted = async () =>
+    (await rehearsal.view.sentinel('cache-2', 'SENTINEL', 'FAILOVER', 'mymaster')) === 'OK';
+  await rehearsal.until(isAccepted, 'the Sentinel refuses the failover');
+  const next = await rehearsal.masterOtherThan(master);
+  expect(await rehearsal.healthy()).toBe(next);
+  await acknowledged(rehearsal, writer, 200);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+  expect(masterTerms(writer.acks)).toEqual([master, next]);
+});
+
+it('does not promote a lagging replica when the master crashes during the replacement of the other', {
+  tags: 'slow',
+}, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
+  const writer = rehearsal.writer({ perSecond: 0, timeoutMs: 10_000 });
+  await rehearsal.view.redis('cache-2', 'CONFIG', 'SET', 'masterauth', 'wrong');
+  await rehearsal.view.redis('cache-2', 'CLIENT', 'KILL', 'TYPE', 'master');
+  await acknowledged(rehearsal, writer, 200);
+  await rehearsal.deletePod('cache-1');
+  rehearsal.killServer(master);
+  await acknowledged(rehearsal, writer, 100);
+  rehearsal.start(['cache-1']);
+  expect(await rehearsal.healthy()).toBe(master);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+});
+
+it('restarts a running replica whose record is damaged, and keeps the master', { tags: 'slow' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  await fill(rehearsal, master);
+  await rehearsal.container('cache-1', 'agent').terminate(0);
+  writeFileSync(onVolume(rehearsal, 'cache-1', 'epoch'), Buffer.alloc(512));
+  rehearsal.container('cache-1', 'agent').start();
+  await untilLogged(rehearsal, 'reason=record-lost', ['cache-1']);
+  expect(await rehearsal.healthy()).toBe(master);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});

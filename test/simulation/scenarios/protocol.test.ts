@@ -1,0 +1,165 @@
+import { describe, expect, it } from 'vitest';
+import { COMMANDS, REPLICATION } from '../../../src/simulator/model/network.js';
+import type { ProfileName } from '../../../src/simulator/model/setting.js';
+import { share } from '../../support/long.js';
+import { SimulatedTopology } from '../support/simulated-topology.js';
+
+/** Each scenario runs with several seeds, which vary the timing. */
+const SEEDS = Array.from({ length: share(10) }, (_, index) => index + 1);
+const QUICK_SYNCS = { copyMs: 200, loadMs: 100, rewriteMs: 100, writeEveryMs: 60, waitShare: 1 };
+
+/** Plays a scenario on a topology whose master is server 0. The topology must then recover with every confirmed write. */
+function survives(profile: ProfileName, scenario: (topology: SimulatedTopology) => void): void {
+  for (const seed of SEEDS) {
+    const topology = SimulatedTopology.healthy(seed, { profile, severity: 'beyond' }, QUICK_SYNCS);
+    topology.run(4000);
+    scenario(topology);
+    topology.becomesHealthy(120_000);
+    topology.writesResume();
+    expect({ lost: topology.lost.confirmed, violations: topology.violations }, topology.lines.join('\n')).toEqual({
+      lost: 0,
+      violations: [],
+    });
+  }
+}
+
+/** Leaves the last confirmed writes only on the servers 0 and 1. */
+function letServer2Lag(topology: SimulatedTopology): void {
+  topology.world.network.stall(0, 2, REPLICATION, 6000);
+  topology.run(500);
+  expect(topology.world.ledger.missing(topology.server(2).dataset).confirmed).not.toEqual([]);
+}
+
+describe.each(['durable', 'strict'] as const)('%s', (profile) => {
+  it('turns SENTINEL FAILOVER into a switchover that loses no write', () =>
+    survives(profile, (topology) => {
+      expect(topology.pod(2).sentinel?.failoverAsked()).toBe(true);
+      topology.run(25_000);
+      expect([topology.failovers, topology.logged('switchover-completed'), topology.lost.acknowledged]).toEqual([
+        1, 1, 0,
+      ]);
+    }));
+
+  it('does not promote a lagging replica when the master crashes during the replacement of the other', () =>
+    survives(profile, (topology) => {
+      letServer2Lag(topology);
+      topology.delete(1, 8000);
+      topology.until('server 1 has stopped', () => !topology.server(1).alive);
+      topology.kill(0);
+      topology.until('a master', () => topology.master !== undefined);
+      expect(topology.master).toBe(topology.server(0));
+    }));
+
+  it('replaces a master that still replicates, but that has no agent and does not reply to the Sentinels', () =>
+    survives(profile, (topology) => {
+      topology.starveAgent(0, 12_000);
+      topology.world.network.stall(0, 1, COMMANDS, 9000);
+      topology.world.network.stall(0, 2, COMMANDS, 9000);
+      topology.server(0).passwords = { used: 'a password that no new connection has' };
+      for (const sentinel of topology.world.sentinels) sentinel.reconnect();
+      topology.run(9000);
+      topology.server(0).passwords = topology.server(1).passwords;
+      for (const sentinel of topology.world.sentinels) sentinel.reconnect();
+      expect(topology.failovers).toBe(1);
+    }));
+
+  it('waits for the only remaining copy if the other is on a lost volume, and names that server', () =>
+    survives(profile, (topology) => {
+      letServer2Lag(topology);
+      topology.crash(0, 40_000);
+      topology.crash(1, 2000);
+      topology.pod(1).loseVolume();
+      topology.run(39_000);
+      expect(topology.master).toBeUndefined();
+      expect(topology.logged('waiting for server 0', 'agent-1')).toBeGreaterThan(0);
+    }));
+
+  it('keeps a server with a new volume from confirming the writes of a replaced master', () =>
+    survives(profile, (topology) => {
+      topology.isolate(0, 8000);
+      topology.run(7900);
+      const master = topology.world.newestMaster()?.host ?? 0;
+      expect(master).not.toBe(0);
+      topology.isolate(master, 30_000);
+      topology.killPod(3 - master, 500);
+      topology.pod(3 - master).loseVolume();
+      topology.run(1000);
+      const { confirmed } = topology.world.ledger;
+      topology.run(28_000);
+      expect(topology.world.ledger.confirmed).toBe(confirmed);
+    }));
+
+  it('compares a running replica with a restarted one if the node of the master is lost', () =>
+    survives(profile, (topology) => {
+      topology.killPod(1, 3000);
+      topology.run(1500);
+      topology.crash(0, 60_000);
+      topology.becomesHealthy(30_000, [0]);
+      expect(topology.master).toBe(topology.server(2));
+    }));
+
+  it('loses nothing if the pods of two successive masters freeze and resume', () =>
+    survives(profile, (topology) => {
+      for (const ms of [9000, 8000]) {
+        const host = topology.world.newestMaster()?.host ?? 0;
+        topology.hang(host, ms);
+        topology.starveAgent(host, ms);
+        topology.world.events.after(ms, topology.pod(host).sentinel?.stop() ?? (() => {}));
+        topology.run(7000);
+      }
+      expect(topology.failovers).toBeGreaterThan(0);
+      topology.run(2000);
+    }));
+
+  it('loses nothing if a certificate expires after a partition, and the master then crashes', () =>
+    survives(profile, (topology) => {
+      topology.isolate(2, 5000);
+      topology.run(4000);
+      topology.world.secrets.expireCertificate();
+      for (const sentinel of topology.world.sentinels) sentinel.reconnect();
+      topology.run(8000);
+      topology.kill(0);
+      topology.run(5000);
+      topology.world.secrets.renewCertificate();
+    }));
+});
+
+describe.each(['durable', 'default'] as const)('%s', (profile) => {
+  const steps = ['switchover-started', 'election-started epoch=2', 'candidate-chosen to=cache-1', 'elected epoch=2'];
+
+  it.each(steps.flatMap((step) => [0, 1].map((ordinal) => [ordinal, step] as const)))(
+    'recovers if the agent of server %i dies after "%s" in a switchover',
+    (ordinal, step) =>
+      survives(profile, (topology) => {
+        topology.pod(0).run.switchover = { id: 'request', epoch: 1, to: 1, madeAt: topology.now };
+        const deadline = topology.now + 2000;
+        while (topology.logged(step) === 0 && topology.now < deadline) topology.run(0.25);
+        expect(topology.logged(step)).toBe(1);
+        topology.pod(ordinal).killAgent();
+        topology.run(20_000);
+        expect(topology.lost.acknowledged).toBe(0);
+      }),
+  );
+});
+
+describe.each(['default', 'cache'] as const)('%s', (profile) => {
+  it('fails over without any agent, and the agents later adopt the new master', () =>
+    survives(profile, (topology) => {
+      for (const ordinal of [0, 1, 2]) topology.starveAgent(ordinal, 40_000);
+      topology.kill(0);
+      topology.run(1000);
+      topology.writesResume(30_000);
+      topology.run(60_000);
+      expect(topology.failovers).toBe(1);
+    }));
+});
+
+it('default does not promote a former master that has not synced since its demotion while a newer server restarts', () =>
+  survives('default', (topology) => {
+    topology.cutFromOthers(0, 8000);
+    topology.run(7900);
+    const master = topology.world.newestMaster()?.host ?? 0;
+    topology.server(master).copyMs = 60_000;
+    topology.until('server 0 is demoted', () => topology.server(0).link.state === 'copying');
+    for (const ordinal of [1, 2]) topology.kill(ordinal);
+  }));

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import {
+  memoryPosition,
+  type StoredData,
+  storedPosition,
+} from '../../../../../src/programs/agent/protocol/local-position.js';
+import { covers, type Position, stillHolds } from '../../../../../src/programs/agent/protocol/position.js';
+import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
+import { fileAt, RUN, recordOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
+import { replica } from '../decide/world.js';
+
+const MASTER = { wasMaster: true };
+const LOSSY = { mayHaveLostWrites: true };
+const NEW = { epoch: 0, maxEpoch: 0 };
+const WIPED = { epoch: 0, maxEpoch: 5 };
+const UNMARKED = { epoch: 1, maxEpoch: 5 };
+const LONGER = fileAt(5, 10, { file: { epoch: 5, offset: 10, bytes: 7 } });
+const OTHER_STREAM = streamAt(5, 99, { stream: { id: 'other', offset: 99 } });
+const OLD_MARK = streamAt(5, 99, { file: { epoch: 4, offset: 99, bytes: 0 } });
+
+it.each<[string, 'first' | 'both' | 'neither', Position, Position]>([
+  ['two offsets in one stream', 'first', streamAt(5, 11), streamAt(5, 10)],
+  ['equal offsets in one stream', 'both', streamAt(5, 10), streamAt(5, 10, MASTER)],
+  ['two streams in one epoch', 'neither', OTHER_STREAM, streamAt(5, 10)],
+  ['a later epoch and a longer stream', 'first', streamAt(6, 1), streamAt(5, 99, MASTER)],
+  ['two new servers', 'both', NEW, NEW],
+  ['a wiped and a new server', 'first', WIPED, NEW],
+  ['two wiped servers', 'neither', WIPED, WIPED],
+  ['a replica and a wiped server', 'neither', fileAt(5, 10), WIPED],
+  ['a replica of a later term and a wiped server', 'first', fileAt(6, 10), WIPED],
+  ['the master and a wiped server', 'first', fileAt(5, 10, MASTER), WIPED],
+  ['the master and a replica with a longer file', 'first', fileAt(5, 10, MASTER), LONGER],
+  ['a master without fsync and a replica', 'neither', fileAt(5, 10, { ...MASTER, ...LOSSY }), fileAt(5, 10)],
+  ['a replica and a file that may lack writes', 'neither', fileAt(5, 11), fileAt(5, 10, LOSSY)],
+  ['a later mark and more bytes after an earlier one', 'first', fileAt(5, 11), LONGER],
+  ['more and fewer bytes after one mark', 'first', LONGER, fileAt(5, 10)],
+  ['equal files', 'both', LONGER, LONGER],
+  ['marks of this term and of the previous one', 'first', fileAt(5, 1), fileAt(4, 99, { maxEpoch: 5 })],
+  ['two marks from before the term', 'neither', OLD_MARK, fileAt(4, 1, { maxEpoch: 5 })],
+  ['a marked and an unmarked file', 'neither', fileAt(5, 10), UNMARKED],
+  ['a stream and a file', 'neither', streamAt(5, 99), fileAt(5, 10)],
+  ['a stream whose file has been read, and a file', 'first', streamAt(5, 99, LONGER), fileAt(5, 10)],
+])('of %s, the position that covers the other is: %s', (_, result, first, second) => {
+  expect([covers(first, second), covers(second, first)]).toEqual([result !== 'neither', result === 'both']);
+});
+
+it.each<[string, boolean, Position, Position]>([
+  ['has the same offset', true, streamAt(5, 10), streamAt(5, 10)],
+  ['has a higher offset', true, streamAt(5, 10), streamAt(5, 11)],
+  ['has a lower offset', false, streamAt(5, 10), streamAt(5, 9)],
+  ['has another stream', false, streamAt(5, 10), OTHER_STREAM],
+  ['has restarted', false, streamAt(5, 10), fileAt(5, 10)],
+  ['has the same file', true, LONGER, LONGER],
+  ['has a truncated file', false, LONGER, fileAt(5, 10)],
+  ['has lost its mark', false, LONGER, { epoch: 5, maxEpoch: 5 }],
+  ["no longer has a master's file", false, fileAt(5, 10, MASTER), fileAt(5, 10)],
+  ['has the same unmarked file', true, UNMARKED, UNMARKED],
+  ['has lost its unmarked file', false, UNMARKED, WIPED],
+])('a chosen server that %s still holds its data: %s', (_, holds, reported, now) => {
+  expect(stillHolds(now, reported)).toBe(holds);
+});
+
+describe('the position of a volume', () => {
+  it.each<[string, number, Partial<StoredData>, Position]>([
+    ['a replica', 1, {}, fileAt(5, 10)],
+    ['a replica without a mark', 1, { file: undefined }, UNMARKED],
+    ['a replica with an old mark', 1, { file: fileAt(4, 10).file }, fileAt(4, 10, { maxEpoch: 5 })],
+    ['a replica with a forged mark', 1, { file: fileAt(6, 10).file }, UNMARKED],
+    ['a replica without fsync', 1, { isSynced: false }, fileAt(5, 10, LOSSY)],
+    ['the master without a mark', 0, { file: undefined }, { epoch: 5, maxEpoch: 5, ...MASTER }],
+    ['the master without fsync', 0, { isSynced: false }, fileAt(5, 10, { ...MASTER, ...LOSSY })],
+    ['the master whose file predates a full sync', 0, { isOutdated: true }, fileAt(5, 10, LOSSY)],
+  ])('of %s', (_, ordinal, changes, position) => {
+    const data = { file: fileAt(5, 10).file, isOutdated: false, isSynced: true, ...changes };
+    expect(storedPosition(recordOf(5, 0), ordinal, data)).toEqual({ mayHaveLostWrites: false, ...position });
+  });
+
+  it('without data keeps its upper bound, even on the master', () => {
+    expect(storedPosition(recordOf(5, 0), 0, undefined)).toEqual(WIPED);
+  });
+});
+
+describe('the position in memory', () => {
+  const BEFORE = streamAt(4, 50);
+  const joinedWith = { run: RUN, replicationId: 'stream-4', position: BEFORE };
+  const RESTARTED = { joinedWith: { ...joinedWith, run: 'earlier' } };
+  const FROM_FILE = { joinedWith: { ...joinedWith, position: fileAt(4, 50) } };
+  const OWN = { term: termOf(5, 1) };
+  const STANDBY = { term: termOf(5, 0, { isWritable: false, startOffset: 100 }) };
+
+  it.each<[string, Partial<EpochRecord>, string, number | undefined, Position | undefined]>([
+    ['a replica that has reached the start of the term', {}, 'stream-5', 100, streamAt(5, 100)],
+    ['a replica in the middle of a partial resync', {}, 'stream-5', 99, BEFORE],
+    ['a replica that is ahead, but has not synced', {}, 'stream-4', 200, BEFORE],
+    ['a replica whose full sync failed to load', {}, 'stream-5', undefined, WIPED],
+    ['a replica that has only loaded its file', FROM_FILE, 'stream-4', undefined, fileAt(4, 50)],
+    ['a restarted replica before its sync', RESTARTED, 'new', undefined, undefined],
+    ['a restarted replica after its sync', RESTARTED, 'stream-5', 200, streamAt(5, 200)],
+    ['a restarted master', { ...RESTARTED, ...OWN }, 'stream-5', 200, undefined],
+    ['a server without a term', { joinedWith: undefined, term: termOf(5, undefined) }, 'stream-5', 200, undefined],
+    ['the master', OWN, 'stream-5', 200, streamAt(5, 200, MASTER)],
+    ['a master that has had no replica', { ...FROM_FILE, ...OWN }, 'stream-5', undefined, streamAt(5, 0, MASTER)],
+    ['a standby replica that has received nothing', STANDBY, 'stream-4', 50, BEFORE],
+    ['a standby replica without a stream', { ...STANDBY, ...FROM_FILE }, 'new', undefined, fileAt(4, 50)],
+    ['a standby replica that has advanced', STANDBY, 'stream-4', 51, streamAt(4, 51, { epoch: 5, maxEpoch: 5 })],
+    ['a standby replica with a new stream', STANDBY, 'stream-5', 50, streamAt(5, 50)],
+  ])('of %s', (_, changes, replicationId, streamOffset, position) => {
+    const record = { ...recordOf(5, 0), term: termOf(5, 0, { startOffset: 100 }), joinedWith, ...changes };
+    const info = { ...replica(), replicationId, streamOffset };
+    expect(memoryPosition(record, 1, { run: RUN, info })).toEqual(position);
+  });
+});
