@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
 /** The commit whose dist/ the upgrade tests start from until there is a release tag. */
-const BASELINE = '40e98436c7478f908a88b2570ed95ffbbb2caf49';
+const BASELINE = '8de324dfa6d47bd118c7642af1e2de204a212c82';
 
 const ROOT = join(import.meta.dirname, '../..');
 
