@@ -49,7 +49,10 @@ it('restores and reports the settings that a client has changed, except in a pod
   expect(await setting(master, 'appendfsync')).toMatch(/always$/);
   expect((await view.sentinelView(master)).view).toMatchObject({ quorum: 2, downAfterMs: 3000 });
   expect(await changesIn(rehearsal, untouched)).toEqual([]);
-  expect(await changesIn(rehearsal, keeping)).toEqual(['appendfsync no false']);
+  // Each agent checks its settings on its own schedule.
+  await expect
+    .poll(() => changesIn(rehearsal, keeping), { timeout: RESTORED_WITHIN_MS })
+    .toEqual(['appendfsync no false']);
   expect(await setting(keeping, 'appendfsync')).toMatch(/no$/);
 
   rmSync(keepFile);

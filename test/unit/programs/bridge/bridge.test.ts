@@ -9,7 +9,7 @@ import { parseInfo } from '../../../../src/redis/info.js';
 import { siteStatus } from './status.js';
 
 const IN_SYNC =
-  'role:slave\nloading:0\nmaster_replid:stream\nmaster_repl_offset:100\nslave_repl_offset:100\nrepl_backlog_active:1';
+  'role:slave\nloading:0\nmaster_replid:stream\nmaster_repl_offset:100\nunexpected_error_replies:0\nrepl_backlog_active:1';
 const SOON = { timeout: 10_000 };
 
 /** Runs a bridge's loop on the given statuses, which a test can change at exact points. */
