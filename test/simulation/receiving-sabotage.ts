@@ -70,7 +70,8 @@ export const RECEIVING_SABOTAGES: readonly Sabotage[] = [
     differences: { decide: trustsItsEmptyVolume },
     choice,
     kinds: ['lose-volume'],
-    breaks: ['a promoted topology was loaded'],
+    // Only an elected head is loaded, and the active peers elect none. So the pod usually just never joins them.
+    breaks: ['a promoted topology was loaded', 'not healthy after the faults'],
   },
   {
     name: 'the nonce of a command',
