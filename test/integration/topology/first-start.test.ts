@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { httpGet, timesLogged, untilLogged } from './support/agent.js';
+import { epochOf } from './support/master-terms.js';
 import { rehearsed } from './support/rehearsed.js';
 
 it('makes the first server master in any start order, once a majority of the Sentinels replies', async () => {
@@ -12,7 +13,8 @@ it('makes the first server master in any start order, once a majority of the Sen
   await rehearsal.until(async () => (await rehearsal.view.role('cache-0')) === 'master', 'no master');
   rehearsal.container('cache-2', 'sentinel').release();
   expect(await rehearsal.healthy()).toBe('cache-0');
-  await rehearsal.until(async () => (await rehearsal.view.sentinelView('cache-2')).configEpoch === 1, 'not announced');
+  // The first epoch is not always 1: an agent does not vote on a ballot that was opened before it had a record (rule 7).
+  expect(await epochOf(rehearsal, 'cache-2')).toBe(await epochOf(rehearsal, 'cache-0'));
 });
 
 it('starts no server without a Sentinel majority or without the first server, and logs what it waits for', {

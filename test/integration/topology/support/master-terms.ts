@@ -12,7 +12,7 @@ export function masterTerms(acks: readonly Ack[]): string[] {
 
 /**
  * Returns the config epoch of a pod's Sentinel, which every promotion increments. Waits until that Sentinel has
- * received epoch 1, the first start.
+ * received the epoch of the first start.
  */
 export async function epochOf(rehearsal: Rehearsal, pod: string): Promise<number> {
   let epoch = 0;
