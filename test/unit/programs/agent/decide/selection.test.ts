@@ -94,7 +94,7 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
 it.each<[string, Election, string]>([
   ['never chooses a single replica', { promised: [NONE, AHEAD], ...LATE }, 'Waiting for servers 0 and 2'],
   ['does not count a wiped server as covered', { promised: [NONE, AHEAD, WIPED], ...LATE }, 'Waiting for server 0'],
-  ['needs an operator after two lost volumes', { promised: [WIPED, AHEAD, WIPED], ...LATE }, 'More than one server'],
+  ['needs an operator after two lost volumes', { promised: [WIPED, AHEAD, WIPED], ...LATE }, 'run promote'],
   [
     'does not wait for the last master in durable',
     { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { holdsReplies: true } },
