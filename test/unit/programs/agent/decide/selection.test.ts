@@ -94,7 +94,11 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
 it.each<[string, Election, string]>([
   ['never chooses a single replica', { promised: [NONE, AHEAD], ...LATE }, 'Waiting for servers 0 and 2'],
   ['does not count a wiped server as covered', { promised: [NONE, AHEAD, WIPED], ...LATE }, 'Waiting for server 0'],
-  ['needs an operator after two lost volumes', { promised: [WIPED, AHEAD, WIPED], ...LATE }, 'run promote'],
+  [
+    'needs an operator after two lost volumes',
+    { promised: [WIPED, AHEAD, WIPED], ...LATE },
+    'Data has been lost on at least one server. To accept a possible loss of data, run promote',
+  ],
   [
     'does not wait for the last master in durable',
     { promised: [NONE, SHORT_FILE, LONG_FILE], plan: { holdsReplies: true } },
