@@ -42,7 +42,7 @@ export function isRelaySource(address: string): boolean {
 }
 
 /** The reasons for which the durable profile's proxy closes a client's connection without sending pending replies. */
-export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master', 'overflow'] as const;
+export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master'] as const;
 export type CloseReason = (typeof CLOSE_REASONS)[number];
 
 /**

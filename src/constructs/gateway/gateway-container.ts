@@ -12,7 +12,7 @@ import { hosts, type PodProcesses } from '../agent/environment.js';
 import { container, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
 import { bytes } from '../topology/units.js';
-import { frontConnectionLimits } from './connection-limits.js';
+import { frontConnectionLimits, relayBufferBytes } from './connection-limits.js';
 
 export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
 
@@ -39,6 +39,7 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
       LOCAL: '127.0.0.1',
       RUN_DIR,
       HOLDS_REPLIES: holdsReplies ? 'yes' : 'no',
+      ...(holdsReplies && { RELAY_BUFFER_BYTES: relayBufferBytes(bytes(resources.gateway.limits.memory)) }),
       ...(facts.tls && { TLS_CLIENTS: facts.tls.clients }),
       ...(facts.tls?.transition && { TLS_TRANSITION: facts.tls.transition }),
       ...(hasSentinel && frontVariables(props)),

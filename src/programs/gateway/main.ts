@@ -34,12 +34,13 @@ async function main(): Promise<void> {
   });
 }
 
-function relaySettings({ bind, local, runDir }: GatewaySettings): RelaySettings {
+function relaySettings({ bind, local, runDir, bufferBytes }: GatewaySettings): RelaySettings {
   return {
     server: { host: local, port: REDIS_PORT },
     host: bind,
     ports: { master: RELAY_MASTER_PORT, read: RELAY_READ_PORT },
     accessFile: join(runDir, RELAY_ACCESS_FILE),
+    bufferBytes,
   };
 }
 

@@ -9,6 +9,8 @@ export interface GatewaySettings {
   readonly runDir: string;
   /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
   readonly holdsReplies: boolean;
+  /** The bytes that the relay may use for buffered requests and replies. 0 without a relay. */
+  readonly bufferBytes: number;
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required'; readonly transition?: 'accept' | 'prefer' };
   /** The settings of the proxy in front of the pod's Sentinel. Undefined in a pod without a Sentinel. */
   readonly front?: FrontSettings;
@@ -30,11 +32,13 @@ export interface FrontSettings {
 export function readSettings(environment: Environment): GatewaySettings {
   return readEnvironment(environment, (read) => {
     const bind = read.text('BIND');
+    const holdsReplies = read.oneOf('HOLDS_REPLIES', ['yes', 'no']) === 'yes';
     return {
       bind: bind === '*' ? undefined : bind,
       local: read.text('LOCAL'),
       runDir: read.path('RUN_DIR'),
-      holdsReplies: read.oneOf('HOLDS_REPLIES', ['yes', 'no']) === 'yes',
+      holdsReplies,
+      bufferBytes: holdsReplies ? read.number('RELAY_BUFFER_BYTES', 1) : 0,
       tls: read.has('TLS_CLIENTS') ? readTls(read) : undefined,
       front: read.has('SENTINEL_PORT') ? readFront(read) : undefined,
     };

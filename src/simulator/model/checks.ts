@@ -5,6 +5,7 @@ import type { World } from './world.js';
 
 export type Invariant =
   | 'a confirmed write is lost'
+  | 'a read is stale'
   | 'two servers accept writes'
   | 'an empty server became master'
   | 'two masters in one epoch'

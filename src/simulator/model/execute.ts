@@ -59,9 +59,14 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
     case 'drop-clients':
       sendToLocal(agent, (server) => server.dropClients());
       return;
-    case 'pause':
-      sendToLocal(agent, (server) => (server.loading ? false : server.pause(order.ms)), order.number);
+    case 'pause': {
+      const pause = () =>
+        sendToLocal(agent, (server) => (server.loading ? false : server.pause(order.ms)), order.number);
+      const relay = world.relays[pod.host];
+      if (relay && order.number !== undefined) relay.drain(() => agent.later(0, pause));
+      else pause();
       return;
+    }
     case 'hold-lease':
       sendToLocal(agent, (server) => {
         const since = world.events.now;

@@ -27,6 +27,9 @@ export class WriteLedger {
   refused = 0;
   /** The time at which a write was last acknowledged to a client outside the pods. */
   lastAcknowledgedAt = 0;
+  reads = 0;
+  /** The longest history that a client has seen, in a read or as an acknowledged write. */
+  private seen?: { readonly dataset: Dataset; readonly at: number };
 
   constructor(private readonly world: World) {}
 
@@ -58,7 +61,30 @@ export class WriteLedger {
     if (this.world.setting.profile === 'durable' || (replicas > 0 && reply.confirmed >= replicas)) {
       entry.confirmedAt = now;
       this.confirmed++;
+      if (entry.branch) this.see({ branch: entry.branch, count: entry.index + 1 });
     }
+  }
+
+  /**
+   * Returns the function that checks the result of a read that begins now. The result must hold everything that any
+   * client has seen so far. If a value is read and then lost, the next read therefore fails.
+   */
+  beginRead(server: SimulatedServer): (result: Dataset) => void {
+    const { seen } = this;
+    const { checks } = this.world;
+    return (result) => {
+      this.reads++;
+      if (seen && !includes(result, seen.dataset))
+        checks.violated('a read is stale', `${server.name} lacks data that a client saw at ${Math.round(seen.at)} ms`);
+      this.see(result);
+    };
+  }
+
+  private see(dataset: Dataset): void {
+    const { seen } = this;
+    if (!seen || includes(dataset, seen.dataset)) this.seen = { dataset, at: this.world.events.now };
+    else if (this.reads > 0 && !includes(seen.dataset, dataset))
+      this.world.checks.violated('a read is stale', 'clients have seen two histories that contradict each other');
   }
 
   /** The times at which writes were acknowledged to clients outside the pods, in ascending order. */
@@ -69,7 +95,7 @@ export class WriteLedger {
 
   /**
    * Returns the lost writes, by number. `acknowledged` lists all acknowledged writes that `dataset` lacks. `confirmed`
-   * lists those among them that should have survived, because replicas had confirmed them .
+   * lists those among them that should have survived, because replicas had confirmed them.
    */
   missing(dataset: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];
@@ -82,4 +108,10 @@ export class WriteLedger {
     }
     return { acknowledged, confirmed };
   }
+}
+
+/** Whether the first dataset holds every entry of the second. */
+function includes(dataset: Dataset, { branch, count }: Dataset): boolean {
+  if (count > 0) return holds(dataset, branch, count - 1);
+  return !branch.parent || includes(dataset, { branch: branch.parent, count: branch.from });
 }

@@ -108,6 +108,7 @@ export class SimulatedPod {
     this.sentinelContainer.restarts = 0;
     this.agentRestarts = 0;
     this.world.note(() => [`pod-${this.name}`, 'is created']);
+    this.world.relays[this.host]?.start();
     const agentAt = random.between(...AGENT_START_MS);
     const sentinelAt = agentAt + random.between(...SENTINEL_START_MS);
     this.later(agentAt, () => this.startAgent());
@@ -314,6 +315,7 @@ export class SimulatedPod {
     this.hookReleased = undefined;
     this.endAgent(silently);
     this.server?.end(silently);
+    this.world.relays[this.host]?.end(silently);
     this.sentinel?.end(silently);
     this.set(this.serverContainer, 'absent');
     this.set(this.sentinelContainer, 'absent');

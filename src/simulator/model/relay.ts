@@ -1,40 +1,287 @@
+import { REDIS_PORT } from '../../contract/ports.js';
+import {
+  RELAY_WAIT_MS,
+  type RelayLink,
+  type RelayPort,
+  type ReplicationView,
+  type WaitCommand,
+  type WaitResult,
+} from '../../programs/gateway/drive/host.js';
+import { Relay } from '../../programs/gateway/drive/relay.js';
+import type { Failure } from '../../redis/outcome.js';
+import { Process } from './process.js';
 import type { SimulatedServer } from './server.js';
 import { publish } from './server-commands.js';
 
 const PUBLISH_BYTES = 45;
-const WAIT_TIMEOUT_MS = 50;
-/** The delay before the `durable` profile's proxy (the relay) asks the replicas to confirm a write, in milliseconds. */
-const RELAY_MS = 0.1;
-/**
- * The fraction of replies for which the `durable` profile's proxy (the relay) stalls. Each stall lasts up to
- * `MAX_STALL_MS`.
- */
+/** The timeout of a drain, and of a request to another pod's relay, in milliseconds. */
+const REQUEST_TIMEOUT_MS = 1000;
+/** The fraction of replies at which the gateway stalls for up to `MAX_STALL_MS`, while a fault is active. */
 const STALL_SHARE = 0.002;
-const MAX_STALL_MS = 10_000;
+const MAX_STALL_MS = 5000;
+
+/** Runs on the server. It calls `reply` with the function that runs on the client when the reply arrives. */
+export type RelayedRequest = (reply: (received: () => void) => void) => void;
 
 /**
- * Simulates the durable profile's proxy (the relay), which delays the reply to a write. Calls `release` if enough
- * replicas confirm the write in time, and otherwise drops the reply.
+ * The gateway of a pod in the durable profile. It runs the real `Relay`, and outlives the pod's server.
  *
- * Simplified: each reply has its own confirmation, and pending replies are not drained before a switchover.
+ * Simplified: buffers are unlimited, and the gateway's password and certificate are always accepted.
  */
-export function holdReply(server: SimulatedServer, release: () => void): void {
-  const { world, life, clients, branch } = server;
-  const { random, relayConfirmations: required, engine } = world;
-  const isSameTerm = () => server.role === 'master' && server.branch === branch && server.clients === clients;
-  const confirm = () => {
-    const { offset, now } = server;
-    const deadline = now + engine.downAfter;
-    const evaluate = () => {
-      if (!isSameTerm() || server.now >= deadline) return;
-      if (server.file.syncsBeforeSending && server.feed.fsyncedBy(offset + 1) >= required) release();
-      else server.feed.wait(server.offset, Infinity, WAIT_TIMEOUT_MS, evaluate);
-    };
-    publish(server, PUBLISH_BYTES, () => {
-      if (isSameTerm() && server.now < deadline)
-        server.feed.wait(server.offset, required, deadline - server.now, evaluate);
+export class SimulatedRelay extends Process {
+  private logic!: Relay;
+  /** Each function closes one connection to the server if the server has dropped it. */
+  private readonly connections = new Set<() => void>();
+
+  constructor(readonly server: SimulatedServer) {
+    super(server.world.events, server.network, server.host);
+    server.watch(this);
+  }
+
+  get name(): string {
+    return `gateway-${this.server.ordinal}`;
+  }
+
+  start(): void {
+    this.begin();
+    const { server, life, events } = this;
+    const { servers, relayConfirmations: required, engine } = server.world;
+    const peers = servers.filter((other) => other !== server).map(({ address }) => address);
+    const after = (ms: number, run: () => void) => events.after(ms, () => this.receive(run, undefined, life));
+    this.logic = new Relay({
+      now: () => events.now,
+      after,
+      defer: (run) => after(0, run),
+      access: () => ({ peers, required, timeoutMs: engine.downAfter }),
+      connect: () => new SimulatedRelayLink(this),
+      askPeer: (address, done) => {
+        const peer = server.world.serverAt(address) as SimulatedServer;
+        const finish = this.onceInTime((view?: ReplicationView) => this.receive(() => done(view), undefined, life));
+        server.world.relays[peer.ordinal]?.connect(this.host, 'read', finish, (send) =>
+          send((reply) => {
+            const view = viewOf(peer);
+            reply(() => finish(view));
+          }),
+        );
+      },
+      report: {
+        confirmed: () => {},
+        closed: (_, count, cause) =>
+          count > 0 && server.world.note(() => [this.name, `closes ${count} connections: ${cause}`]),
+      },
     });
+  }
+
+  /** Handles the agent's request to drain. `done` is also called if the request times out. */
+  drain(done: () => void): void {
+    const finish = this.onceInTime(done);
+    this.receive(() => this.logic.drain(finish), finish);
+  }
+
+  /** Connects a client on the given host. Both callbacks run on that host. */
+  connect(
+    client: number,
+    port: RelayPort,
+    onClosed: () => void,
+    onOpen: (send: (request: RelayedRequest) => void) => void,
+  ): void {
+    const since = this.events.now;
+    const toClient = (run: () => void) => this.send(client, run, since);
+    const refuse = () => toClient(onClosed);
+    const admit = () => {
+      const session = new SimulatedRelaySession(this, this.logic, toClient, refuse);
+      const { life } = this;
+      const send = (request: RelayedRequest) =>
+        this.network.send(
+          client,
+          this.host,
+          () => this.receive(() => session.forward(request), undefined, life),
+          since,
+        );
+      toClient(() => onOpen(send));
+      return session;
+    };
+    this.network.connect(client, this.host, () => this.receive(() => this.logic.accept({ port, admit, refuse })));
+  }
+
+  /** Opens a connection to the pod's server. */
+  dial(onClosed: () => void) {
+    const { server, life } = this;
+    const { life: serverLife, clients } = server;
+    const isOpen = () => server.alive && server.life === serverLife && server.clients === clients;
+    const check = () => !isOpen() && this.connections.delete(check) && onClosed();
+    this.connections.add(check);
+    if (!server.alive) this.send(this.host, () => this.closed());
+    return {
+      toServer: (run: () => void) => this.send(this.host, () => server.receive(() => isOpen() && run())),
+      toRelay: (run: () => void) => isOpen() && server.send(this.host, () => this.receive(run, undefined, life)),
+      close: () => this.connections.delete(check),
+    };
+  }
+
+  /** Called when the server has exited or disconnected its clients. */
+  closed(): void {
+    this.receive(() => {
+      for (const check of [...this.connections]) check();
+    });
+  }
+
+  protected ended(): void {
+    this.connections.clear();
+  }
+
+  /** Wraps `done` so that it runs once: at the first call, or without a value after the timeout. */
+  private onceInTime<Value>(done: (value?: Value) => void): (value?: Value) => void {
+    let isDone = false;
+    const finish = (value?: Value) => {
+      if (isDone) return;
+      isDone = true;
+      done(value);
+    };
+    this.events.after(REQUEST_TIMEOUT_MS, () => finish());
+    return finish;
+  }
+}
+
+class SimulatedRelaySession {
+  private readonly connection;
+  private readonly unread: RelayedRequest[] = [];
+  private held = 0;
+  private isSuspended = false;
+  private serverEnded = false;
+  private isClosed = false;
+
+  constructor(
+    private readonly gateway: SimulatedRelay,
+    private readonly logic: Relay,
+    private readonly toClient: (run: () => void) => void,
+    private readonly closeClient: () => void,
+  ) {
+    this.connection = gateway.dial(() => {
+      this.serverEnded = true;
+      if (this.held === 0) this.close();
+    });
+  }
+
+  forward(request: RelayedRequest): void {
+    const { toServer, toRelay } = this.connection;
+    if (this.isSuspended) this.unread.push(request);
+    else if (!this.isClosed) toServer(() => request((received) => toRelay(() => this.hold(received))));
+  }
+
+  suspend(isSuspended: boolean): void {
+    this.isSuspended = isSuspended;
+    for (const request of this.unread.splice(0)) this.forward(request);
+  }
+
+  close(): boolean {
+    if (this.isClosed) return false;
+    this.isClosed = true;
+    this.connection.close();
+    this.logic.ended(this);
+    this.closeClient();
+    return true;
+  }
+
+  private hold(received: () => void): void {
+    this.held++;
+    this.logic.hold(this, () => {
+      if (!this.isClosed) this.toClient(received);
+      if (--this.held === 0 && this.serverEnded) this.close();
+    });
+    const { random, isQuiet } = this.gateway.server.world;
+    if (!isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
+  }
+}
+
+class SimulatedRelayLink implements RelayLink {
+  isClosed = false;
+  private readonly server: SimulatedServer;
+  private readonly connection;
+  private readonly failure: Failure;
+  private readonly pending: ((failure: Failure) => void)[] = [];
+  /** The commands that the server has not finished. Only the first one runs. */
+  private readonly commands: (() => void)[] = [];
+  private publishedOffset = 0;
+
+  constructor(private readonly gateway: SimulatedRelay) {
+    this.server = gateway.server;
+    this.failure = {
+      kind: 'refused',
+      message: 'no connection to the server',
+      ...(!this.server.alive && { isNotListening: true }),
+    };
+    this.connection = gateway.dial(() => this.close());
+  }
+
+  close(): void {
+    const { gateway } = this;
+    this.isClosed = true;
+    this.connection.close();
+    for (const fail of this.pending.splice(0))
+      gateway.send(gateway.host, () => gateway.receive(() => fail(this.failure)));
+  }
+
+  info(done: (view: ReplicationView | Failure) => void): void {
+    this.send<ReplicationView>(done, (reply) => reply(viewOf(this.server)));
+  }
+
+  publish(done: (failure?: Failure) => void): void {
+    const { server } = this;
+    const run = (reply: (result: undefined) => void): void => {
+      if (server.isPaused) server.pauses.hold(() => run(reply), server.clients);
+      else
+        publish(server, PUBLISH_BYTES, () => {
+          this.publishedOffset = server.offset;
+          reply(undefined);
+        });
+    };
+    this.send(done, run);
+  }
+
+  wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void {
+    const { server } = this;
+    this.send<WaitResult>(done, (reply) =>
+      // A simulated replica reports both offsets together, so WAITAOF is needed only during a rewrite, and times out.
+      server.feed.wait(this.publishedOffset, command === 'WAIT' ? replicas : Infinity, RELAY_WAIT_MS, () => {
+        const fsynced = {
+          locally: server.file.syncsBeforeSending,
+          replicas: server.feed.fsyncedBy(this.publishedOffset),
+        };
+        reply(viewOf(server, fsynced));
+      }),
+    );
+  }
+
+  private send<Result>(done: (result: Result | Failure) => void, run: (reply: (result: Result) => void) => void): void {
+    const { commands, pending, connection } = this;
+    const reply = (result: Result) => {
+      connection.toRelay(() => pending.shift() && done(result));
+      commands.shift();
+      commands[0]?.();
+    };
+    pending.push(done);
+    if (commands.push(() => run(reply)) === 1) connection.toServer(() => commands[0]?.());
+  }
+}
+
+function viewOf(
+  { role, branch, offset, previous, link, feed }: SimulatedServer,
+  fsynced?: WaitResult['fsynced'],
+): WaitResult {
+  return {
+    role,
+    replicationId: String(branch.id),
+    offset,
+    previous: previous && { replicationId: String(previous.replicationId), offset: previous.offset },
+    linkUp: link.state === 'up',
+    replicas: feed.slots.map(({ replica, state, ack }) => ({
+      host: replica.address,
+      port: REDIS_PORT,
+      state,
+      offset: ack,
+      lagMs: 0,
+    })),
+    fsynced,
   };
-  const delay = random.chance(STALL_SHARE) ? random.between(0, MAX_STALL_MS) : RELAY_MS;
-  server.later(delay, life, () => server.receive(confirm, undefined, life));
 }

@@ -18,7 +18,9 @@ import { SimulatedNetwork } from './network.js';
 import { SimulatedPod } from './pod.js';
 import type { ProcessPeer } from './process.js';
 import { Random } from './random.js';
+import { SimulatedReader } from './reader.js';
 import { ReceivingChecks } from './receiving-checks.js';
+import { SimulatedRelay } from './relay.js';
 import { SimulatedSecrets } from './secrets.js';
 import { type Hello, Sentinel } from './sentinel.js';
 import { SimulatedServer } from './server.js';
@@ -77,6 +79,8 @@ export class World {
   readonly pods: SimulatedPod[] = [];
   readonly disks: Disk[] = [];
   readonly writers: SimulatedWriter[] = [];
+  /** The gateways, by the ordinal of their server. Empty unless the profile is durable. */
+  readonly relays: SimulatedRelay[] = [];
   readonly ledger: WriteLedger;
   readonly checks: Checks;
   readonly secrets: SimulatedSecrets;
@@ -145,6 +149,7 @@ export class World {
     const server = hasServer ? new SimulatedServer(this, ordinal, plan.me, host, disk) : undefined;
     if (server) {
       this.servers.push(server);
+      if (setting.profile === 'durable') this.relays.push(new SimulatedRelay(server));
       this.byAddress.set(server.address, server);
     }
     let sentinel: Sentinel | undefined;
@@ -169,6 +174,9 @@ export class World {
   begin(): void {
     for (const pod of this.pods) this.events.after(this.random.between(0, 500), () => pod.create());
     for (const writer of this.writers) writer.begin();
+    // A reader on a server's node stays with that server in a partition.
+    if (this.relays.length > 0)
+      for (const host of [0, this.clientHost]) new SimulatedReader(this, host, this.writers.length).begin();
     this.feeder?.begin();
   }
 
@@ -247,6 +255,8 @@ export class World {
     const { life } = server;
     for (const peer of this.agentPeers) this.network.send(server.host, peer.host, () => peer.closed(server, life));
     for (const writer of this.writers) this.network.send(server.host, writer.host, () => writer.closed(server));
+    const relay = this.relays[server.ordinal];
+    if (relay?.server === server) server.send(server.host, () => relay.closed());
   }
 
   configured(sentinel: Sentinel): void {

@@ -1,6 +1,6 @@
 import type { Process } from './process.js';
 import { Random } from './random.js';
-import { holdReply } from './relay.js';
+import type { RelayedRequest, SimulatedRelay } from './relay.js';
 import type { Sentinel } from './sentinel.js';
 import type { SimulatedServer } from './server.js';
 import { handleWrite, type WriteReply } from './server-commands.js';
@@ -21,6 +21,8 @@ const QUIET_FACTOR = 4;
  */
 export class SimulatedWriter {
   private server?: SimulatedServer;
+  /** The gateway through which the client is connected, in the durable profile. */
+  private relayed?: { readonly relay: SimulatedRelay; readonly send: (request: RelayedRequest) => void };
   private life = 0;
   /**
    * The server's `CLIENT KILL` counter, copied when this client connected. If the counter has increased since, the
@@ -50,7 +52,8 @@ export class SimulatedWriter {
   ) {
     this.random = new Random(world.setting.seed, `writer-${index}-${host}`);
     this.attempt = index;
-    for (const server of world.servers) server.watch({ host, closed: (process) => this.closed(process) });
+    for (const peer of [...world.servers, ...world.relays])
+      peer.watch({ host, closed: (process) => this.closed(process) });
   }
 
   get writesTo(): SimulatedServer | undefined {
@@ -82,6 +85,11 @@ export class SimulatedWriter {
     network.connect(this.host, sentinel.host, () => {
       if (this.attempt !== attempt || !sentinel.responsive) return;
       const server = sentinel.master.target as SimulatedServer;
+      const relay = this.world.relays[server.ordinal];
+      if (relay) {
+        this.connectThrough(relay, attempt);
+        return;
+      }
       network.connect(this.host, server.host, () =>
         server.receive(
           () => {
@@ -102,41 +110,43 @@ export class SimulatedWriter {
     });
   }
 
+  private connectThrough(relay: SimulatedRelay, attempt: number): void {
+    const onClosed = () => this.attempt === attempt && this.leave(this.server ? 10 : DISCOVERY_RETRY_MS / 2);
+    relay.connect(this.host, 'master', onClosed, (send) => {
+      if (this.attempt !== attempt) return;
+      this.server = relay.server;
+      this.relayed = { relay, send };
+      this.write();
+    });
+  }
+
+  /** Creates the next request. It calls `done` on the client if the reply arrives. */
+  protected request(server: SimulatedServer, done: (answer?: WriteReply) => void): RelayedRequest {
+    const { setting, ledger } = this.world;
+    const write = ledger.next(this.host);
+    const replicas = !this.relayed && this.random.chance(this.waitShare) ? Math.floor(setting.servers / 2) : 0;
+    return (reply) =>
+      handleWrite(server, server.clients, write, replicas, WAIT_TIMEOUT_MS, (answer) =>
+        reply(() => {
+          ledger.answered(write, answer, replicas);
+          done(answer);
+        }),
+      );
+  }
+
   /** A shared callback, which avoids allocating a closure for each write. */
   private readonly writeNext = () => this.write();
 
   private write(): void {
     const { server, life, clients, since, world } = this;
     if (server === undefined || this.stopped) return;
-    const { setting, network, ledger } = world;
-    const write = ledger.next(this.host);
     const number = ++this.next;
-    const isRelayed = setting.profile === 'durable';
-    const replicas = !isRelayed && this.random.chance(this.waitShare) ? Math.floor(setting.servers / 2) : 0;
-    network.send(
-      this.host,
-      server.host,
-      () =>
-        server.receive(
-          () => {
-            if (clients !== server.clients) return;
-            const reply = (answer: WriteReply) =>
-              server.send(
-                this.host,
-                () => {
-                  ledger.answered(write, answer, replicas);
-                  if (this.next === number && this.server === server && this.life === life) this.after(answer);
-                },
-                since,
-              );
-            const hold = (answer: WriteReply) => holdReply(server, () => reply(answer));
-            handleWrite(server, clients, write, replicas, WAIT_TIMEOUT_MS, isRelayed ? hold : reply);
-          },
-          undefined,
-          life,
-        ),
-      since,
-    );
+    const request = this.request(server, (answer) => {
+      if (this.next === number && this.server === server && this.life === life) this.after(answer);
+    });
+    const run = () => clients === server.clients && request((received) => server.send(this.host, received, since));
+    if (this.relayed) this.relayed.send(request);
+    else world.network.send(this.host, server.host, () => server.receive(run, undefined, life), since);
     this.openSince = world.events.now;
     if (!this.isWatched) this.watch(this.openSince);
   }
@@ -153,10 +163,10 @@ export class SimulatedWriter {
     });
   }
 
-  private after(answer: WriteReply): void {
+  private after(answer?: WriteReply): void {
     this.next++;
     this.openSince = undefined;
-    if (answer.kind === 'error' && answer.error !== 'NOREPLICAS') {
+    if (answer?.kind === 'error' && answer.error !== 'NOREPLICAS') {
       this.leave(DISCOVERY_RETRY_MS);
       return;
     }
@@ -167,13 +177,15 @@ export class SimulatedWriter {
 
   private leave(pause: number): void {
     this.server = undefined;
+    this.relayed = undefined;
     this.next++;
     this.openSince = undefined;
     this.retryDiscovery(this.attempt, pause);
   }
 
   closed(process: Process): void {
-    if (this.server !== process) return;
+    if (this.relayed?.relay === process) this.leave(10);
+    if (this.relayed || this.server !== process) return;
     const server = process as SimulatedServer;
     if (server.alive && server.life === this.life && server.clients === this.clients) return;
     this.leave(10);

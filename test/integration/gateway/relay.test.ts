@@ -6,12 +6,24 @@ import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { Connection, encode } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
-import { host, relayedMaster, relayTo, replicaOf, resume, server, stall, until } from './relayed-servers.js';
+import {
+  BUFFER_BYTES,
+  host,
+  PEER_A,
+  PEER_B,
+  relayedMaster,
+  relayTo,
+  replicaOf,
+  resume,
+  server,
+  stall,
+  until,
+} from './relayed-servers.js';
 
 const MIB = 2 ** 20;
-const BUSY_FOR_200_MS = `
+const busyFor = (ms: number) => `
   local function now() local time = redis.call('TIME') return time[1] * 1e6 + time[2] end
-  local stop = now() + 200000
+  local stop = now() + ${ms * 1000}
   while now() < stop do end`;
 
 const isPending = (reply: Promise<unknown>) => Promise.race([reply.then(() => false), sleep(150, true)]);
@@ -85,9 +97,92 @@ describe.for(PROGRAMS.filter(({ name }) => !name.startsWith('redis 7.0')))('the 
 });
 
 describe('the relay', () => {
+  it.for([
+    ['a script', ['EVAL', `${busyFor(1300)} return redis.call('SET', 'key', 1)`, '0']],
+    ['a write pause', ['CLIENT', 'PAUSE', '1300', 'WRITE']],
+  ] as const)('keeps all connections during %s that outlasts the timeout', async ([, command]) => {
+    const { master, connection, client, reasons } = await relayedMaster(undefined, { timeoutMs: 1000 });
+    await master.ask('CONFIG', 'SET', 'busy-reply-threshold', '100');
+    const reader = client();
+    await reader.ready;
+    const done = connection.send(command);
+    // The OK for MULTI needs a confirmation, unlike a BUSY error.
+    await sleep(150);
+    expect(await reader.send(['MULTI'])).toMatchObject({ reply: 'OK' });
+    expect([await done, reasons()]).toMatchObject([{ reply: 'OK' }, []]);
+  });
+
+  it('lets a new client log in and kill a script', async () => {
+    const { master, connection, client } = await relayedMaster();
+    await master.ask('CONFIG', 'SET', 'busy-reply-threshold', '10');
+    const script = connection.send(['EVAL', busyFor(20_000), '0']);
+    await until(() => expect(master.ask('PING')).rejects.toThrow('BUSY'));
+    const operator = client();
+    expect(await operator.send(['PING'])).toMatchObject({ kind: 'busy' });
+    expect(await operator.send(['SCRIPT', 'KILL'])).toMatchObject({ reply: 'OK' });
+    expect(await script).toMatchObject({ message: expect.stringContaining('killed') });
+  });
+
+  it('holds the reply to a write that is sent together with a login', async () => {
+    const { replica, ports } = await relayedMaster();
+    const socket = connect({ host, port: ports.master });
+    onTestFinished(() => void socket.destroy());
+    socket.write(encode(['AUTH', 'secret']));
+    await once(socket, 'data');
+    await stall(replica);
+    socket.write(encode(['AUTH', 'secret']) + encode(['INCR', 'counter']));
+    expect(await isPending(once(socket, 'data'))).toBe(true);
+  });
+
+  it('holds a read even if the peer has acknowledged the whole stream, because the peer may have left', async () => {
+    const { master, replica, connection } = await relayedMaster();
+    await until(async () =>
+      expect(await master.ask('INFO', 'replication')).toMatch(/,offset=(\d+),.*master_repl_offset:\1\r/s),
+    );
+    await stall(replica);
+    expect(await connection.send(['GET', 'key'], 500)).toMatchObject({ kind: 'silent' });
+  });
+
+  it('delivers a large message to 1,000 subscribers within its buffer limit', async () => {
+    const { replica, connection, client, reasons, heldBytes } = await relayedMaster();
+    const message = 'x'.repeat(50 * 1024);
+    let served = 0;
+    const onPush = (push: readonly Reply[]) => push[2] === message && served++;
+    for (let group = 0; group < 4; group++)
+      await Promise.all(Array.from({ length: 250 }, () => client('master', { onPush }).send(['SUBSCRIBE', 'news'])));
+    await stall(replica);
+    const published = connection.send(['PUBLISH', 'news', message]);
+    await until(() => expect(heldBytes()).toBeGreaterThan(BUFFER_BYTES / 2));
+    expect(await isPending(published)).toBe(true);
+    expect(heldBytes()).toBeLessThan(BUFFER_BYTES + 1000 * 2048);
+    await resume(replica);
+    await until(() => expect([served, reasons(), heldBytes()]).toEqual([1000, [], 0]));
+  });
+
+  it('delivers the held replies of a crashed master only if the new master has confirmed their data', async () => {
+    const master = await server();
+    const [heir, other] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
+    const { client, ports, heldBytes } = await relayTo(master, { required: 2 });
+    await relayTo(heir, {}, PEER_A, ports.read);
+    const connection = client();
+    await connection.ready;
+    await stall(other);
+    const inherited = connection.send(['SET', 'key', 'inherited']);
+    await until(async () => expect([await heir.ask('GET', 'key'), heldBytes()]).toEqual(['inherited', 5]));
+    expect(await isPending(inherited)).toBe(true);
+    await heir.ask('REPLICAOF', 'NO', 'ONE');
+    const lost = connection.send(['SET', 'key', 'lost']);
+    await until(() => expect(heldBytes()).toBe(10));
+    await master.end();
+    expect(await isPending(inherited)).toBe(true);
+    await resume(other);
+    await other.ask('REPLICAOF', host, String(heir.port));
+    expect([await inherited, await lost]).toMatchObject([{ reply: 'OK' }, { kind: 'refused' }]);
+  });
+
   it('needs two peers if two are required', async () => {
     const master = await server();
-    const [, second] = await Promise.all([replicaOf(master, 'a'), replicaOf(master, 'b')]);
+    const [, second] = await Promise.all([replicaOf(master, PEER_A), replicaOf(master, PEER_B)]);
     const connection = (await relayTo(master, { required: 2 })).client();
     await connection.ready;
     await stall(second);
@@ -107,7 +202,7 @@ describe('the relay', () => {
   });
 
   it('discards held replies when the master is demoted, and then serves no reads of its unconfirmed data', async () => {
-    const { master, replica, connection, client, heldBytes } = await relayedMaster();
+    const { master, replica, connection, client, heldBytes } = await relayedMaster(undefined, { timeoutMs: 1500 });
     await stall(replica);
     const write = connection.send(['SET', 'key', 'lost']);
     await until(() => expect(heldBytes()).toBeGreaterThan(0));
@@ -127,11 +222,11 @@ describe('the relay', () => {
   });
 
   it('serves a replica only on the read port, and acknowledges no unconfirmed write after its promotion', async () => {
-    const replica = await replicaOf(await server(), 'a');
+    const replica = await replicaOf(await server(), PEER_A);
     const { client } = await relayTo(replica, { timeoutMs: 1500 });
     expect(await client('master').send(['GET', 'linked'])).toMatchObject({ kind: 'refused' });
     const reader = client('read');
-    expect(await reader.send(['GET', 'linked'])).toMatchObject({ reply: 'a' });
+    expect(await reader.send(['GET', 'linked'])).toMatchObject({ reply: PEER_A });
     await replica.ask('REPLICAOF', 'NO', 'ONE');
     expect(await reader.send(['SET', 'key', '1'])).toMatchObject({ kind: 'refused' });
   });
@@ -149,7 +244,7 @@ describe('the relay', () => {
     await connection.send(['PING']);
     await stall(replica);
     const replies = Promise.all(Array.from({ length: 40 }, () => connection.send(['GET', 'large'])));
-    await until(() => expect(heldBytes()).toBeGreaterThanOrEqual(MIB));
+    await until(() => expect(heldBytes()).toBeGreaterThan(MIB - 2048));
     expect(await isPending(replies)).toBe(true);
     expect(heldBytes()).toBeLessThan(1.1 * MIB);
     await resume(replica);
@@ -193,10 +288,10 @@ describe('the relay', () => {
     });
     await Promise.all(sockets.map((socket) => once(socket, 'connect')));
     for (const socket of sockets) socket.write(requests);
-    await until(() => expect(heldBytes()).toBeGreaterThanOrEqual(16 * MIB));
+    await until(() => expect(heldBytes()).toBeGreaterThan(MIB));
     for (let count = 0; count < 200; count++) {
       expect(await connection.send(['PING'])).toMatchObject({ reply: 'PONG' });
-      expect(heldBytes()).toBeLessThan(21 * MIB);
+      expect(heldBytes()).toBeLessThan(BUFFER_BYTES + sockets.length * 4096);
     }
     expect(reasons()).toEqual([]);
   });
@@ -225,7 +320,7 @@ describe('the relay', () => {
     onTestFinished(() => admin.close());
     await admin.ready;
     // The busy server reads the write and the confirmation together, and replies in reverse order.
-    void admin.send(['EVAL', BUSY_FOR_200_MS, '0']);
+    void admin.send(['EVAL', busyFor(200), '0']);
     await sleep(20);
     const write = connection.send(['SET', 'key', '1']);
     await sleep(20);

@@ -12,7 +12,7 @@ import { temporary } from '../../support/agent/engine.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
-import { host, relayedMaster, relayTo, replicaOf, server, stall, until } from './relayed-servers.js';
+import { host, PEER_A, relayedMaster, relayTo, replicaOf, server, stall, until } from './relayed-servers.js';
 
 /** Starts a Sentinel that reconfigures a false replica after 0.4 s instead of 8 s. Returns a query for its replicas. */
 async function startSentinel(master: PlainServer, masterHost: string) {
@@ -51,7 +51,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
     const podIp = freshAddress();
     const bind = serverBindOf({ bind: '* -::*', local: host, podIps: [podIp] });
     const master = await server(program, { config: ['--bind', ...bind.split(' ')] });
-    await replicaOf(master, 'a');
+    await replicaOf(master, PEER_A);
     const { ports } = await relayTo(master, {}, '0.0.0.0');
     const announced = [master.port, ports.master];
     const config = (port: number) => ['--replicaof', host, `${ports.master}`, '--replica-announce-port', `${port}`];
@@ -68,7 +68,7 @@ describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the 
   it('serves a replica without a loop of confirmations', { tags }, async () => {
     const { master, connection, ports } = await relayedMaster(program);
     const stranger = await server(program, { config: ['--replicaof', host, `${ports.master}`] });
-    await until(async () => expect(await stranger.ask('GET', 'linked')).toBe('a'));
+    await until(async () => expect(await stranger.ask('GET', 'linked')).toBe(PEER_A));
     await connection.send(['SET', 'key', 'copied']);
     await until(async () => expect(await stranger.ask('GET', 'key')).toBe('copied'));
     await untilCalm(master);

@@ -10,6 +10,8 @@ import { server as plainServer } from '../backup/servers.js';
 import type { PlainServer, PlainServerOptions, Program } from '../mover/support/plain-server.js';
 
 export const host = '127.0.0.1';
+export const [PEER_A, PEER_B] = ['127.0.3.1', '127.0.3.2'];
+export const BUFFER_BYTES = 16 * 2 ** 20;
 export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
 
 /** Starts a server with the persistence of the durable profile. */
@@ -31,15 +33,21 @@ export async function replicaOf(master: PlainServer, name: string): Promise<Plai
 export const stall = (replica: PlainServer) => replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
 export const resume = (replica: PlainServer) => replica.ask('CLIENT', 'UNPAUSE');
 
-export async function relayTo({ port }: PlainServer, access: Partial<RelayAccess> = {}, bind = host) {
+export async function relayTo(
+  { port }: PlainServer,
+  access: Partial<RelayAccess> = {},
+  bind = host,
+  readPort?: number,
+) {
   const folder = mkdtempSync(join(tmpdir(), 'relay-'));
   const accessFile = join(folder, 'relay.json');
-  const defaults: RelayAccess = { password: 'secret', peers: ['a', 'b'], required: 1, timeoutMs: 20_000 };
+  const defaults: RelayAccess = { password: 'secret', peers: [PEER_A, PEER_B], required: 1, timeoutMs: 20_000 };
   writeFileSync(accessFile, JSON.stringify({ ...defaults, ...access }));
-  const ports = { master: await freePort(), read: await freePort() };
+  const ports = { master: await freePort(), read: readPort ?? (await freePort()) };
   const events: RelayEvent[] = [];
-  const relay = await startRelay({ server: { host, port }, host: bind, ports, accessFile }, (event) =>
-    events.push(event),
+  const relay = await startRelay(
+    { server: { host, port }, host: bind, ports, accessFile, bufferBytes: BUFFER_BYTES },
+    (event) => events.push(event),
   );
   onTestFinished(() => {
     relay.close();
@@ -54,7 +62,7 @@ export async function relayTo({ port }: PlainServer, access: Partial<RelayAccess
 
 export async function relayedMaster(program?: Program, access?: Partial<RelayAccess>) {
   const master = await server(program);
-  const replica = await replicaOf(master, 'a');
+  const replica = await replicaOf(master, PEER_A);
   const relayed = await relayTo(master, access);
   const connection = relayed.client();
   expect(await connection.ready).toMatchObject({ kind: 'reply' });

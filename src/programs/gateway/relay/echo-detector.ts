@@ -17,7 +17,7 @@ const LIST_LIMITS = { ...LIMITS, replyBytes: 8 * 1024 * 1024 };
  * that the relay sends to confirm replies. Confirming an echo at once would cause another echo, in an endless loop.
  *
  * The relay cannot read encrypted requests, so this class asks the server with `CLIENT LIST`. It uses a separate
- * connection, because an oversized reply must not close the connection of `Confirmer`.
+ * connection, because an oversized reply must not close a `ServerLink`.
  */
 export class EchoDetector {
   private dueAt = 0;

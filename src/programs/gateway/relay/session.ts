@@ -1,7 +1,8 @@
-import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
+import { connect, type OnReadOpts, Socket, type TcpNetConnectOpts } from 'node:net';
+import { encode } from '../../../redis/connection.js';
+import type { RelaySession } from '../drive/host.js';
+import { BudgetedReader, type BufferBudget } from './reader.js';
 
-/** A session stops reading from the server while it buffers this many bytes. */
-const MAX_SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
 /**
@@ -14,65 +15,65 @@ const LINGER_MS = 10_000;
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
 
-/**
- * The buffer that all sessions read into. Copying the data out of it is cheaper than letting Node allocate a buffer for
- * each read.
- */
-const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
+/** The errors with which a server refuses commands during a script. They depend on no data. */
+const BUSY_ERRORS = /^(-((EXECABORT [\w ]+: )?BUSY \w+ is busy running|UNKILLABLE Sorry the script) .*\r\n)+$/;
+const ERROR_PREFIX = '-'.charCodeAt(0);
 
 export interface SessionOwner {
-  /** Called when the session holds a reply that must be confirmed before it is sent to the client. */
-  holds(session: Session): void;
-  /** Called whenever `Session.bufferedBytes` changes, with the difference in bytes. */
-  buffered(bytes: number): void;
-  /** Whether the buffers of all sessions together have reached the limit, so that sessions should stop reading. */
-  isFull(): boolean;
+  readonly budget: BufferBudget;
+  /** Calls `release` once the replies that the session has read so far are confirmed. */
+  hold(session: Session, release: () => void): void;
+  /** Called if the session gets replies while earlier ones are held, as it does if it receives echoes. */
+  mayEcho(): void;
   ended(session: Session): void;
 }
 
 /**
  * One client's connection to the relay, paired with a connection to the server. Requests are forwarded at once, and
- * replies are held until `release()` is called. Nothing is parsed or decrypted, so every protocol feature and TLS work
- * unchanged.
+ * replies are held. No byte is changed or decrypted, so every protocol feature and TLS work.
+ *
+ * Nothing can be confirmed during a script. So that a client can still log in and send `SCRIPT KILL`, the replies to
+ * the login and `BUSY` errors are not held. They cannot be recognized with TLS.
  */
-export class Session {
-  /**
-   * The size of the replies that are still held, plus those that are released but not yet written to the client's
-   * socket.
-   */
-  bufferedBytes = 0;
-  /**
-   * Whether the client is a replica or runs `MONITOR`. Both kinds of client receive a copy of the commands that the
-   * relay sends to confirm replies.
-   */
+export class Session implements RelaySession {
+  /** Whether the client is a replica or runs `MONITOR`, and so receives a copy of the relay's own commands. */
   isEchoing = false;
+  private readonly requests: BudgetedReader;
+  private readonly replies: BudgetedReader;
+  private readonly client: Socket;
   private readonly server: Socket;
   private echoTimer?: NodeJS.Timeout;
   private held: Buffer[] = [];
-  /**
-   * The number of chunks at the start of `held` that arrived before the current confirmation began. `release()` sends
-   * these chunks, and keeps holding the rest.
-   */
-  private covered = 0;
+  /** The number of chunks at the end of `held` for which no confirmation has been requested. */
+  private unreported = 0;
+  /** Whether the client has sent only `AUTH` and `HELLO`. */
+  private isLoggingIn = true;
   private serverEnded = false;
-  private isThrottled = false;
   private isSuspended = false;
   private isClosed = false;
 
+  /** @param accepted a socket from which nothing has been read */
   constructor(
-    private readonly client: Socket,
+    accepted: Socket,
     server: TcpNetConnectOpts,
     private readonly owner: SessionOwner,
   ) {
-    const onread = { buffer: READ_BUFFER, callback: (length: number) => this.hold(length) };
-    this.server = connect({ ...server, noDelay: true, allowHalfOpen: true, onread });
-    this.server.on('end', () => this.endOfReplies());
-    this.server.on('error', () => this.endOfReplies());
-    this.server.on('drain', () => this.isSuspended || client.resume());
-    client.on('data', (request: Buffer) => this.server.writable && !this.server.write(request) && client.pause());
-    client.on('end', () => this.server.end());
-    client.on('close', () => this.destroy());
-    client.resume();
+    this.replies = new BudgetedReader(
+      owner.budget,
+      (onread) => connect({ ...server, noDelay: true, allowHalfOpen: true, onread }),
+      (chunk) => this.hold(chunk),
+      // A small chunk keeps a whole block of Node's buffer pool alive, so a queue of them takes far more than its bytes.
+      () => this.client.writableLength > 0,
+    );
+    this.requests = new BudgetedReader(
+      owner.budget,
+      (onread) => withReadBuffer(accepted, onread),
+      (chunk) => this.forward(chunk),
+      () => !this.isClosed && (this.isSuspended || this.server.writableLength > 0),
+    );
+    this.server = this.replies.socket.on('end', () => this.endOfReplies()).on('error', () => this.endOfReplies());
+    this.client = this.requests.socket.on('end', () => this.server.end()).on('close', () => this.destroy());
+    this.client.on('error', () => {});
   }
 
   /** The address of this session in the server's `CLIENT LIST`. */
@@ -80,101 +81,86 @@ export class Session {
     return `${this.server.localAddress}:${this.server.localPort}`;
   }
 
-  get isHolding(): boolean {
-    return this.held.length > 0;
-  }
-
-  /**
-   * Marks all replies that are currently held, so that the next `release()` sends them. Call this just before a
-   * confirmation begins.
-   */
-  cover(): void {
-    this.covered = this.held.length;
-  }
-
-  /** Sends the client the held replies that are now confirmed: those that arrived before the last `cover()`. */
-  release(): void {
-    if (this.isClosed) return;
-    const chunks = this.held.splice(0, this.covered);
-    this.covered = 0;
-    if (chunks.length > 0) {
-      const replies = chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks);
-      this.client.write(replies, () => this.account(-replies.length));
-    }
-    if (this.serverEnded && this.held.length === 0) this.close();
-  }
-
-  /** Stops or resumes the forwarding of requests. */
   suspend(isSuspended: boolean): void {
-    if (this.isClosed) return;
     this.isSuspended = isSuspended;
-    if (isSuspended) this.client.pause();
-    else if (!this.server.writableNeedDrain) this.client.resume();
+    this.requests.update();
   }
 
-  /**
-   * Discards the held replies, and closes the connection once the released replies have been sent. Returns false if the
-   * session was already closed.
-   */
   close(): boolean {
     if (this.isClosed) return false;
     this.isClosed = true;
+    this.held = [];
     this.server.destroy();
-    this.account(-this.held.splice(0).reduce((sum, chunk) => sum + chunk.length, 0));
+    this.replies.free(this.replies.bytes - this.client.writableLength);
     // Closing a socket with unread requests sends a reset, which could discard replies that the client has not read.
-    this.client.resume().end();
-    const linger = setTimeout(() => this.destroy(), LINGER_MS).unref();
+    this.requests.update();
+    this.client.end();
+    const linger = setTimeout(() => this.client.destroy(), LINGER_MS).unref();
     this.client.once('close', () => clearTimeout(linger));
     return true;
   }
 
-  destroy(): void {
+  private destroy(): void {
     this.isClosed = true;
     this.held = [];
     this.server.destroy();
-    this.client.destroy();
-    this.account(-this.bufferedBytes);
+    this.replies.free(Infinity);
+    this.requests.free(Infinity);
     this.owner.ended(this);
   }
 
-  /** Holds the bytes that were just read from the server. Returns false if reading must pause. */
-  private hold(length: number): boolean {
-    this.held.push(Buffer.from(READ_BUFFER.subarray(0, length)));
-    this.requestConfirmation(this.bufferedBytes + length);
-    this.account(length);
-    this.isThrottled = this.isOverLimit;
-    return !this.isThrottled;
+  private forward(chunk: Buffer): void {
+    this.isLoggingIn &&= isLogin(chunk);
+    if (this.server.writable) this.server.write(chunk, () => this.requests.free(chunk.length));
+    else this.requests.free(chunk.length);
   }
 
-  private requestConfirmation(bytes: number): void {
-    if (!this.isEchoing || bytes >= ECHO_BYTES) {
-      this.owner.holds(this);
+  private hold(chunk: Buffer): void {
+    const isFirst = this.held.push(chunk) === 1;
+    if (isFirst && (this.isLoggingIn || (chunk[0] === ERROR_PREFIX && BUSY_ERRORS.test(chunk.toString('latin1'))))) {
+      this.release(1);
       return;
     }
-    this.echoTimer ??= setTimeout(() => {
-      this.echoTimer = undefined;
-      if (this.isHolding) this.owner.holds(this);
-    }, ECHO_DELAY_MS);
+    this.unreported++;
+    if (!this.isEchoing || this.replies.bytes >= ECHO_BYTES) this.report();
+    else this.echoTimer ??= setTimeout(() => this.report(), ECHO_DELAY_MS);
+  }
+
+  private report(): void {
+    clearTimeout(this.echoTimer);
+    this.echoTimer = undefined;
+    const chunks = this.unreported;
+    this.unreported = 0;
+    this.owner.hold(this, () => this.release(chunks));
+  }
+
+  private release(chunks: number): void {
+    for (const chunk of this.held.splice(0, chunks)) this.client.write(chunk, () => this.replies.free(chunk.length));
+    if (this.held.length > 0 || this.isEchoing) this.owner.mayEcho();
+    if (this.held.length === 0 && this.serverEnded) this.close();
   }
 
   private endOfReplies(): void {
     this.serverEnded = true;
     if (this.held.length === 0) this.close();
   }
+}
 
-  private get isOverLimit(): boolean {
-    // A small reply keeps a whole block of Node's buffer pool alive, so a queue of them takes far more than its bytes.
-    if (this.client.writableLength > 0) return true;
-    return this.bufferedBytes >= MAX_SESSION_BYTES || (this.bufferedBytes > 0 && this.owner.isFull());
-  }
+/** Whether `request` is exactly one `AUTH` or `HELLO` command. */
+function isLogin(request: Buffer): boolean {
+  const args = String(request)
+    .split('\r\n')
+    .filter((_, line) => line > 0 && line % 2 === 0);
+  return /^(auth|hello)$/i.test(args[0] ?? '') && request.equals(Buffer.from(encode(args)));
+}
 
-  private account(bytes: number): void {
-    // The callbacks of pending writes still run after `destroy()` has freed their bytes.
-    const change = Math.max(bytes, -this.bufferedBytes);
-    this.bufferedBytes += change;
-    this.owner.buffered(change);
-    if (!this.isThrottled || this.isClosed || this.isOverLimit) return;
-    this.isThrottled = false;
-    this.server.resume();
-  }
+/**
+ * Moves an accepted connection to a socket with the option `onread`, which Node.js does not offer for servers. Without
+ * the option, even a paused socket reads and keeps 64 KiB.
+ */
+function withReadBuffer(accepted: Socket, onread: OnReadOpts): Socket {
+  const options = { handle: Reflect.get(accepted, '_handle'), onread, allowHalfOpen: true };
+  Reflect.set(accepted, '_handle', null);
+  // The listener counts the connection until the original socket is destroyed.
+  return new Socket(options).once('close', () => accepted.destroy());
 }

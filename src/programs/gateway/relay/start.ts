@@ -1,12 +1,18 @@
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer } from 'node:net';
-import type { RelayEvent } from '../../../contract/relay.js';
+import { createServer, type Socket } from 'node:net';
+import { isRelaySource, type RelayAccess, type RelayEvent } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import type { Logger } from '../../runtime/log.js';
 import { gauge, type MetricFamily } from '../../runtime/metrics.js';
-import { Relay, type RelayPort } from './relay.js';
+import type { RelayPort } from '../drive/host.js';
+import { Relay } from '../drive/relay.js';
+import { EchoDetector } from './echo-detector.js';
 import { RelayReport } from './report.js';
+import { peerView, relayEndpoint, ServerLink } from './server-link.js';
+import { Session, type SessionOwner } from './session.js';
+import { sourceAddress } from './source-address.js';
 
 /**
  * The TCP keepalive time for client connections. The relay must detect dead clients itself, because the server's
@@ -26,6 +32,8 @@ export interface RelaySettings {
    * `RelayAccess`.
    */
   readonly accessFile: string;
+  /** The bytes that the buffered requests and replies of all clients may use. */
+  readonly bufferBytes: number;
 }
 
 export interface RunningRelay {
@@ -40,7 +48,44 @@ export interface RunningRelay {
 export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent>): Promise<RunningRelay> {
   const { server, host, ports, accessFile } = settings;
   const report = new RelayReport(log);
-  const relay = new Relay({ server, report, access: () => JSON.parse(readFileSync(accessFile, 'utf8')) });
+  const drainToken = randomUUID();
+  const access = (): RelayAccess => JSON.parse(readFileSync(accessFile, 'utf8'));
+  const endpoint = () => relayEndpoint(server, access());
+  const relay = new Relay({
+    now: () => performance.now(),
+    after: (ms, run) => setTimeout(run, ms).unref(),
+    defer: setImmediate,
+    access,
+    connect: () => new ServerLink(endpoint(), drainToken),
+    askPeer: (peer, done) => void peerView({ host: peer, port: ports.read }, access).then(done),
+    report,
+  });
+  const sessions = new Set<Session>();
+  const echoes = new EchoDetector(sessions, endpoint);
+  const owner: SessionOwner = {
+    budget: { limit: settings.bufferBytes, used: 0 },
+    hold: (session, release) => relay.hold(session, release),
+    mayEcho: () => echoes.check(),
+    ended: (session) => {
+      sessions.delete(session);
+      relay.ended(session);
+    },
+  };
+  let admitted = 0;
+  const accept = (client: Socket, port: RelayPort) => {
+    const refuse = () => client.destroy();
+    const admit = () => {
+      if (client.destroyed) return undefined;
+      const session = new Session(client, { ...server, localAddress: sourceAddress(admitted++) }, owner);
+      sessions.add(session);
+      return session;
+    };
+    client.on('error', refuse);
+    // If a replica replicates through the relay and announces one of the relay's ports, Sentinel connects to the
+    // relay's own source address. Such connections are refused.
+    if (isRelaySource(client.localAddress ?? '')) refuse();
+    else relay.accept({ port, admit, refuse });
+  };
   const options = {
     pauseOnConnect: true,
     allowHalfOpen: true,
@@ -49,17 +94,17 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     keepAliveInitialDelay: KEEP_ALIVE_MS,
   };
   const listeners = (['master', 'read'] as const).map((port) => {
-    const listener = createServer(options, (client) => relay.accept(client, port));
+    const listener = createServer(options, (client) => accept(client, port));
     listener.maxConnections = MAX_CONNECTIONS;
     return listener.listen({ host, port: ports[port] });
   });
   await Promise.all(listeners.map((listener) => once(listener, 'listening')));
   return {
-    drainToken: relay.drainToken,
-    drain: () => relay.drain(),
+    drainToken,
+    drain: () => new Promise((resolve) => relay.drain(resolve)),
     metrics: () => [
-      gauge('relay_connections', 'Open client connections.', relay.sessions.size),
-      gauge('relay_held_bytes', 'Bytes of replies waiting for the replicas or for a slow client.', relay.bufferedBytes),
+      gauge('relay_connections', 'Open client connections.', sessions.size),
+      gauge('relay_held_bytes', 'Bytes of buffered requests and replies.', owner.budget.used),
       ...report.metrics,
     ],
     close: () => {

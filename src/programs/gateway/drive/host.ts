@@ -1,0 +1,80 @@
+// The relay's view of its surroundings. The gateway implements it with sockets, and the simulator with its models.
+
+import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
+import type { ListedReplica } from '../../../redis/info.js';
+import type { Failure } from '../../../redis/outcome.js';
+
+/** The timeout of one `WAIT` or `WAITAOF`. After each timeout, the replicas are counted again. */
+export const RELAY_WAIT_MS = 50;
+
+/** A server's `INFO replication`. */
+export interface ReplicationView {
+  readonly role: 'master' | 'replica';
+  readonly replicationId: string;
+  readonly offset: number;
+  /** The replication ID from before the promotion, and how many bytes of that stream the server had. */
+  readonly previous?: { readonly replicationId: string; readonly offset: number };
+  readonly linkUp: boolean;
+  readonly replicas: readonly ListedReplica[];
+}
+
+/** A server's state after a wait. All fields describe the same moment. */
+export interface WaitResult extends ReplicationView {
+  /** The reply to `WAITAOF` for the link's last `publish()`. Undefined on Redis 7.0, which lacks that command. */
+  readonly fsynced?: { readonly locally: boolean; readonly replicas: number };
+}
+
+export type WaitCommand = 'WAIT' | 'WAITAOF';
+
+/** A pipelined connection to the pod's server. It never reconnects. Callbacks run later, in the order of the calls. */
+export interface RelayLink {
+  readonly isClosed: boolean;
+  info(done: (view: ReplicationView | Failure) => void): void;
+  /** Adds a command that changes no data to the replication stream. A write pause blocks it. */
+  publish(done: (failure?: Failure) => void): void;
+  /** Waits up to `RELAY_WAIT_MS` until that many replicas have the link's last `publish()`. */
+  wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void;
+  close(): void;
+}
+
+/** A client's connection, paired with a connection to the server. */
+export interface RelaySession {
+  /** Stops or resumes the forwarding of requests. */
+  suspend(isSuspended: boolean): void;
+  /** Closes the connection after the released replies. Returns false if it was already closed. */
+  close(): boolean;
+}
+
+/**
+ * The relay's two ports. The `master` port accepts clients only if the pod's server is a master whose replicas confirm
+ * its writes. The `read` port also accepts them if the server is a replica that is connected to its master.
+ */
+export type RelayPort = 'master' | 'read';
+
+/** A client that is not yet connected to the server. */
+export interface NewClient {
+  readonly port: RelayPort;
+  /** Connects the client to the server. Returns undefined if the client has disconnected. */
+  admit(): RelaySession | undefined;
+  refuse(): void;
+}
+
+export interface RelayHost {
+  /** Returns the monotonic time in milliseconds. */
+  now(): number;
+  after(ms: number, run: () => void): void;
+  /** Calls `run` after the input of this turn of the event loop has been read. */
+  defer(run: () => void): void;
+  /** Returns the current settings. Throws if the agent has not written them yet. */
+  access(): RelayAccess;
+  connect(): RelayLink;
+  /**
+   * Sends `INFO` through a peer's relay. A master's reply therefore proves that a majority has all its data on disk.
+   * `view` is undefined after any failure.
+   */
+  askPeer(peer: string, done: (view?: ReplicationView) => void): void;
+  readonly report: {
+    confirmed(seconds: number): void;
+    closed(reason: CloseReason, connections: number, cause: string): void;
+  };
+}

@@ -1,0 +1,358 @@
+import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
+import { describe, type Failure } from '../../../redis/outcome.js';
+import { inherits, nextWait } from './confirming-peers.js';
+import type { NewClient, RelayHost, RelayLink, RelaySession, ReplicationView, WaitCommand } from './host.js';
+
+/** How long replies wait for a busy or paused server. An agent stops a script long before that. */
+const MAX_STALL_MS = 30_000;
+/** A longer wait for the server counts as a stall. During a stall, the relay looks for a new master this often. */
+const STALL_MS = 250;
+const RETRY_MS = 10;
+const NEW_MASTER_POLL_MS = 25;
+/** How long requests stay suspended after a drain, so that the agent has time to pause the master. */
+const SUSPEND_MS = 1000;
+
+/** The replies and new clients that arrived between two requests for the server's offset. */
+interface Batch {
+  readonly since: number;
+  readonly replies: { readonly session: RelaySession; readonly release: () => void }[];
+  readonly clients: NewClient[];
+  /** The master's offset at some moment after it sent all of `replies`. */
+  offset?: number;
+}
+
+/** The replies of a former master, which wait for proof that the new master has their data. */
+interface Orphans {
+  readonly term: ReplicationView;
+  readonly batches: readonly Batch[];
+  readonly close: () => void;
+}
+
+/**
+ * Decides when the clients of a `durable` topology get their replies. It does no I/O, so it also runs in the simulator.
+ *
+ * A reply is released only by a confirmation that began after the reply arrived. One confirmation runs at a time, and
+ * serves all clients. Timers decide only when to give up.
+ *
+ * A term is a period in which the server keeps its role and replication ID. Each session belongs to one term, so a
+ * reply from before a restart or a full sync is never confirmed afterwards. When a term ends, its held replies are
+ * released only if the new master has inherited their data.
+ */
+export class Relay {
+  private readonly sessions = new Set<RelaySession>();
+  private term?: ReplicationView;
+  private access: RelayAccess = { peers: [], required: Infinity, timeoutMs: 0 };
+  private batches: Batch[] = [];
+  /** The last of `batches`, until the offset is requested for it. */
+  private openBatch?: Batch;
+  private orphans?: Orphans;
+  /** Identifies the running confirmation. The results of any other are ignored. */
+  private confirmation?: object;
+  private link?: RelayLink;
+  /** Reads the offset while `link` is blocked, because a reply without an offset cannot survive a crash. */
+  private offsetLink?: RelayLink;
+  private isReadingOffset = false;
+  private isScheduled = false;
+  private isWatching = false;
+  private readonly askedPeers = new Set<string>();
+  private readonly drains: (() => void)[] = [];
+  private suspension?: object;
+
+  constructor(private readonly host: RelayHost) {}
+
+  /** Admits or refuses a client after the next confirmation. */
+  accept(client: NewClient): void {
+    this.collect().clients.push(client);
+  }
+
+  /** Calls `release` once the reply that just arrived is safe to send, or else closes the session. Keeps the order. */
+  hold(session: RelaySession, release: () => void): void {
+    if (this.sessions.has(session)) this.collect().replies.push({ session, release });
+  }
+
+  ended(session: RelaySession): void {
+    this.sessions.delete(session);
+  }
+
+  /**
+   * Briefly stops forwarding requests, and calls `done` once no reply is outstanding. Call this before a switchover
+   * pauses the master, because a paused master cannot confirm its last writes.
+   */
+  drain(done: () => void): void {
+    // The agent waits one second for a drain. A drain that takes longer must not keep SCRIPT KILL from the server.
+    this.suspend(2 * SUSPEND_MS);
+    this.drains.push(done);
+    // Requests may still be on their way to the server. Their replies arrive during this confirmation.
+    this.collect();
+  }
+
+  close(): void {
+    this.fail('server-unavailable', 'the gateway is stopping');
+    this.orphans?.close();
+  }
+
+  private collect(): Batch {
+    if (this.openBatch) return this.openBatch;
+    this.openBatch = { since: this.host.now(), replies: [], clients: [] };
+    this.batches.push(this.openBatch);
+    this.schedule();
+    this.watch();
+    return this.openBatch;
+  }
+
+  /** Continues after this turn of the event loop, so that all replies of the turn share a batch, and delay a drain. */
+  private schedule(): void {
+    if (this.isScheduled) return;
+    this.isScheduled = true;
+    this.host.defer(() => {
+      this.isScheduled = false;
+      try {
+        if (this.confirmation) this.readOffset();
+        else if (this.batches.length > 0) this.confirm();
+        else if (this.drains.length > 0) this.finishDrain();
+      } catch (error) {
+        this.fail('server-unavailable', (error as Error).message);
+      }
+    });
+  }
+
+  private openLink(): RelayLink {
+    if (this.link?.isClosed === false) return this.link;
+    // Unlike a master, a replica can have the same replication ID again after a restart or a time as master.
+    if (this.term?.role === 'replica') this.endTerm('server-unavailable', 'the server closed the connection');
+    this.access = this.host.access();
+    this.link = this.host.connect();
+    return this.link;
+  }
+
+  private confirm(): void {
+    const link = this.openLink();
+    const { access, host } = this;
+    const covered = this.batches.length;
+    const last = this.batches[covered - 1] as Batch;
+    const confirmation = {};
+    this.confirmation = confirmation;
+    this.openBatch = undefined;
+    const ifSameTerm =
+      <View extends ReplicationView>(next: (view: View) => void) =>
+      (result: View | Failure) => {
+        if (this.confirmation !== confirmation) return;
+        if ('kind' in result) this.retryOrFail(result);
+        else if (!this.term || isSameTerm(this.term, result)) next(result);
+        else this.endTerm('role-changed', "the server's role or replication ID has changed");
+      };
+    if (this.term?.role !== 'master') {
+      link.info(ifSameTerm((view) => this.checkRole(view, covered)));
+      return;
+    }
+
+    let offset = Infinity;
+    const wait = (command: WaitCommand, replicas: number, leftMs: number) => {
+      const since = host.now();
+      link.wait(
+        command,
+        replicas,
+        ifSameTerm((result) => {
+          const next = nextWait(result, access, offset);
+          // The time for which the server stalled does not count against the replicas.
+          const waitedMs = Math.min(host.now() - since, STALL_MS);
+          if (!next) this.release(result, covered);
+          else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
+          else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
+        }),
+      );
+    };
+    link.info(
+      ifSameTerm((view) => {
+        offset = view.offset;
+        last.offset ??= offset;
+      }),
+    );
+    link.publish((failure) => failure && this.confirmation === confirmation && this.retryOrFail(failure));
+    wait('WAIT', access.required, access.timeoutMs);
+  }
+
+  private checkRole(view: ReplicationView, covered: number): void {
+    this.term ??= view;
+    if (view.role === 'master') this.confirmAgain();
+    else if (view.linkUp) this.release(view, covered);
+    else this.fail('server-unavailable', 'this replica is not connected to a master');
+  }
+
+  private confirmAgain(): void {
+    this.confirmation = undefined;
+    this.schedule();
+  }
+
+  private readOffset(): void {
+    const { term, openBatch } = this;
+    if (this.isReadingOffset || term?.role !== 'master' || !openBatch?.replies.length) return;
+    if (this.offsetLink?.isClosed !== false) this.offsetLink = this.host.connect();
+    this.openBatch = undefined;
+    this.isReadingOffset = true;
+    this.offsetLink.info((view) => {
+      if (!('kind' in view) && isSameTerm(term, view)) openBatch.offset ??= view.offset;
+    });
+    this.offsetLink.publish(() => {
+      this.isReadingOffset = false;
+      this.schedule();
+    });
+  }
+
+  private release(view: ReplicationView, covered: number): void {
+    const batches = this.batches.splice(0, covered);
+    if (view.role === 'master') {
+      this.host.report.confirmed((this.host.now() - (batches[0] as Batch).since) / 1000);
+      this.releaseOrphans(view);
+    } else if (this.suspension) this.suspend(0);
+    for (const { replies, clients } of batches) {
+      for (const { release } of replies) release();
+      for (const client of clients) this.admit(client, view);
+      // A session whose buffer was full reads the rest of its replies only now.
+      if (replies.length > 0 && this.drains.length > 0 && this.suspension) this.collect();
+    }
+    this.confirmAgain();
+  }
+
+  private admit(client: NewClient, { role }: ReplicationView): void {
+    if (client.port === 'master' && role !== 'master') {
+      this.refuse([client], 'not-master', 'a client connected to the master-only port, but this server is a replica');
+      return;
+    }
+    const session = client.admit();
+    if (session) this.sessions.add(session);
+    if (this.suspension) session?.suspend(true);
+  }
+
+  private refuse(clients: readonly NewClient[], reason: CloseReason, cause: string): void {
+    for (const client of clients) client.refuse();
+    this.host.report.closed(reason, clients.length, cause);
+  }
+
+  private takeClients(): NewClient[] {
+    return this.batches.flatMap(({ clients }) => clients.splice(0));
+  }
+
+  private retryOrFail(failure: Failure): void {
+    const { term } = this;
+    if (failure.kind === 'busy' || failure.kind === 'silent') {
+      // One of the new clients may want to kill the script.
+      if (term) for (const client of this.takeClients()) this.admit(client, term);
+    } else if (failure.kind === 'refused' && !failure.isNotListening && term?.role === 'master') {
+      // The agent closes connections so that clients look up the master again. New clients must do so too.
+      this.refuse(this.takeClients(), 'server-unavailable', failure.message);
+    } else {
+      this.fail('server-unavailable', describe(failure));
+      return;
+    }
+    const delay = {};
+    this.confirmation = delay;
+    this.host.after(RETRY_MS, () => this.confirmation === delay && this.confirmAgain());
+  }
+
+  private fail(reason: CloseReason, cause: string): void {
+    this.endTerm(reason, cause);
+    this.refuse(this.takeClients(), reason, cause);
+    this.batches = [];
+    this.openBatch = undefined;
+  }
+
+  /** Closes all sessions, except those whose replies a new master may still confirm. New clients keep waiting. */
+  private endTerm(reason: CloseReason, cause: string): void {
+    const { term, host } = this;
+    const held = this.batches.map((batch) => ({ ...batch, replies: batch.replies.splice(0) }));
+    const batches = reason === 'unconfirmed' ? [] : provenBatches(held, () => true);
+    const waiting = new Set(batches.flatMap(({ replies }) => replies.map(({ session }) => session)));
+    const close = (sessions: RelaySession[]) =>
+      host.report.closed(reason, sessions.filter((session) => session.close()).length, cause);
+    close([...this.sessions].filter((session) => !waiting.has(session)));
+    this.sessions.clear();
+    this.term = undefined;
+    this.link?.close();
+    this.offsetLink?.close();
+    this.confirmAgain();
+    if (!term || waiting.size === 0) return;
+
+    for (const session of waiting) session.suspend(true);
+    this.orphans?.close();
+    this.orphans = {
+      term,
+      batches,
+      close: () => {
+        this.orphans = undefined;
+        close([...waiting]);
+      },
+    };
+    this.pollForOrphans(this.orphans, host.now() + this.access.timeoutMs);
+  }
+
+  private pollForOrphans(orphans: Orphans, deadline: number): void {
+    this.host.after(NEW_MASTER_POLL_MS, () => {
+      if (this.orphans === orphans && this.host.now() >= deadline) orphans.close();
+      if (this.orphans !== orphans) return;
+      this.findNewMaster(orphans.term);
+      // The pod's own server may be elected again.
+      this.collect();
+      this.pollForOrphans(orphans, deadline);
+    });
+  }
+
+  private findNewMaster(term: ReplicationView): void {
+    for (const peer of this.access.peers) {
+      if (this.askedPeers.has(peer)) continue;
+      this.askedPeers.add(peer);
+      this.host.askPeer(peer, (view) => {
+        this.askedPeers.delete(peer);
+        if (view?.role !== 'master' || isSameTerm(term, view)) return;
+        if (this.term === term) this.fail('role-changed', `${peer} has become the master`);
+        if (this.orphans?.term === term) this.releaseOrphans(view);
+      });
+    }
+  }
+
+  private releaseOrphans(master: ReplicationView): void {
+    if (!this.orphans) return;
+    const { term, batches, close } = this.orphans;
+    const inherited = provenBatches(batches, (offset) => inherits(master, term.replicationId, offset));
+    for (const { replies } of inherited) for (const { release } of replies) release();
+    close();
+  }
+
+  /** Limits the wait for a stalled server, which may be a hung or paused master that has been replaced. */
+  private watch(): void {
+    if (this.isWatching) return;
+    this.isWatching = true;
+    this.host.after(STALL_MS, () => {
+      this.isWatching = false;
+      const [oldest] = this.batches;
+      if (!oldest) return;
+      const waitedMs = this.host.now() - oldest.since;
+      const limitMs = Math.max(MAX_STALL_MS, this.access.timeoutMs);
+      if (waitedMs >= limitMs) this.fail('unconfirmed', `the server was busy or paused for ${limitMs} ms`);
+      else if (waitedMs >= STALL_MS && this.term?.role === 'master') this.findNewMaster(this.term);
+      this.watch();
+    });
+  }
+
+  private finishDrain(): void {
+    if (this.suspension) this.suspend(SUSPEND_MS);
+    for (const done of this.drains.splice(0)) done();
+  }
+
+  /** Stops forwarding requests for `ms` milliseconds from now. 0 resumes forwarding. */
+  private suspend(ms: number): void {
+    const suspension = ms > 0 ? {} : undefined;
+    this.suspension = suspension;
+    for (const session of this.sessions) session.suspend(ms > 0);
+    if (suspension) this.host.after(ms, () => this.suspension === suspension && this.suspend(0));
+  }
+}
+
+function isSameTerm(one: ReplicationView, other: ReplicationView): boolean {
+  return one.role === other.role && one.replicationId === other.replicationId;
+}
+
+/** Returns the batches up to the last one whose offset passes the test. An offset also covers all earlier batches. */
+function provenBatches(batches: readonly Batch[], test: (offset: number) => boolean): Batch[] {
+  return batches.slice(0, batches.map(({ offset }) => offset !== undefined && test(offset)).lastIndexOf(true) + 1);
+}
