@@ -18,7 +18,7 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
   const { writerName, followerName } = roles;
   await roles.writer.onMaster(async (master) => {
     await roles.fence.assertNoOther(master);
-    const reason = request.writersStopped ? undefined : await whyNotPausable(master);
+    const reason = request.writersStopped ? undefined : await whyNotFenceable(master);
     if (reason !== undefined) {
       throw new Error(
         `The mover cannot stop writes on the ${writerName}, because ${reason}. Stop all writers, and add --writers-stopped.`,
@@ -84,11 +84,6 @@ export async function inspect(
     addresses,
     message: `Clients are connected to the ${writerName} from ${addresses.length} IP addresses.`,
   });
-}
-
-async function whyNotPausable(master: ServerConnection): Promise<string | undefined> {
-  if (await master.isRelayed()) return 'it uses the durable profile, in which a write pause blocks all replies';
-  return whyNotFenceable(master);
 }
 
 function catchUp({ followerName }: Roles, { sync, follower }: SyncSession, master: ServerConnection): Promise<void> {

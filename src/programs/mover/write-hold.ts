@@ -32,20 +32,24 @@ const NO_WRITES_MS = 1000;
 
 /**
  * Returns a `WriteHold` that pauses writes with `CLIENT PAUSE`, and then removes the write permissions of the ACL
- * users.
+ * users. In a `durable` topology, a pause would also block the replies to the mover. There, the permissions are removed
+ * at once, so writes fail instead of waiting.
  * @param servers the master, followed by its replicas
  */
 export function pausingHold(servers: readonly [ServerConnection, ...ServerConnection[]], fence: Fence): WriteHold {
   const [master] = servers;
   let fences: (() => Promise<void>)[] = [];
+  let isRelayed = false;
   return {
     bypass: fence.bypass(master.endpoint),
     drainTimeoutMs: WRITE_PAUSE_MS / 2,
     async prepare() {
+      isRelayed = await master.isRelayed();
       fences = await Promise.all(servers.map((server) => fence.prepare(server)));
     },
     async pause() {
-      await master.ask('CLIENT', 'PAUSE', String(WRITE_PAUSE_MS), 'WRITE');
+      if (isRelayed) await this.fence();
+      else await master.ask('CLIENT', 'PAUSE', String(WRITE_PAUSE_MS), 'WRITE');
     },
     async fence() {
       // Wait for all servers even if one fails. Otherwise the permissions could be restored on a server before their

@@ -108,17 +108,16 @@ it.runIf(hasEngine('valkey'))('never redirects a client of Valkey past the relay
   expect(JSON.stringify(replies)).toMatch(/NOPERM.*READONLY/);
 });
 
-it('can be migrated through its relay once the writers are stopped', { tags: 'long', timeout: 120_000 }, async () => {
+it('can be migrated through its relay while clients write', { tags: 'long', timeout: 120_000 }, async () => {
   const [{ rehearsal: source, master }, target] = await Promise.all([healthyRehearsal(DURABLE), receivingTopology()]);
   await podOf(source, master).ask('SET', 'key', 'moved');
   const side = topologySide('source', source);
   const migration = await new RunningMover(target, side).until('following');
-  await expect(migration.cutOver()).rejects.toThrow(/durable profile.*--writers-stopped/);
   expect(await side.source()).toMatchObject({ port: RELAY_READ_PORT });
-  // An idle master's agent writes a position mark every 10 s, which the mover would take for a client's write.
-  const changes = async () => (await source.view.info(master, 'persistence')).rdb_changes_since_last_save;
-  const before = await changes();
-  await source.until(async () => (await changes()) !== before, 'the agent wrote no mark');
-  await migration.cutOver('target', { writersStopped: true });
+  const writer = source.writer({ writers: 4, timeoutMs: 10_000 });
+  await acknowledged(source, writer, 100);
+  await migration.cutOver();
+  const copied = await podOf(target).ask('EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
+  expect(await writer.report()).toMatchObject({ lost: 0, acknowledged: copied });
   expect(await podOf(target).ask('GETSET', 'key', 'new')).toBe('moved');
 });
