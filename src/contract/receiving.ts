@@ -169,3 +169,6 @@ export function headAmong(agents: readonly (Pick<IncarnationStatus, 'head'> | un
   const isAgreed = (head: number) => agents.filter((agent) => agent?.head === head).length >= agents.length / 2;
   return agents.find((agent, ordinal) => agent?.head === ordinal && isAgreed(ordinal))?.head;
 }
+
+/** The refusal of an order whose nonce is not the agent's current one. The agent has not executed that order. */
+export const STALE_NONCE = 'The nonce is stale: another order was accepted, or the agent has restarted.';

@@ -1,4 +1,4 @@
-import type { IncarnationStatus } from '../../contract/receiving.js';
+import { type IncarnationStatus, STALE_NONCE } from '../../contract/receiving.js';
 import { within } from '../../redis/timer.js';
 import { NO_HEAD, type ReceivingTopology, type UnsignedOrder } from '../replication/receiving-topology.js';
 import { deferred } from '../runtime/deferred.js';
@@ -15,6 +15,7 @@ import {
 
 /** How long a read waits for the remaining agents after a majority has replied. */
 const STRAGGLER_TIMEOUT_MS = 300;
+const ORDER_ATTEMPTS = 3;
 
 export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
 
@@ -133,9 +134,24 @@ export class Ledger {
    * requests. An earlier request can still be running, since `store()` only waits for a majority of the agents.
    */
   private inTurn<T>(ordinal: number, work: () => Promise<T>): Promise<T> {
-    const result = (this.lastOrders.get(ordinal) ?? Promise.resolve()).then(work, work);
+    const run = () => withCurrentNonce(work);
+    const result = (this.lastOrders.get(ordinal) ?? Promise.resolve()).then(run, run);
     this.lastOrders.set(ordinal, result);
     return result;
+  }
+}
+
+/**
+ * Repeats `work`, which reads an agent's status and then sends an order, if the nonce has changed in between. An agent also
+ * renews its nonce when it copies the state of the import from the head.
+ */
+async function withCurrentNonce<T>(work: () => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await work();
+    } catch (error) {
+      if ((error as Error).message !== STALE_NONCE || attempt === ORDER_ATTEMPTS) throw error;
+    }
   }
 }
 

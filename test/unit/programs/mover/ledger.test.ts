@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { IncarnationStatus } from '../../../../src/contract/receiving.js';
+import { type IncarnationStatus, STALE_NONCE } from '../../../../src/contract/receiving.js';
 import type { ResolvedOwnership } from '../../../../src/programs/mover/decide/ownership.js';
 import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
 
@@ -20,4 +20,25 @@ test('the promotion does not collide with an earlier command that the head is st
   const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
   const pending = await ledger.begin((await ledger.read()) as ResolvedOwnership);
   await expect(ledger.commit(pending, 0)).resolves.toBeUndefined();
+});
+
+test('a cutover begins although the agents renew their nonces between the status and the order', async () => {
+  const renewed = new Set<number>();
+  const agents: Agents = {
+    status: async (ordinal = 0) => ({
+      version: 1,
+      id: 'id',
+      phase: 'receiving',
+      head: 0,
+      nonce: renewed.has(ordinal) ? 'new' : 'old',
+    }),
+    async order(ordinal, status) {
+      renewed.add(ordinal);
+      if (status.nonce !== 'new') throw new Error(STALE_NONCE);
+      return status;
+    },
+  };
+  const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
+  const { record } = await ledger.begin((await ledger.read()) as ResolvedOwnership);
+  expect(record.isPending).toBe(true);
 });

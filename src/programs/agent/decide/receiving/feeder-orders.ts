@@ -1,4 +1,9 @@
-import type { IncarnationRecord, LoadRecord, ReceiveOrder } from '../../../../contract/receiving.js';
+import {
+  type IncarnationRecord,
+  type LoadRecord,
+  type ReceiveOrder,
+  STALE_NONCE,
+} from '../../../../contract/receiving.js';
 import { event } from '../../events.js';
 import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
@@ -97,7 +102,7 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
     }
   }
   if (order.id !== record.id) return 'The order is for another data set of the topology.';
-  return hasCurrentNonce ? undefined : 'The nonce is stale: another order was accepted, or the agent has restarted.';
+  return hasCurrentNonce ? undefined : STALE_NONCE;
 }
 
 function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
