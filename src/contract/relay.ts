@@ -21,14 +21,6 @@ export interface RelayAccess {
 export const DRAIN_PATH = '/drain';
 
 /**
- * The prefix of the name that the relay (the durable profile's proxy) has in `CLIENT LIST`. A random token follows it.
- *
- * To drain the relay, another pod sends a POST to `DRAIN_PATH/TOKEN`. It must first read the token from `CLIENT LIST`,
- * so only pods that may run that command can drain the relay.
- */
-export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
-
-/**
  * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
  *
  * The server must not listen on these addresses. If a replica connects through the relay, the master lists it under one

@@ -29,7 +29,6 @@ async function main(): Promise<void> {
       '/livez': () => probeReply(),
       '/metrics': () => metricsReply(renderMetrics('redis_sentinel_gateway_', metrics())),
     },
-    signedPost: relay && { [`${DRAIN_PATH}/${relay.drainToken}`]: drain },
     post: (exchange) => (relay && exchange.path === DRAIN_PATH ? drain(exchange) : { status: 404, body: 'not found' }),
   });
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
-import { RELAY_CLIENT_PREFIX, type RelayAccess } from '../../../contract/relay.js';
+import type { RelayAccess } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import { ask, Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
@@ -24,8 +24,8 @@ export class ServerLink implements RelayLink {
   private readonly connection: Connection;
   private hasWaitAof = true;
 
-  constructor(endpoint: Endpoint, drainToken: string) {
-    const setName = ['CLIENT', 'SETNAME', RELAY_CLIENT_PREFIX + drainToken];
+  constructor(endpoint: Endpoint) {
+    const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
     this.connection = Connection.open(endpoint, { setup: [['CLIENT', 'NO-EVICT', 'ON'], setName] });
     // The name is the keep-alive, because a busy server refuses the first attempt to set it.
     const keepAlive = setInterval(() => void this.connection.send(setName), KEEP_ALIVE_INTERVAL_MS).unref();

@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -37,8 +36,7 @@ export interface RelaySettings {
 }
 
 export interface RunningRelay {
-  /** The secret that authorizes other pods to call `drain()`, which delivers the held replies before a switchover. */
-  readonly drainToken: string;
+  /** Delivers the held replies before a switchover. */
   drain(): Promise<void>;
   metrics(): MetricFamily[];
   close(): void;
@@ -48,7 +46,6 @@ export interface RunningRelay {
 export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent>): Promise<RunningRelay> {
   const { server, host, ports, accessFile } = settings;
   const report = new RelayReport(log);
-  const drainToken = randomUUID();
   const access = (): RelayAccess => JSON.parse(readFileSync(accessFile, 'utf8'));
   const endpoint = () => relayEndpoint(server, access());
   const relay = new Relay({
@@ -56,7 +53,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
     after: (ms, run) => setTimeout(run, ms).unref(),
     defer: setImmediate,
     access,
-    connect: () => new ServerLink(endpoint(), drainToken),
+    connect: () => new ServerLink(endpoint()),
     askPeer: (peer, done) => void peerView({ host: peer, port: ports.read }, access).then(done),
     report,
   });
@@ -100,7 +97,6 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   });
   await Promise.all(listeners.map((listener) => once(listener, 'listening')));
   return {
-    drainToken,
     drain: () => new Promise((resolve) => relay.drain(resolve)),
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', sessions.size),
