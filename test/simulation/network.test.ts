@@ -84,3 +84,20 @@ it.each([
   events.runUntil(30_000);
   expect(arrived).toEqual(['first', 'second', 'third']);
 });
+
+it('messages stay in order through several partitions', () => {
+  const { events, network, arrived, arrives } = networkOf(2);
+  for (const [from, to] of [
+    [0, 700],
+    [750, 1380],
+    [1390, 1500],
+  ] as const) {
+    events.runUntil(from);
+    network.cut(0, 1);
+    network.send(0, 1, arrives(`sent at ${from}`));
+    events.runUntil(to);
+    network.heal(0, 1);
+  }
+  events.runUntil(10_000);
+  expect(arrived).toEqual(['sent at 0', 'sent at 750', 'sent at 1390']);
+});

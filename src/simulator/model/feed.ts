@@ -153,12 +153,13 @@ export class Feed {
   }
 
   /**
-   * Implements `WAIT`. `done` receives the number of replicas that acknowledged `offset`, or -1 if the wait was aborted
-   * because the server became a replica.
+   * Implements `WAIT`. `done` receives the number of replicas that acknowledged `offset`, or -1 if the server is or
+   * becomes a replica.
    */
   wait(offset: number, replicas: number, timeout: number, done: (confirmed: number) => void): void {
-    if (this.confirmedBy(offset) >= replicas) {
-      done(this.confirmedBy(offset));
+    const confirmed = this.server.role === 'master' ? this.confirmedBy(offset) : -1;
+    if (confirmed < 0 || confirmed >= replicas) {
+      done(confirmed);
       return;
     }
     const endsAt = this.server.now + timeout;

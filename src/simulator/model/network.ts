@@ -21,8 +21,6 @@ export interface Impairment {
 
 interface Held {
   readonly run: () => void;
-  /** The sequence number, which restores the sending order after a partition heals. */
-  readonly order: number;
   /** Set if this is a connection attempt. `tried` is the time of the first SYN. */
   readonly connect?: { readonly from: number; readonly to: number; readonly tried: number };
 }
@@ -62,12 +60,6 @@ export class SimulatedNetwork {
   private readonly resumesAt: Float64Array;
   private readonly lastArrival: Float64Array;
   private readonly held = new Map<number, Held[]>();
-  private sent = 0;
-  /**
-   * For each host, the number of times that its pod has disappeared. A pending retransmission is discarded if this
-   * number has changed since it was scheduled.
-   */
-  private readonly lives: Uint32Array;
   /** Whether each host's address still routes to a pod that no longer exists. */
   private readonly lost: Uint8Array;
   /** The packet loss and delay currently injected, by host. */
@@ -84,7 +76,6 @@ export class SimulatedNetwork {
     this.healedAt = new Float64Array(hosts * hosts).fill(-1);
     this.resumesAt = new Float64Array(hosts * hosts);
     this.lastArrival = new Float64Array(CHANNELS * hosts * hosts);
-    this.lives = new Uint32Array(hosts);
     this.lost = new Uint8Array(hosts);
   }
 
@@ -109,17 +100,11 @@ export class SimulatedNetwork {
    */
   send(from: number, to: number, run: () => void, since = -1, channel: Channel = COMMANDS): void {
     const pair = from * this.hosts + to;
-    if (this.cuts[pair] !== 0) {
-      this.hold(pair, { run, order: this.sent++ });
+    if (this.cuts[pair] !== 0 || !this.passes(from, to, since)) {
+      this.hold(pair, { run });
       return;
     }
     const { now } = this.events;
-    const resumes = this.resumesAt[pair] as number;
-    if (now < resumes && since <= (this.healedAt[pair] as number)) {
-      // This connection is still waiting to retransmit. Connections opened after the partition healed do not wait.
-      this.retransmitAt(resumes, pair, { run, order: this.sent++ });
-      return;
-    }
     const queue = CHANNELS * pair + channel;
     const last = this.lastArrival[queue] as number;
     const at = Math.max(now + this.drawLatency(from === to) + this.impaired(from, to, DATA_RTO_MS), last);
@@ -135,7 +120,7 @@ export class SimulatedNetwork {
     } else {
       const pair = from * this.hosts + to;
       const blocked = this.cuts[pair] === 0 ? to * this.hosts + from : pair;
-      this.hold(blocked, { run, order: this.sent++, connect: { from, to, tried: this.events.now } });
+      this.hold(blocked, { run, connect: { from, to, tried: this.events.now } });
     }
   }
 
@@ -190,16 +175,12 @@ export class SimulatedNetwork {
       // Held messages must not overtake messages that are still in flight.
       const inFlight = this.lastArrival.subarray(CHANNELS * direction, CHANNELS * (direction + 1));
       this.resumesAt[direction] = Math.max(resumes, this.resumesAt[direction] as number, ...inFlight);
+      this.events.at(this.resumesAt[direction] as number, () => this.retransmit(direction));
     }
-    const held = this.held.get(pair);
-    if (held === undefined) return;
+    const held = this.held.get(pair) ?? [];
     this.held.delete(pair);
-    held.sort((one, other) => one.order - other.order);
-    // Messages held by an earlier partition may still await retransmission, and must arrive first.
-    const inOrder = this.resumesAt[pair] as number;
-    for (const each of held) {
-      const { run, connect } = each;
-      if (connect === undefined) this.retransmitAt(inOrder, pair, each);
+    for (const { run, connect } of held) {
+      if (connect === undefined) this.hold(pair, { run });
       else
         this.events.at(retransmittedAt(connect.tried, now, SYN_RTO_MS), () =>
           this.connect(connect.from, connect.to, run),
@@ -207,22 +188,16 @@ export class SimulatedNetwork {
     }
   }
 
-  /**
-   * Retransmits a message at the time `at`, unless its sender is gone. If the link is blocked again, the message waits.
-   */
-  private retransmitAt(at: number, pair: number, held: Held): void {
-    const from = Math.floor(pair / this.hosts);
-    const life = this.lives[from];
-    this.events.at(at, () => {
-      if (this.lives[from] !== life) return;
-      if (this.cuts[pair] !== 0) this.hold(pair, held);
-      else held.run();
-    });
+  /** Delivers the held messages in order, unless another partition has postponed their retransmission. */
+  private retransmit(pair: number): void {
+    if (this.cuts[pair] !== 0 || this.events.now < (this.resumesAt[pair] as number)) return;
+    const held = this.held.get(pair) ?? [];
+    this.held.delete(pair);
+    for (const { run } of held) run();
   }
 
   /** Discards a host's undelivered messages, because a pod that is gone retransmits nothing. */
   forgetFrom(host: number): void {
-    (this.lives[host] as number)++;
     for (const pair of this.held.keys()) if (Math.floor(pair / this.hosts) === host) this.held.delete(pair);
   }
 
