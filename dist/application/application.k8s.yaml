@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-0316040d
-      ConfigMap/application-agent-3bf08c15
+      ConfigMap/application-agent-30901146
+      ConfigMap/application-agent-cf029ca3
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-0316040d
+                  name: application-agent-30901146
               - configMap:
-                  name: application-agent-3bf08c15
+                  name: application-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288

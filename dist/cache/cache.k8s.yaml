@@ -660,14 +660,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-0316040d
-      ConfigMap/cache-agent-3bf08c15
+      ConfigMap/cache-agent-30901146
+      ConfigMap/cache-agent-cf029ca3
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
-      ConfigMap/cache-verify-bfbea296
-      ConfigMap/cache-verify-bc524cc3
+      ConfigMap/cache-verify-3425d7fa
+      ConfigMap/cache-verify-d7608e05
       Job.batch/cache-auth-47876162
-      Job.batch/cache-verify-3cf71796
+      Job.batch/cache-verify-5a23c751
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-0316040d
+                  name: cache-agent-30901146
               - configMap:
-                  name: cache-agent-3bf08c15
+                  name: cache-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-3cf71796
+  name: cache-verify-5a23c751
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1385,9 +1385,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-bfbea296
+                  name: cache-verify-3425d7fa
               - configMap:
-                  name: cache-verify-bc524cc3
+                  name: cache-verify-d7608e05
         - name: password
           secret:
             defaultMode: 288

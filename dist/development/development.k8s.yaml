@@ -547,12 +547,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-0316040d
-      ConfigMap/development-agent-3bf08c15
+      ConfigMap/development-agent-30901146
+      ConfigMap/development-agent-cf029ca3
       ConfigMap/development-config-e5d625f7
-      ConfigMap/development-verify-bfbea296
-      ConfigMap/development-verify-bc524cc3
-      Job.batch/development-verify-83dcf5a1
+      ConfigMap/development-verify-3425d7fa
+      ConfigMap/development-verify-d7608e05
+      Job.batch/development-verify-205774bd
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-0316040d
+                  name: development-agent-30901146
               - configMap:
-                  name: development-agent-3bf08c15
+                  name: development-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288
@@ -1167,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-83dcf5a1
+  name: development-verify-205774bd
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1255,9 +1255,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-bfbea296
+                  name: development-verify-3425d7fa
               - configMap:
-                  name: development-verify-bc524cc3
+                  name: development-verify-d7608e05
         - name: password
           secret:
             defaultMode: 288

@@ -602,13 +602,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-0316040d
-      ConfigMap/observed-agent-3bf08c15
+      ConfigMap/observed-agent-30901146
+      ConfigMap/observed-agent-cf029ca3
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-bfbea296
-      ConfigMap/observed-verify-bc524cc3
-      Job.batch/observed-verify-e8076922
+      ConfigMap/observed-verify-3425d7fa
+      ConfigMap/observed-verify-d7608e05
+      Job.batch/observed-verify-249edda9
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-0316040d
+                  name: observed-agent-30901146
               - configMap:
-                  name: observed-agent-3bf08c15
+                  name: observed-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288
@@ -3894,7 +3894,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-e8076922
+  name: observed-verify-249edda9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -3986,9 +3986,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-bfbea296
+                  name: observed-verify-3425d7fa
               - configMap:
-                  name: observed-verify-bc524cc3
+                  name: observed-verify-d7608e05
         - name: password
           secret:
             defaultMode: 288

@@ -560,12 +560,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-0316040d
-      ConfigMap/production-agent-3bf08c15
+      ConfigMap/production-agent-30901146
+      ConfigMap/production-agent-cf029ca3
       ConfigMap/production-config-4b2d20fc
-      ConfigMap/production-verify-bfbea296
-      ConfigMap/production-verify-bc524cc3
-      Job.batch/production-verify-8cff3878
+      ConfigMap/production-verify-3425d7fa
+      ConfigMap/production-verify-d7608e05
+      Job.batch/production-verify-8f95e3b9
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-0316040d
+                  name: production-agent-30901146
               - configMap:
-                  name: production-agent-3bf08c15
+                  name: production-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288
@@ -1187,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-8cff3878
+  name: production-verify-8f95e3b9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1275,9 +1275,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-bfbea296
+                  name: production-verify-3425d7fa
               - configMap:
-                  name: production-verify-bc524cc3
+                  name: production-verify-d7608e05
         - name: password
           secret:
             defaultMode: 288

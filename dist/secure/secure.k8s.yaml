@@ -580,12 +580,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-0316040d
-      ConfigMap/secure-agent-3bf08c15
+      ConfigMap/secure-agent-30901146
+      ConfigMap/secure-agent-cf029ca3
       ConfigMap/secure-config-b79c4504
-      ConfigMap/secure-verify-bfbea296
-      ConfigMap/secure-verify-bc524cc3
-      Job.batch/secure-verify-6fdda416
+      ConfigMap/secure-verify-3425d7fa
+      ConfigMap/secure-verify-d7608e05
+      Job.batch/secure-verify-18b6e74d
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-0316040d
+                  name: secure-agent-30901146
               - configMap:
-                  name: secure-agent-3bf08c15
+                  name: secure-agent-cf029ca3
         - name: auth
           secret:
             defaultMode: 288
@@ -1322,7 +1322,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-6fdda416
+  name: secure-verify-18b6e74d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1421,9 +1421,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-bfbea296
+                  name: secure-verify-3425d7fa
               - configMap:
-                  name: secure-verify-bc524cc3
+                  name: secure-verify-d7608e05
         - name: password
           secret:
             defaultMode: 288

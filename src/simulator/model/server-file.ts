@@ -11,7 +11,7 @@ const WAITS_FOR_FSYNC_MS = 2000;
 /**
  * A running server's handling of its append-only file: writes, fsyncs, rewrites and write errors.
  *
- * Simplified: the file is rewritten only after a full sync.
+ * Simplified: the file is rewritten only after a full sync, or on an operator's command.
  */
 export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
@@ -124,6 +124,13 @@ export class ServerFile {
       this.unsynced = true;
       server.volume.aof = { written: server.dataset, synced: server.dataset, base };
     });
+  }
+
+  /** Handles `BGREWRITEAOF`, which drops the marks from the file. Simplified: it takes no time. */
+  compact(): void {
+    const { volume, dataset, loading } = this.server;
+    if (!this.follows || this.failing || loading || !volume.aof) return;
+    Object.assign(volume.aof, { written: dataset, synced: dataset, base: depthOf(dataset) });
   }
 
   /** Records the file's contents when the process exits. Data that was not yet synced survives in the page cache. */

@@ -86,6 +86,8 @@ export interface Setting {
   readonly hostile?: boolean;
   /** Whether switchovers are requested just before or after the faults. @default false */
   readonly switchovers?: boolean;
+  /** Whether the faults are compressed into a few seconds, and the run ends soon after its recovery. @default false */
+  readonly isDense?: boolean;
 }
 
 /**
@@ -132,6 +134,8 @@ export interface SettingOptions {
   readonly hostile?: boolean;
   /** Whether switchovers are requested just before or after the faults. @default false */
   readonly switchovers?: boolean;
+  /** Whether the faults are compressed into a few seconds, and the run ends soon after its recovery. @default false */
+  readonly isDense?: boolean;
 }
 
 export function drawSetting(seed: number, options: SettingOptions = {}): Setting {
@@ -210,6 +214,7 @@ export function drawSetting(seed: number, options: SettingOptions = {}): Setting
     ...(options.receives && { receives: true }),
     ...(options.hostile && { hostile: true }),
     ...(options.switchovers && { switchovers: true }),
+    ...(options.isDense && { isDense: true }),
   };
 }
 
@@ -246,6 +251,7 @@ export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: num
     sentinels: sentinelAddresses,
     nearest: sentinelAddresses[ordinal % sentinelAddresses.length] as string,
     sentinelIds: sentinelAddresses.map((_, place) => `sentinel-${place}`),
+    quorum: engine.quorum,
     persistent: engine.fsync !== 'none',
   };
 }

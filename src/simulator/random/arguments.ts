@@ -9,7 +9,7 @@ export interface Arguments extends SettingOptions {
 }
 
 export const USAGE =
-  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|default|cache] [--severity few|many|beyond] [--scale-timers] [--node-loss] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
+  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|default|cache] [--severity few|many|beyond] [--scale-timers] [--dense] [--node-loss] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
 
 const PROFILES: readonly ProfileName[] = ['strict', 'durable', 'default', 'cache'];
 const SEVERITIES: readonly FaultSeverity[] = ['few', 'many', 'beyond'];
@@ -27,6 +27,7 @@ export function parseArguments(args: readonly string[]): Arguments {
       severity: { type: 'string' },
       'node-loss': { type: 'boolean' },
       'scale-timers': { type: 'boolean' },
+      dense: { type: 'boolean' },
       receive: { type: 'boolean' },
       hostile: { type: 'boolean' },
       switchovers: { type: 'boolean' },
@@ -42,6 +43,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     severity: oneOf('--severity', SEVERITIES, values.severity),
     detectNodeLoss: values['node-loss'],
     scalesTimers: values['scale-timers'],
+    isDense: values.dense,
     receives: values.receive,
     hostile: values.hostile,
     switchovers: values.switchovers,

@@ -1,6 +1,7 @@
 import { bothWays } from '../model/fault-injector.js';
 import { COMMANDS, type Impairment, REPLICATION, REPORTS } from '../model/network.js';
 import { detailsOf, type Random } from '../model/random.js';
+import type { SimulatedServer } from '../model/server.js';
 import { SimulatedWriter } from '../model/writer.js';
 import { FAULTS_END, type Fault, type FaultKind, type SecretChange } from './faults.js';
 import type { FaultSchedule } from './schedule.js';
@@ -101,6 +102,10 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     if (close) schedule.after(lasts, close);
   },
   switchover: requestSwitchover,
+  'rewrite-file': command((server) => server.file.compact()),
+  'disconnect-replicas': command((server) => server.feed.disconnectAll()),
+  'disconnect-clients': command((server) => server.dropClients()),
+  unpause: command((server) => server.unpause()),
   'sentinel-failover'({ world }, _, { chance }) {
     const sentinel = detailsOf(chance, 'sentinel-failover').pick(world.sentinels);
     for (const { host } of world.servers) world.checks.plannedSwitchover(host);
@@ -120,6 +125,13 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     for (const { host } of schedule.world.sentinels) schedule.kill('sentinel', host);
   },
 };
+
+function command(execute: (server: SimulatedServer) => void): FaultEffect {
+  return (schedule, host) => {
+    const { server } = schedule.pod(host);
+    server?.receive(() => execute(server));
+  };
+}
 
 function killServer(schedule: FaultSchedule, host: number): void {
   schedule.disturb(host, 1);

@@ -39,7 +39,17 @@ const FALSE_NODE_LOSSES = ['pause-node', 'pause-agents', 'lose-packets', 'delay-
 /** The attacks of a hostile client. */
 const ATTACKS = ['forge-hello', 'announce-replica'] as const;
 
-export const KINDS = [...FAILURES, ...FALSE_NODE_LOSSES, ...ATTACKS, ...CHANGES, 'switchover'] as const;
+/** Commands that an operator sends to a server. */
+const OPERATOR_COMMANDS = ['rewrite-file', 'disconnect-replicas', 'disconnect-clients', 'unpause'] as const;
+
+export const KINDS = [
+  ...FAILURES,
+  ...OPERATOR_COMMANDS,
+  ...FALSE_NODE_LOSSES,
+  ...ATTACKS,
+  ...CHANGES,
+  'switchover',
+] as const;
 
 export type FaultKind = (typeof KINDS)[number];
 
@@ -103,6 +113,10 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   'renew-certificate': 2,
   'expire-certificate': 1,
   switchover: 1,
+  'rewrite-file': 2,
+  'disconnect-replicas': 2,
+  'disconnect-clients': 1,
+  unpause: 1,
 };
 
 /**
@@ -141,7 +155,7 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
   const planned = severity === 'few' && random.chance(0.25);
   const possible =
     only ?? (planned ? FAILURES.filter((kind) => HARMLESS.has(kind)) : kinds.length > 0 ? kinds : FAILURES);
-  const faults: Fault[] = [];
+  let faults: Fault[] = [];
   for (let index = 0; index < count; index++) {
     const kind = pickWeighted(possible, random);
     const at =
@@ -172,19 +186,35 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
     });
   }
   if (only === undefined) faults.push(...drawChanges(setting));
+  if (only === undefined && severity === 'beyond') faults.push(...drawCommands(setting, faults));
   if (setting.hostile) faults.push(...drawAttacks(setting));
+  if (setting.isDense) faults = compress(setting, faults);
   if (setting.switchovers) faults.push(...drawSwitchovers(setting, faults));
   return faults.sort((one, other) => one.at - other.at);
+}
+
+/**
+ * Moves the faults closer together. An election takes milliseconds, so faults that are spread over half a minute rarely
+ * interrupt one.
+ */
+function compress({ seed }: Setting, faults: readonly Fault[]): Fault[] {
+  const factor = new Random(seed, 'density').scaled(0.01, 0.4);
+  return faults.map((fault) => ({
+    ...fault,
+    at: Math.round(FIRST_FAULT + factor * (fault.at - FIRST_FAULT)),
+    lasts: Math.round(fault.lasts / 2),
+  }));
 }
 
 /**
  * Generates one switchover request at a random time, and another just before or after each fault. Without this timing,
  * a fault would rarely occur during a switchover, which is very short.
  */
-function drawSwitchovers({ seed }: Setting, faults: readonly Fault[]): Fault[] {
+function drawSwitchovers({ seed, isDense }: Setting, faults: readonly Fault[]): Fault[] {
   const random = new Random(seed, 'switchovers');
   const offset = () => (random.chance(0.8) ? -random.scaled(1, 200) : random.scaled(1, 3000));
-  const times = [random.between(FIRST_FAULT, FAULTS_END), ...faults.map(({ at }) => at + offset())];
+  const end = isDense ? 2 * FIRST_FAULT : FAULTS_END;
+  const times = [random.between(FIRST_FAULT, end), ...faults.map(({ at }) => at + offset())];
   return times.map((at) => ({
     at: Math.round(at),
     kind: 'switchover',
@@ -192,6 +222,22 @@ function drawSwitchovers({ seed }: Setting, faults: readonly Fault[]): Fault[] {
     lasts: 0,
     chance: random.next(),
   }));
+}
+
+/** Generates an operator's command shortly before or after a third of the faults. */
+function drawCommands({ seed, servers, profile }: Setting, faults: readonly Fault[]): Fault[] {
+  const random = new Random(seed, 'commands');
+  // In the other profiles, CLIENT UNPAUSE lifts the fence, so the split brain that follows is the operator's choice.
+  const kinds = OPERATOR_COMMANDS.filter((kind) => kind !== 'unpause' || profile === 'durable');
+  return faults
+    .filter(() => random.chance(1 / 3))
+    .map(({ at }) => ({
+      at: Math.round(at + random.pick([-1, 1]) * random.scaled(1, 2000)),
+      kind: pickWeighted(kinds, random),
+      victim: random.chance(0.5) ? 'master' : random.below(servers),
+      lasts: 0,
+      chance: random.next(),
+    }));
 }
 
 function drawChanges({ seed }: Setting): Fault[] {

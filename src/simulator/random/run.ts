@@ -24,6 +24,8 @@ const CHANGED_WITHIN_MS = 600_000;
  * have to load the data again, which takes two full syncs in a row: to server 0, and from there to the others.
  */
 const PROMOTED_WITHIN_MS = 120_000;
+/** How long a dense run continues after its faults: at least, and at most if it is not required to recover. */
+const DENSE_AFTERMATH_MS = { min: 1000, max: 10_000 };
 const POLL_INTERVAL_MS = 500;
 
 export interface SeedOutcome {
@@ -35,6 +37,9 @@ export interface SeedOutcome {
   readonly acknowledged: number;
   readonly confirmed: number;
   readonly lost: number;
+  /** The number of reads that were checked for staleness. */
+  readonly reads: number;
+  readonly mustRecover: boolean;
   /** The time from the end of the faults until a write was acknowledged again, in milliseconds. */
   readonly masterAfterMs?: number;
   readonly healthyAfterMs?: number;
@@ -60,7 +65,7 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const world = new World(setting, options.differences, options.listener);
   const schedule = new FaultSchedule(world, faults);
   world.begin();
-  const recovery = new RecoveryTracker(world, schedule);
+  const recovery = new RecoveryTracker(world, schedule, setting.isDense ? (faults.at(-1)?.at ?? 0) : FAULTS_END);
   const run = () => world.events.runUntil(world.events.now + POLL_INTERVAL_MS);
   while (!recovery.over) run();
   if (recovery.mustRecover && recovery.what === '') {
@@ -83,6 +88,7 @@ class RecoveryTracker {
   constructor(
     private readonly world: World,
     private readonly schedule: FaultSchedule,
+    private readonly faultsEnd: number,
   ) {}
 
   /**
@@ -110,10 +116,12 @@ class RecoveryTracker {
     this.healthProblem = findHealthProblem(world, this.schedule.victims);
     if (this.healthProblem === '') this.healthyAfterMs ??= passed;
     else this.healthyAfterMs = undefined;
-    if (now < FAULTS_END) return false;
+    if (now < this.faultsEnd) return false;
     if (world.receivingChecks?.isPromoted === false) return passed >= PROMOTED_WITHIN_MS;
-    if (passed >= HEALTHY_WITHIN_MS) return true;
-    return now >= MIN_DURATION_MS && this.healthProblem === '' && (this.masterAfterMs !== undefined || !this.canWrite);
+    const { isDense } = world.setting;
+    if (passed >= (isDense && !this.mustRecover ? DENSE_AFTERMATH_MS.max : HEALTHY_WITHIN_MS)) return true;
+    const isLongEnough = isDense ? passed >= DENSE_AFTERMATH_MS.min : now >= MIN_DURATION_MS;
+    return isLongEnough && this.healthProblem === '' && (this.masterAfterMs !== undefined || !this.canWrite);
   }
 
   /** Whether enough servers remain to accept writes. */
@@ -175,6 +183,8 @@ function conclude(
     acknowledged: ledger.acknowledged,
     confirmed: ledger.confirmed,
     lost,
+    reads: ledger.reads,
+    mustRecover: recovery.mustRecover,
     masterAfterMs: recovery.masterAfterMs,
     healthyAfterMs: recovery.healthyAfterMs,
   };

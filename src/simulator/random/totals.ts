@@ -16,6 +16,10 @@ export interface Totals {
   acknowledged: number;
   confirmed: number;
   lost: number;
+  reads: number;
+  /** The number of runs that were required to recover, and the number that did. */
+  mustRecover: number;
+  recovered: number;
   /** The longest time from the end of the faults until writes resumed, among the runs within the guarantees. */
   masterAfterMs: number;
   healthyAfterMs: number;
@@ -31,6 +35,9 @@ export function newTotals(): Totals {
     acknowledged: 0,
     confirmed: 0,
     lost: 0,
+    reads: 0,
+    mustRecover: 0,
+    recovered: 0,
     masterAfterMs: 0,
     healthyAfterMs: 0,
     failures: [],
@@ -45,7 +52,10 @@ export function addOutcome(totals: Totals, outcome: SeedOutcome): void {
   totals.confirmed += outcome.confirmed;
   totals.lost += outcome.lost;
   for (const [kind, count] of outcome.faults) totals.faults[kind] = (totals.faults[kind] ?? 0) + count;
-  if (outcome.setting.severity !== 'beyond') {
+  totals.reads += outcome.reads;
+  if (outcome.healthyAfterMs !== undefined) totals.recovered++;
+  if (outcome.mustRecover) {
+    totals.mustRecover++;
     totals.masterAfterMs = Math.max(totals.masterAfterMs, outcome.masterAfterMs ?? 0);
     totals.healthyAfterMs = Math.max(totals.healthyAfterMs, outcome.healthyAfterMs ?? 0);
   }
@@ -61,6 +71,8 @@ export function summary(totals: Totals, tookMs: number): string {
     `${Math.round(virtualSeconds / (tookMs / 1000))} virtual seconds per second`,
     `faults: ${faults.join(', ') || 'none'}`,
     `${totals.failovers} failovers, ${totals.acknowledged} writes acknowledged, ${totals.confirmed} confirmed, ${totals.lost} lost`,
+    `${totals.reads} reads`,
+    `${totals.recovered} runs ended healthy, ${totals.mustRecover} had to`,
     `slowest recovery: ${(totals.masterAfterMs / 1000).toFixed(1)} s to an acknowledged write and ${(totals.healthyAfterMs / 1000).toFixed(1)} s to full health`,
     `${totals.failures.length} violations`,
   ].join('; ');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS, REPLICATION } from '../../../src/simulator/model/network.js';
-import type { ProfileName } from '../../../src/simulator/model/setting.js';
+import { drawSetting, type ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
@@ -25,9 +25,11 @@ function survives(profile: ProfileName, scenario: (topology: SimulatedTopology) 
 
 /** Leaves the last confirmed writes only on the servers 0 and 1. */
 function letServer2Lag(topology: SimulatedTopology): void {
-  topology.world.network.stall(0, 2, REPLICATION, 6000);
-  topology.run(500);
-  expect(topology.world.ledger.missing(topology.server(2).dataset).confirmed).not.toEqual([]);
+  const { network, ledger } = topology.world;
+  topology.until('server 2 lacks a confirmed write', () => {
+    network.stall(0, 2, REPLICATION, 5500);
+    return ledger.missing(topology.server(2).dataset).confirmed.length > 0;
+  });
 }
 
 describe.each(['durable', 'strict'] as const)('%s', (profile) => {
@@ -163,3 +165,23 @@ it('default does not promote a former master that has not synced since its demot
     topology.until('server 0 is demoted', () => topology.server(0).link.state === 'copying');
     for (const ordinal of [1, 2]) topology.kill(ordinal);
   }));
+
+it.each([
+  [3, 1],
+  [4, 0],
+])('with a quorum of %i, three of five Sentinels cause %i failovers', (quorum, failovers) => {
+  const choice = { profile: 'strict', servers: 5 } as const;
+  const topology = SimulatedTopology.healthy(1, choice, { engine: { ...drawSetting(1, choice).engine, quorum } });
+  topology.run(4000);
+  for (const ordinal of [0, 4]) topology.crash(ordinal);
+  topology.run(20_000);
+  expect(topology.failovers).toBe(failovers);
+});
+
+it('the head of an import becomes the master although its agent is slow during the promotion', () => {
+  const topology = new SimulatedTopology(1, { profile: 'default', receives: true }, QUICK_SYNCS);
+  while (topology.pod(1).volume.incarnation?.phase !== 'active' && topology.now < 60_000) topology.run(1);
+  topology.starveAgent(0, 1200);
+  topology.becomesHealthy();
+  expect(topology.master?.ordinal).toBe(0);
+});

@@ -19,8 +19,8 @@ export interface MemberProps {
    */
   readonly sentinels?: Sentinels;
   /**
-   * The number of Sentinels that must agree that the master is down before they start a failover. It must be a
-   * majority. The agents start an election once any majority agrees.
+   * The number of Sentinels that must agree that an unresponsive master is down before a failover starts. It must be a
+   * majority. A crash needs no such agreement, because the master's own agent reports it.
    * @default - the smallest majority
    */
   readonly quorum?: number;

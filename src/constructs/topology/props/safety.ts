@@ -106,7 +106,7 @@ export function* strictRules(
   if (settings.hasSeparateSentinels) {
     yield {
       path: ['sentinels'],
-      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the default or cache profile. Separate Sentinels could promote a replica that lacks confirmed writes.`,
+      message: `'sentinels' must run with the servers in the ${name} profile. Remove 'sentinels', or choose the default or cache profile. A failover needs a majority of both the servers and the Sentinels.`,
     };
   }
   if (!settings.storage) {

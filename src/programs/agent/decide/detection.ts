@@ -6,7 +6,7 @@ import type { Term } from '../protocol/state.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { addressOf, HEARTBEAT_MS, isWritable, ordinalOf, recentReport } from './reports.js';
-import { freshInfo, freshView, isOpaque, majority, otherServers, receivesFromMaster, runningInfo } from './views.js';
+import { freshInfo, freshView, isOpaque, otherServers, receivesFromMaster, runningInfo } from './views.js';
 
 const VIEW_MAX_AGE_MS = 1500;
 /** How long the Sentinels may report another member before the master's agent corrects them. */
@@ -47,7 +47,7 @@ export interface Trigger {
  * | This server is master, and a Sentinel reports another in the same or a later epoch | `sentinels-report-wrong-master` |
  * | The master's agent reports a responsive server, and its node is not declared lost | None |
  * | The topology is read-only, and the head or its agent has not replied for `downAfter` | `master-down` |
- * | A majority of the Sentinels considers the master down | `master-down` |
+ * | A quorum of the Sentinels considers the master down | `master-down` |
  */
 export function detectFailure(
   observed: ObservedState,
@@ -86,19 +86,19 @@ export function detectFailure(
       needs,
     );
   }
-  return idle({ reason: 'master-down' }, 'a majority of the Sentinels considers the master down', needs);
+  return idle({ reason: 'master-down' }, 'a quorum of the Sentinels considers the master down', needs);
 }
 
 const MASTER_IS_UP = idle(undefined, 'the master is up');
 
-/** Whether a majority of the Sentinels considers the master of `epoch`, or of a later epoch, down. */
+/** Whether a quorum of the Sentinels considers the master of `epoch`, or of a later epoch, down. */
 export function isConsideredDown({ sentinels, plan, now }: ObservedState, epoch: number): boolean {
   let down = 0;
   for (const seen of sentinels.values()) {
     const view = freshView(seen, now - VIEW_MAX_AGE_MS);
     if (view?.subjectivelyDown && view.epoch >= epoch) down++;
   }
-  return down >= majority(plan.sentinels.length);
+  return down >= plan.quorum;
 }
 
 /** Only a higher epoch corrects a Sentinel that has accepted a forged hello message, or was reconfigured by hand. */

@@ -154,6 +154,8 @@ export interface PodConfig extends Policy {
   readonly nearest: MemberAddress;
   /** The IDs of the Sentinels, by ordinal. */
   readonly sentinelIds: readonly string[];
+  /** The number of Sentinels that must consider a silent master down. It is at least a majority. */
+  readonly quorum: number;
   /** Whether the server stores its data on disk. */
   readonly persistent: boolean;
 }

@@ -1,7 +1,7 @@
 import { isMajority, sizesInForce } from '../protocol/membership.js';
 import { compareFiles, type Position } from '../protocol/position.js';
 import { isElectable } from '../protocol/rules.js';
-import type { Choice } from '../protocol/state.js';
+import type { Choice, Term } from '../protocol/state.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { addressOf, isWritable, nameServers, recentReport } from './reports.js';
 import { freshInfo, isOpaque, isSilent, reportedMaster } from './views.js';
@@ -54,13 +54,12 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const missing = [...Array(length).keys()].filter((ordinal) => !promises.some((one) => one.ordinal === ordinal));
   const conditionOf = (ordinal: number) => (ordinal === plan.ordinal ? own : recentReport(observed, ordinal))?.server;
   const [lastTerm] = [own, ...promises].map(({ term }) => term).sort((a, b) => b.epoch - a.epoch);
-  const isLost = (ordinal: number) =>
-    ordinal === lastTerm?.master && ordinal !== plan.ordinal && (observed.agents.get(ordinal)?.receivedAt ?? 0) < since;
   const [best] = ranked;
   const isLive = best !== undefined && wasInSync(best);
+  const lost = lastTerm && lostMaster(observed, lastTerm, since);
   const awaited = missing.filter(
     (ordinal) =>
-      !isLost(ordinal) && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
+      ordinal !== lost && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
   );
   if (!best || (awaited.length > 0 && now - since < PROMISE_WAIT_MS)) return waitFor(best ? awaited : missing);
 
@@ -88,6 +87,14 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const rivals = missing.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
   if (rivals.length > 0) return waitFor(rivals);
   return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+}
+
+/** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */
+function lostMaster(observed: ObservedState, term: Term, since: number): number | undefined {
+  const { master } = term;
+  if (master === undefined || master === observed.plan.ordinal || term.isWritable !== isWritable(observed))
+    return undefined;
+  return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
 }
 
 /** Whether a server that has not promised may be a better master than `best`, judging by its replies to INFO. */

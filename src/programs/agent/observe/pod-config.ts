@@ -16,6 +16,7 @@ export function podConfigOf(settings: AgentSettings, { servers, sentinels }: Mem
     sentinels,
     nearest: sentinels[hasSentinel ? ordinal : ordinal % sentinels.length] as string,
     sentinelIds: sentinels.map((_, index) => identity(namespace, topology, index)),
+    quorum: settings.quorum,
     persistent: settings.persistent,
   };
 }

@@ -176,6 +176,7 @@ function planOf(props: SceneProps): PodConfig {
     servers: addresses,
     sentinels: observers,
     nearest: `q${ordinal % sentinels}`,
+    quorum: Math.floor(observers.length / 2) + 1,
     sentinelIds: observers.map((address) => `id-${address}`),
     downAfter: 3000,
     failoverTimeout: 10_000,
