@@ -56,7 +56,7 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const [lastTerm] = [own, ...promises].map(({ term }) => term).sort((a, b) => b.epoch - a.epoch);
   const [best] = ranked;
   const isLive = best !== undefined && wasInSync(best);
-  const lost = lastTerm && lostMaster(observed, lastTerm, since);
+  const lost = lostMaster(observed, lastTerm, since);
   const awaited = missing.filter(
     (ordinal) =>
       ordinal !== lost && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
@@ -90,9 +90,9 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
 }
 
 /** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */
-function lostMaster(observed: ObservedState, term: Term, since: number): number | undefined {
-  const { master } = term;
-  if (master === undefined || master === observed.plan.ordinal || term.isWritable !== isWritable(observed))
+function lostMaster(observed: ObservedState, term: Term | undefined, since: number): number | undefined {
+  const master = term?.master;
+  if (master === undefined || master === observed.plan.ordinal || term?.isWritable !== isWritable(observed))
     return undefined;
   return (observed.agents.get(master)?.receivedAt ?? 0) < since ? master : undefined;
 }
