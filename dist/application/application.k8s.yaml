@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-30901146
-      ConfigMap/application-agent-cf029ca3
+      ConfigMap/application-agent-b40e5abe
+      ConfigMap/application-agent-bfe1a8b1
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-30901146
+                  name: application-agent-b40e5abe
               - configMap:
-                  name: application-agent-cf029ca3
+                  name: application-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288

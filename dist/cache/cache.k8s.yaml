@@ -660,14 +660,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-30901146
-      ConfigMap/cache-agent-cf029ca3
+      ConfigMap/cache-agent-b40e5abe
+      ConfigMap/cache-agent-bfe1a8b1
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
-      ConfigMap/cache-verify-3425d7fa
-      ConfigMap/cache-verify-d7608e05
+      ConfigMap/cache-verify-4a8295dc
+      ConfigMap/cache-verify-a8a3c942
       Job.batch/cache-auth-47876162
-      Job.batch/cache-verify-5a23c751
+      Job.batch/cache-verify-a5b0406b
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-30901146
+                  name: cache-agent-b40e5abe
               - configMap:
-                  name: cache-agent-cf029ca3
+                  name: cache-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-5a23c751
+  name: cache-verify-a5b0406b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1385,9 +1385,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-3425d7fa
+                  name: cache-verify-4a8295dc
               - configMap:
-                  name: cache-verify-d7608e05
+                  name: cache-verify-a8a3c942
         - name: password
           secret:
             defaultMode: 288

@@ -547,12 +547,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-30901146
-      ConfigMap/development-agent-cf029ca3
+      ConfigMap/development-agent-b40e5abe
+      ConfigMap/development-agent-bfe1a8b1
       ConfigMap/development-config-e5d625f7
-      ConfigMap/development-verify-3425d7fa
-      ConfigMap/development-verify-d7608e05
-      Job.batch/development-verify-205774bd
+      ConfigMap/development-verify-4a8295dc
+      ConfigMap/development-verify-a8a3c942
+      Job.batch/development-verify-79ed8872
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-30901146
+                  name: development-agent-b40e5abe
               - configMap:
-                  name: development-agent-cf029ca3
+                  name: development-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288
@@ -1167,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-205774bd
+  name: development-verify-79ed8872
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1255,9 +1255,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-3425d7fa
+                  name: development-verify-4a8295dc
               - configMap:
-                  name: development-verify-d7608e05
+                  name: development-verify-a8a3c942
         - name: password
           secret:
             defaultMode: 288

@@ -602,13 +602,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-30901146
-      ConfigMap/observed-agent-cf029ca3
+      ConfigMap/observed-agent-b40e5abe
+      ConfigMap/observed-agent-bfe1a8b1
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-3425d7fa
-      ConfigMap/observed-verify-d7608e05
-      Job.batch/observed-verify-249edda9
+      ConfigMap/observed-verify-4a8295dc
+      ConfigMap/observed-verify-a8a3c942
+      Job.batch/observed-verify-6a6db555
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-30901146
+                  name: observed-agent-b40e5abe
               - configMap:
-                  name: observed-agent-cf029ca3
+                  name: observed-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288
@@ -3894,7 +3894,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-249edda9
+  name: observed-verify-6a6db555
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -3986,9 +3986,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-3425d7fa
+                  name: observed-verify-4a8295dc
               - configMap:
-                  name: observed-verify-d7608e05
+                  name: observed-verify-a8a3c942
         - name: password
           secret:
             defaultMode: 288

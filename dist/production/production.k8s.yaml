@@ -560,12 +560,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-30901146
-      ConfigMap/production-agent-cf029ca3
+      ConfigMap/production-agent-b40e5abe
+      ConfigMap/production-agent-bfe1a8b1
       ConfigMap/production-config-4b2d20fc
-      ConfigMap/production-verify-3425d7fa
-      ConfigMap/production-verify-d7608e05
-      Job.batch/production-verify-8f95e3b9
+      ConfigMap/production-verify-4a8295dc
+      ConfigMap/production-verify-a8a3c942
+      Job.batch/production-verify-6463aa1a
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-30901146
+                  name: production-agent-b40e5abe
               - configMap:
-                  name: production-agent-cf029ca3
+                  name: production-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288
@@ -1187,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-8f95e3b9
+  name: production-verify-6463aa1a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1275,9 +1275,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-3425d7fa
+                  name: production-verify-4a8295dc
               - configMap:
-                  name: production-verify-d7608e05
+                  name: production-verify-a8a3c942
         - name: password
           secret:
             defaultMode: 288

@@ -580,12 +580,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-30901146
-      ConfigMap/secure-agent-cf029ca3
+      ConfigMap/secure-agent-b40e5abe
+      ConfigMap/secure-agent-bfe1a8b1
       ConfigMap/secure-config-b79c4504
-      ConfigMap/secure-verify-3425d7fa
-      ConfigMap/secure-verify-d7608e05
-      Job.batch/secure-verify-18b6e74d
+      ConfigMap/secure-verify-4a8295dc
+      ConfigMap/secure-verify-a8a3c942
+      Job.batch/secure-verify-46d4455d
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-30901146
+                  name: secure-agent-b40e5abe
               - configMap:
-                  name: secure-agent-cf029ca3
+                  name: secure-agent-bfe1a8b1
         - name: auth
           secret:
             defaultMode: 288
@@ -1322,7 +1322,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-18b6e74d
+  name: secure-verify-46d4455d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1421,9 +1421,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-3425d7fa
+                  name: secure-verify-4a8295dc
               - configMap:
-                  name: secure-verify-d7608e05
+                  name: secure-verify-a8a3c942
         - name: password
           secret:
             defaultMode: 288

@@ -20,6 +20,12 @@ export interface RelayAccess {
 /** The gateway's HTTP path to which the agent POSTs before it pauses the master for a switchover. */
 export const DRAIN_PATH = '/drain';
 
+/** The gateway's HTTP path whose response to a POST never ends, and has one byte every `GATEWAY_HEARTBEAT_MS`. */
+export const GATEWAY_HEARTBEAT_PATH = '/heartbeat';
+export const GATEWAY_HEARTBEAT_MS = 1000;
+/** A gateway counts as hung after this many milliseconds without a heartbeat. */
+export const GATEWAY_SILENCE_MS = 3500;
+
 /**
  * The prefix of the loopback addresses from which the relay (the durable profile's proxy) connects to its server.
  *

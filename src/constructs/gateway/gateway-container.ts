@@ -58,7 +58,7 @@ export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): C
       ports: Object.entries(ports).map(([name, containerPort]) => ({ name, containerPort })),
       livenessProbe: {
         httpGet: { path: '/livez', port: 'gateway' },
-        // A hung gateway causes no failover, so the master's clients wait until the kubelet has restarted it.
+        // Clients without a timeout stay connected to a hung gateway until the kubelet has restarted it.
         initialDelaySeconds: 30,
         periodSeconds: 3,
         timeoutSeconds: 3,

@@ -30,6 +30,7 @@ import { PodIncarnation } from './incarnation.js';
 import { Lifecycle } from './lifecycle.js';
 import { hasAddressChanged } from './observe/address-watch.js';
 import { ClockSkewMonitor } from './observe/clock-skew.js';
+import { GatewayMonitor } from './observe/gateway.js';
 import { MemoryLimitMonitor } from './observe/memory-limit.js';
 import { PeerNetwork } from './observe/peer-network.js';
 import type { RespQuery } from './observe/resp-connection.js';
@@ -89,6 +90,7 @@ export class Agent implements DriverHost {
   private readonly executor: Executor;
   private readonly recordFile: RecordFile;
   private readonly peerNetwork: PeerNetwork;
+  private gateway?: GatewayMonitor;
   /** The passwords that were valid when the agent last gave the server its role. */
   private rolePasswords?: string;
   private readonly tasks: readonly PeriodicTask[];
@@ -243,7 +245,8 @@ export class Agent implements DriverHost {
 
   /** Starts the main loop. Rejects if the port for the other agents cannot be opened. */
   async start(): Promise<void> {
-    const { hasServer, bind } = this.context.settings;
+    const { hasServer, bind, local: host, gatewayPort: port } = this.context.settings;
+    if (port !== undefined) this.gateway = new GatewayMonitor(this.context, { host, port });
     this.peerNetwork.start();
     this.watchFiles();
     this.driver.runOnce();
@@ -304,7 +307,9 @@ export class Agent implements DriverHost {
     observed.isProxied = now - this.proxyCheckedAt < PROXY_CHECK_MAX_AGE_MS;
     observed.data = this.lifecycle.data;
     observed.sentinelState = this.lifecycle.sentinelState;
-    return due;
+    const gatewayDownAt = this.gateway?.downAt ?? Infinity;
+    observed.isGatewayDown = now >= gatewayDownAt;
+    return observed.isGatewayDown ? due : Math.min(due, gatewayDownAt);
   }
 
   execute(order: HostOrder): void {

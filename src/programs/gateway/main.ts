@@ -3,8 +3,15 @@
 
 import { join } from 'node:path';
 import { GATEWAY_PORT, REDIS_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { DRAIN_PATH, RELAY_ACCESS_FILE } from '../../contract/relay.js';
-import { type HttpHandler, metricsReply, probeReply, sendReply, serveHttp } from '../runtime/http.js';
+import { DRAIN_PATH, GATEWAY_HEARTBEAT_MS, GATEWAY_HEARTBEAT_PATH, RELAY_ACCESS_FILE } from '../../contract/relay.js';
+import {
+  type HttpExchange,
+  type HttpHandler,
+  metricsReply,
+  probeReply,
+  sendReply,
+  serveHttp,
+} from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { frontMetrics, startFronts } from './front/fronts.js';
@@ -22,6 +29,12 @@ async function main(): Promise<void> {
     void relay?.drain().then(() => sendReply(response, { status: 200, body: 'drained' }));
     return undefined;
   };
+  const posts = new Map(
+    relay && [
+      [DRAIN_PATH, drain],
+      [GATEWAY_HEARTBEAT_PATH, sendHeartbeats],
+    ],
+  );
   await serveHttp({
     port: GATEWAY_PORT,
     host: settings.bind,
@@ -29,8 +42,13 @@ async function main(): Promise<void> {
       '/livez': () => probeReply(),
       '/metrics': () => metricsReply(renderMetrics('redis_sentinel_gateway_', metrics())),
     },
-    post: (exchange) => (relay && exchange.path === DRAIN_PATH ? drain(exchange) : { status: 404, body: 'not found' }),
+    post: (exchange) => (posts.get(exchange.path) ?? (() => ({ status: 404, body: 'not found' })))(exchange),
   });
+}
+
+function sendHeartbeats({ response }: HttpExchange): undefined {
+  const timer = setInterval(() => response.write('.'), GATEWAY_HEARTBEAT_MS);
+  response.once('close', () => clearInterval(timer)).write('.');
 }
 
 function relaySettings({ bind, local, runDir, bufferBytes }: GatewaySettings): RelaySettings {

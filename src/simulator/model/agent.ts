@@ -267,6 +267,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     observed.server = this.processOf(pod.serverContainer);
     observed.sentinel = this.processOf(pod.sentinelContainer);
     observed.isProxied = this.world.setting.isProxied;
+    observed.isGatewayDown = this.world.relays[this.host]?.isDown;
     observed.data = pod.data;
     observed.sentinelState = pod.sentinelState;
     observed.stopRequestedAt = pod.run.handOverAsked ? (observed.stopRequestedAt ?? now) : undefined;

@@ -63,7 +63,7 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
       const pause = () =>
         sendToLocal(agent, (server) => (server.loading ? false : server.pause(order.ms)), order.number);
       const relay = world.relays[pod.host];
-      if (relay && order.number !== undefined) relay.drain(() => agent.later(0, pause));
+      if (relay && order.drains) relay.drain(() => agent.later(0, pause));
       else pause();
       return;
     }

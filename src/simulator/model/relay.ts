@@ -1,4 +1,5 @@
 import { REDIS_PORT } from '../../contract/ports.js';
+import { GATEWAY_SILENCE_MS } from '../../contract/relay.js';
 import {
   RELAY_WAIT_MS,
   type RelayLink,
@@ -40,6 +41,11 @@ export class SimulatedRelay extends Process {
 
   get name(): string {
     return `gateway-${this.server.ordinal}`;
+  }
+
+  /** Whether the agent would miss the gateway's heartbeats. */
+  get isDown(): boolean {
+    return !this.alive || this.events.now - (this.stoppedAt ?? Infinity) >= GATEWAY_SILENCE_MS;
   }
 
   start(): void {

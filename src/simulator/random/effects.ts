@@ -46,6 +46,17 @@ export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, Fa
     if (schedule.pod(host).server?.pauses.isOn) schedule.disturb(host, lasts);
     schedule.stall('agent', host, lasts);
   },
+  'kill-gateway'(schedule, host, { lasts }) {
+    const relay = schedule.world.relays[host];
+    schedule.disturb(host, lasts);
+    relay?.end();
+    schedule.after(lasts, () => relay?.alive === false && schedule.pod(host).state === 'running' && relay.start());
+  },
+  'hang-gateway'(schedule, host, { lasts }) {
+    const resume = schedule.world.relays[host]?.stop();
+    schedule.disturb(host, lasts);
+    if (resume) schedule.after(lasts, resume);
+  },
   'kill-containers'(schedule, host) {
     schedule.disturb(host, 1);
     for (const part of PARTS) schedule.kill(part, host);

@@ -42,9 +42,12 @@ const ATTACKS = ['forge-hello', 'announce-replica'] as const;
 /** Commands that an operator sends to a server. */
 const OPERATOR_COMMANDS = ['rewrite-file', 'disconnect-replicas', 'disconnect-clients', 'unpause'] as const;
 
+const GATEWAY_FAULTS = ['kill-gateway', 'hang-gateway'] as const;
+
 export const KINDS = [
   ...FAILURES,
   ...OPERATOR_COMMANDS,
+  ...GATEWAY_FAULTS,
   ...FALSE_NODE_LOSSES,
   ...ATTACKS,
   ...CHANGES,
@@ -117,6 +120,8 @@ const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   'disconnect-replicas': 2,
   'disconnect-clients': 1,
   unpause: 1,
+  'kill-gateway': 2,
+  'hang-gateway': 2,
 };
 
 /**
@@ -143,6 +148,14 @@ export function losesNothing(faults: readonly Fault[]): boolean {
   return faults.every(({ kind }) => HARMLESS.has(kind));
 }
 
+function failuresOf({ policy }: Setting): FaultKind[] {
+  return [
+    ...FAILURES,
+    ...(policy.detectNodeLoss ? FALSE_NODE_LOSSES : []),
+    ...(policy.holdsReplies ? GATEWAY_FAULTS : []),
+  ];
+}
+
 /** Generates the list of faults for a seed. If `only` is given, the faults are chosen from those kinds. */
 export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault[] {
   const random = new Random(setting.seed, 'faults');
@@ -150,7 +163,7 @@ export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault
   const count =
     severity === 'few' ? 1 + random.below(2) : severity === 'many' ? 2 + random.below(5) : 4 + random.below(8);
   // Swarm testing: each seed uses a random subset of the kinds, so that rare combinations also occur.
-  const known: readonly FaultKind[] = setting.policy.detectNodeLoss ? [...FAILURES, ...FALSE_NODE_LOSSES] : FAILURES;
+  const known = failuresOf(setting);
   const kinds = known.filter((kind) => random.chance(kind === 'kill-server' || severity === 'few' ? 0.8 : 0.5));
   const planned = severity === 'few' && random.chance(0.25);
   const possible =

@@ -77,6 +77,19 @@ it('reports every executed write as done in a switchover drill', { tags: 'long',
   expect(report).toMatchObject({ lost: 0, acknowledged: executed });
 });
 
+it('moves the master away from a hung gateway, past a replica whose gateway has exited', { tags: 'slow' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  const [broken = '', working] = rehearsal.servers.filter((pod) => pod !== master);
+  const writer = rehearsal.writer({ perSecond: 20 });
+  await acknowledged(rehearsal, writer, 40);
+  await rehearsal.container(broken, 'gateway').kill();
+  signalAll(rehearsal.container(master, 'gateway').processes, 'SIGSTOP');
+  await expect.poll(() => rehearsal.view.master(), { timeout: 40_000 }).toBe(working);
+  rehearsal.container(broken, 'gateway').start();
+  await acknowledged(rehearsal, writer, 10);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+});
+
 it('has status report a hung gateway once', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
   const settings = readSettings(rehearsal.container(master, 'agent').plan.env);

@@ -185,3 +185,26 @@ it('the head of an import becomes the master although its agent is slow during t
   topology.becomesHealthy();
   expect(topology.master?.ordinal).toBe(0);
 });
+
+describe('durable with a gateway that is down', () => {
+  it.each(['delete', 'kill', 'crash'] as const)('ends up with a master that can serve (%s the master)', (fault) =>
+    survives('durable', (topology) => {
+      topology.world.checks.disturbed(1);
+      topology.world.relays[1]?.end();
+      topology.run(1500);
+      topology[fault](0, 10_000);
+      topology.run(8000);
+      expect([0, 2]).toContain(topology.master?.ordinal);
+    }),
+  );
+
+  it('keeps its master while no pod can serve', () =>
+    survives('durable', (topology) => {
+      const resumes = topology.world.relays.slice(1).map((relay) => relay.stop());
+      topology.run(5000);
+      topology.world.relays[0]?.end();
+      topology.run(20_000);
+      expect(topology.logged('switchover')).toBe(0);
+      for (const resume of resumes) resume();
+    }));
+});

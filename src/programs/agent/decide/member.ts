@@ -301,7 +301,7 @@ function conditionOf(observed: ObservedState): ServerCondition {
 function canServe(observed: ObservedState, { isStopping }: MemberInput): boolean {
   const { strict, syncsWrites } = observed.plan;
   const awaitsDisk = strict && syncsWrites && runningInfo(observed)?.isOnDisk === false;
-  return !isStopping && !awaitsDisk;
+  return !isStopping && !awaitsDisk && !observed.isGatewayDown;
 }
 
 /** Returns `before` if `report` has the same content, because the driver sends each new report object to all peers. */

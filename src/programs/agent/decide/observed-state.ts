@@ -273,6 +273,8 @@ export interface ObservedState {
   readonly switchover?: ReceivedSwitchover;
   /** Whether a proxy polls this agent to find the master. */
   readonly isProxied?: boolean;
+  /** Whether the pod's relay has exited or hangs, so that the pod serves no clients. Only `durable` has a relay. */
+  readonly isGatewayDown?: boolean;
   /** Whether an operator has run `promote` for this server, and so accepts a possible loss of data. */
   readonly promoteOrdered: boolean;
   /** The local Sentinel's CPU usage since the previous sample, in percent of one core, and when it was measured. */

@@ -58,7 +58,8 @@ export function decidePause(
     reason === 'fenced'
       ? plan.downAfter + FENCE_MARGIN_MS
       : Math.max(SHUTDOWN_RESERVE_MS, plan.grace - SHUTDOWN_RESERVE_MS);
-  const orders: Order[] = [{ do: 'pause', ms, drains: reason === 'switchover' && !memory.mayBePaused, number }];
+  const drains = reason === 'switchover' && !memory.mayBePaused && !observed.isGatewayDown;
+  const orders: Order[] = [{ do: 'pause', ms, drains, number }];
   if (memory.mayBePaused) orders.push({ do: 'free-sentinels' });
   return { ...idle({ ...next, pausedAt: memory.pausedAt }, why), orders, again: 100 };
 }

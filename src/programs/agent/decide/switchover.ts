@@ -3,7 +3,7 @@ import { type AgentEvent, event } from '../events.js';
 import { isConsideredDown, type Trigger } from './detection.js';
 import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
-import { addressOf, isWritable, recentReport } from './reports.js';
+import { addressOf, isWritable, recentReport, recentReports } from './reports.js';
 import { freshInfo, freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** How long the agent looks for a replica and requests votes before it gives up. Writes continue in the meantime. */
@@ -23,7 +23,7 @@ const MAX_ELECTIONS = 3;
 const VIEW_MAX_AGE_MS = 1500;
 const MAX_RESULTS = 4;
 
-type SwitchoverCause = 'pod-stopping' | 'requested' | 'sentinel-failover' | 'master-unreachable';
+type SwitchoverCause = 'pod-stopping' | 'requested' | 'sentinel-failover' | 'master-unreachable' | 'gateway-down';
 
 interface Switchover {
   readonly cause: SwitchoverCause;
@@ -70,8 +70,9 @@ type SwitchoverStep = Step<SwitchoverMemory>;
  * Moves a working master without losing a write. A switchover is an ordinary election that starts only once a replica has
  * every write, and that prefers this replica.
  *
- * The causes are a stopping pod, `cdkrs switchover`,  and, in `strict` and `durable`, SENTINEL FAILOVER
- * or a master that the Sentinels cannot reach.
+ * The causes are a stopping pod and `cdkrs switchover`. `strict` and `durable` add SENTINEL FAILOVER and a master that the
+ * Sentinels cannot reach. `durable` also adds a master whose gateway is down.
+ *
  *
  * | Phase | Action | If that fails |
  * |---|---|---|
@@ -136,7 +137,8 @@ function unrequestedCause(
   own: AgentReport,
   downSince = observed.now,
 ): SwitchoverCause | undefined {
-  const { plan, now, sentinels } = observed;
+  const { plan, now, sentinels, isGatewayDown } = observed;
+  if (isGatewayDown && recentReports(observed).some((one) => one.canServe && one.hasCaughtUp)) return 'gateway-down';
   for (const seen of sentinels.values()) {
     const view = freshView(seen, now - VIEW_MAX_AGE_MS);
     if (view?.isForced && view.master === plan.me && view.epoch >= own.term.epoch) return 'sentinel-failover';
@@ -250,7 +252,7 @@ function problemOf(
     return `${server} is not replicating from the master`;
   const agent = recentReport(observed, ordinal);
   if (!agent) return `the agent of ${server} does not reply`;
-  if (!agent.canServe) return `${server} is stopping, or is still writing a full sync to disk`;
+  if (!agent.canServe) return `${server} is stopping, has no working gateway, or is still writing a full sync to disk`;
   return info.offset < offset ? `${server} is more than ${MAX_LAG_MS} ms behind the master` : undefined;
 }
 
