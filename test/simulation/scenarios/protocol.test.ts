@@ -208,3 +208,20 @@ describe('durable with a gateway that is down', () => {
       for (const resume of resumes) resume();
     }));
 });
+
+describe('durable after a full outage in which the file of the master has been shortened', () => {
+  function shortenFile(topology: SimulatedTopology, keptShare: number, awayMs: readonly number[]): void {
+    topology.run(15_000);
+    for (const [ordinal, ms] of awayMs.entries()) topology.killPod(ordinal, ms);
+    const { branch, count } = topology.server(0).dataset;
+    const shortened = { branch, count: Math.floor(keptShare * count) };
+    topology.pod(0).volume.aof = { written: shortened, synced: shortened, base: 0 };
+    topology.run(Math.max(...awayMs));
+  }
+
+  it('waits for the third server if the second has a later mark', () =>
+    survives('durable', (topology) => shortenFile(topology, 0.3, [1000, 1000, 20_000])));
+
+  it('prefers a replica if the file has no mark left', () =>
+    survives('durable', (topology) => shortenFile(topology, 0, [1000, 1000, 1000])));
+});

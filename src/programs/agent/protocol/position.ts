@@ -31,11 +31,20 @@ export function covers(holder: Position, other: Position): boolean {
   if (holder.stream && holder.stream.id === other.stream?.id) return holder.stream.offset >= other.stream.offset;
   if (other.maxEpoch === 0) return true;
   if (holder.epoch !== other.maxEpoch) return holder.epoch > other.maxEpoch;
-  if (holder.wasMaster && !holder.mayHaveLostWrites) return true;
+  if (holder.wasMaster && !holder.mayHaveLostWrites) return !lacksMarkOf(holder, other);
   // A master and a replica can encode one command differently, so their files' sizes prove nothing.
   if (holder.wasMaster || other.wasMaster || other.mayHaveLostWrites) return false;
   if (holder.file?.epoch !== holder.epoch || !other.file) return false;
   return compareFiles(holder.file, other.file) >= 0;
+}
+
+/**
+ * Whether a restarted master's file lacks a mark that a replica has received from that master. The file may then have been
+ * shortened. Such replicas are comparable with each other, so either they or the remaining servers can elect a master.
+ */
+function lacksMarkOf({ epoch, stream, file }: Position, replica: Position): boolean {
+  if (stream || replica.file?.epoch !== epoch || replica.mayHaveLostWrites) return false;
+  return file?.epoch !== epoch || file.offset < replica.file.offset;
 }
 
 /** Whether a server that is at the position `now` still has the data that it reported as `reported`. */
