@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-b40e5abe
-      ConfigMap/cache-agent-bfe1a8b1
+      ConfigMap/cache-agent-1d4be736
+      ConfigMap/cache-agent-f63f5461
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-4a8295dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-b40e5abe
+                  name: cache-agent-1d4be736
               - configMap:
-                  name: cache-agent-bfe1a8b1
+                  name: cache-agent-f63f5461
         - name: auth
           secret:
             defaultMode: 288

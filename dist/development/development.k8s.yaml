@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-b40e5abe
-      ConfigMap/development-agent-bfe1a8b1
+      ConfigMap/development-agent-1d4be736
+      ConfigMap/development-agent-f63f5461
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-4a8295dc
       ConfigMap/development-verify-a8a3c942
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-b40e5abe
+                  name: development-agent-1d4be736
               - configMap:
-                  name: development-agent-bfe1a8b1
+                  name: development-agent-f63f5461
         - name: auth
           secret:
             defaultMode: 288

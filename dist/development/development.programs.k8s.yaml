@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-b40e5abe
+  name: development-agent-1d4be736
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program c769e337, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 1036cfb4, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -105,9 +105,10 @@ data:
     function On(t){return(0,Mn.join)(t,"sentinel","addresses")}function Pn(t){return(0,Mn.join)(t,"redis.pid")}function m(t,e,n=Vu){return{memory:t,orders:[],needs:n,why:e}}var Vu={};var Bi={proposed:[]};function T(t){return Math.floor(t/2)+1}function be(t,e){return t.filter(n=>n<e).length>=T(e)}function ct(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
     return{settled:n,proposed:r}}function Dt(t){let{settled:e,proposed:n}=ct(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function Wi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!0:t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Tn(t.file,e.file)>=0}function xn(t,e){return e.stream?
-    t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||t.file!==void 0&&Tn(t.file,e.file)>=0}function Tn(t,e){
-    return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ae={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function jt(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Ls(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Gi({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    !t.mayHaveLostWrites?!Bu(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Tn(t.file,e.file)>=0}function Bu({epoch:t,stream:e,
+    file:n},r){return e||r.file?.epoch!==t||r.mayHaveLostWrites?!1:n?.epoch!==t||n.offset<r.file.offset}function xn(t,e){return e.stream?t.stream?.id===e.stream.id&&
+    t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||t.file!==void 0&&Tn(t.file,e.file)>=0}function Tn(t,e){return t.epoch-
+    e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ae={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function jt(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Ls(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Gi({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
     map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:ct([t.membership,{proposed:n}])}}function Ft({record:t,ballot:e}){return jt(t.promised,e)}function Yi({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
     follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function qi(t,e){return e.filter(n=>n.position!==void 0&&jt(
@@ -126,69 +127,69 @@ data:
     [{proposed:i},...n.map(({membership:a})=>a)])}}function $t({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function ta({term:t},e){let n=e.find(
     s=>s.isLeading&&!$t(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.lineage===n.term.lineage).map(({ordinal:s})=>s);return be(r,n.size)}function na(t){let e=Cs(
     t);return t.filter(n=>$t(n,e))}function Cs(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.
-    sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var Ut=1e3,In=400,Bu=2.5*Ut;function Ke({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())$t(r,e?.term.lineage)&&n.push(r);return n}function W({
-    agents:t,epochRecord:e,now:n},r,s=Bu){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return $t(o.report,e?.term.lineage)?o.report:void 0}function Ee(t){
+    sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var Ut=1e3,In=400,Wu=2.5*Ut;function Ke({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())$t(r,e?.term.lineage)&&n.push(r);return n}function W({
+    agents:t,epochRecord:e,now:n},r,s=Wu){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return $t(o.report,e?.term.lineage)?o.report:void 0}function Ee(t){
     return[...t.agents.keys()].flatMap(e=>W(t,e)??[])}function D({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.report.address}function _n(t,e){
     let n=t.plan.servers.indexOf(e??"");return n>=0?n:Ke(t).find(r=>r.address===e)?.ordinal}function Re(t){let e=t.at(-1);return t.length===1?`server ${e}`:`servers\
-     ${t.slice(0,-1).join(", ")} and ${e}`}function A({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var Wu=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[p,l]of t.sentinels){let u=p===n?void 0:x(l,e);u&&(r++,o||=u.failoverInProgress,u.epoch>s&&(s=u.epoch,i=!1),u.epoch===
+     ${t.slice(0,-1).join(", ")} and ${e}`}function A({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var Gu=1e3;function _(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[p,l]of t.sentinels){let u=p===n?void 0:x(l,e);u&&(r++,o||=u.failoverInProgress,u.epoch>s&&(s=u.epoch,i=!1),u.epoch===
     s&&(i||=!u.failoverInProgress))}let a,d=!1;for(let[p,l]of t.sentinels){let u=p===n?void 0:x(l,e);u?.epoch!==s||i&&u.failoverInProgress||(a??=u.master,d||=u.master!==
     a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[p,l]of t.sentinels){let u=p===n?void 0:x(l,e);u?.epoch===s&&u.master===a&&c++}return{
     answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function x(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Nn(t,e){for(let n of t.sentinels.values())
-    if(x(n,e)?.elected)return!0;return!1}function M(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Gu=2e3;function Ht(t){return t.linkUp&&
-    t.heardMs<Gu}function J(t,e,n=Wu){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function fe(t){return t?.contact==="denied"||
+    if(x(n,e)?.elected)return!0;return!1}function M(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Yu=2e3;function Ht(t){return t.linkUp&&
+    t.heardMs<Yu}function J(t,e,n=Gu){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function fe(t){return t?.contact==="denied"||
     t?.contact==="untrusted"||t?.contact==="busy"}function k(t){return t.servers.get(t.plan.me)}function Vt({role:t,master:e},n){return t==="replica"&&e===n}function me(t){
     return k(t)?.infoAt??Number.NEGATIVE_INFINITY}function b(t){return t.server.state==="running"?M(k(t),t.server.since):void 0}function ra(t){return k(t)?.contact===
     "refused"}function he(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function kn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
     contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${T(t.sentinels.length)} are required`+r("d\
     enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
-    nnections to")}var sa=6e4,Yu=400,qu=1e3,Ku=1e4,Xu=13e3,Qu=500;function oa({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-qu,Math.floor(r/2))}function Ln({now:t,
-    busySince:e}){return e!==void 0&&t-e<Xu}function ia(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=x(d,
-    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return m(e,"no Sentinel is running");let{busyAt:p,log:l}=zu(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),u=n||
-    p!==void 0?sa:o.downAfter,f=r?Yu:u,h=e.ms===f&&e.run===a.run;if(h&&e.isConfirmed&&p===e.busyAt)return m(e,"down-after is set");let{orderedAt:g=-1/0}=e,v=h&&e.isConfirmed||
-    c.downAfter===f&&d.viewAt>=g,S=!v&&(!h||i-g>=Qu);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:p,orderedAt:S?i:g},orders:S?[{do:"set-down-after",ms:f}]:[],
-    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:l}}function zu(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<Ku?"busy":"unre\
+    nnections to")}var sa=6e4,qu=400,Ku=1e3,Xu=1e4,Qu=13e3,zu=500;function oa({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Ku,Math.floor(r/2))}function Ln({now:t,
+    busySince:e}){return e!==void 0&&t-e<Qu}function ia(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=x(d,
+    a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return m(e,"no Sentinel is running");let{busyAt:p,log:l}=Ju(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),u=n||
+    p!==void 0?sa:o.downAfter,f=r?qu:u,h=e.ms===f&&e.run===a.run;if(h&&e.isConfirmed&&p===e.busyAt)return m(e,"down-after is set");let{orderedAt:g=-1/0}=e,v=h&&e.isConfirmed||
+    c.downAfter===f&&d.viewAt>=g,S=!v&&(!h||i-g>=zu);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:p,orderedAt:S?i:g},orders:S?[{do:"set-down-after",ms:f}]:[],
+    needs:{nearest:200},why:`setting down-after to ${f} ms`,log:l}}function Ju(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<Xu?"busy":"unre\
     sponsive",c=n?d:W(t,i.servers.indexOf(r))?.server;if(c==="busy"){let p=y("busy",{downAfterMs:sa,reason:"long-script"});return{busyAt:o,log:e===void 0?[p]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var Ea=require("node:path");var aa="relay.json",da="/drain",ca="/heartbeat";var te=require("node:fs"),va=require("node:net"),lt=require("node:path"),wa=require("node:tls");var Ju="/etc/redis-sentinel/auth",mw=`${Ju}/password`,Zu="/etc/redis-sentinel/sentinel-auth",hw=`${Zu}/password`;var Ds="/etc/redis-sentinel/program",yw=`${Ds}/backup.cjs`,gw=`${Ds}/mover.cjs`,Sw=`${Ds}/bridge.cjs`;var la="certificate",ef="/run/redis-sentinel-exporter",vw=`${ef}/passwords.json`;var Xe=require("node:crypto"),ma=require("node:fs"),ha=require("node:net"),Cn=require("node:path"),H={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},tf="Create the S\
-    ecret, or add the missing key to it",nf="1.3.6.1.5.5.7.3.1",rf="1.3.6.1.5.5.7.3.2";function ke(t,e){let n={};for(let[i,a]of Object.entries(H))try{n[i]=(0,ma.readFileSync)(
+    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var Ea=require("node:path");var aa="relay.json",da="/drain",ca="/heartbeat";var te=require("node:fs"),va=require("node:net"),lt=require("node:path"),wa=require("node:tls");var Zu="/etc/redis-sentinel/auth",hw=`${Zu}/password`,ef="/etc/redis-sentinel/sentinel-auth",yw=`${ef}/password`;var Ds="/etc/redis-sentinel/program",gw=`${Ds}/backup.cjs`,Sw=`${Ds}/mover.cjs`,vw=`${Ds}/bridge.cjs`;var la="certificate",tf="/run/redis-sentinel-exporter",ww=`${tf}/passwords.json`;var Xe=require("node:crypto"),ma=require("node:fs"),ha=require("node:net"),Cn=require("node:path"),H={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},nf="Create the S\
+    ecret, or add the missing key to it",rf="1.3.6.1.5.5.7.3.1",sf="1.3.6.1.5.5.7.3.2";function ke(t,e){let n={};for(let[i,a]of Object.entries(H))try{n[i]=(0,ma.readFileSync)(
     (0,Cn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Cn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,Cn.join)(t,a)} is missing. ${tf}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:sf({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function sf(t,{
-    host:e,asClient:n,now:r}){let s=pa(t.cert,H.cert),o=pa(t.ca,H.ca),[i]=s;if(!i.checkPrivateKey(of(t.key)))throw new Error(`${H.key} does not match the certificat\
-    e in ${H.cert}. Use the key that the certificate was issued for`);let a=af(s,o);for(let c of a)df(c,r);cf(i,e),lf(i,n);let d=(0,Xe.createHash)("sha256").update(
+    fault:`${(0,Cn.join)(t,a)} is missing. ${nf}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:of({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function of(t,{
+    host:e,asClient:n,now:r}){let s=pa(t.cert,H.cert),o=pa(t.ca,H.ca),[i]=s;if(!i.checkPrivateKey(af(t.key)))throw new Error(`${H.key} does not match the certificat\
+    e in ${H.cert}. Use the key that the certificate was issued for`);let a=df(s,o);for(let c of a)cf(c,r);lf(i,e),pf(i,n);let d=(0,Xe.createHash)("sha256").update(
     Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function pa(t,e){let n=t.match(
     /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} contains no PEM certificate (-----BEGIN CERTIFICATE--\
-    ---)`);return n.map((r,s)=>{try{return new Xe.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function of(t){if(t.includes(
+    ---)`);return n.map((r,s)=>{try{return new Xe.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function af(t){if(t.includes(
     "ENCRYPTED"))throw new Error(`${H.key} has a passphrase. Store the key unencrypted`);try{return(0,Xe.createPrivateKey)(t)}catch{throw new Error(`${H.key} contai\
-    ns no PEM private key`)}}function af(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>ua(d,o));if(i)return i.fingerprint256===o.fingerprint256?
+    ns no PEM private key`)}}function df(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>ua(d,o));if(i)return i.fingerprint256===o.fingerprint256?
     n:[...n,i];let a=t.find(d=>!n.includes(d)&&ua(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no CA in ${H.ca} has signed the certificate in\
      ${H.cert}, whose issuer is ${Sa(r)}. Add the root CA to ${H.ca}, and append any intermediate CAs to the certificate`)}function ua(t,e){try{return e.checkIssued(
-    t)&&e.verify(t.publicKey)}catch{return!1}}function df({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${Sa(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
+    t)&&e.verify(t.publicKey)}catch{return!1}}function cf({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${Sa(n)}`;if(r>Date.parse(e))throw new Error(`${s}\
      expired on ${fa(e)}. Renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${fa(t)}. Wait, or correct the node's clock`)}function ya({cert:t},e){
-    return ga(new Xe.X509Certificate(t),e)}function ga(t,e){return((0,ha.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function cf(t,e){if(ga(t,e))return;let n=t.
+    return ga(new Xe.X509Certificate(t),e)}function ga(t,e){return((0,ha.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function lf(t,e){if(ga(t,e))return;let n=t.
     subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not include this pod's host name ${e}. Its names are ${r}`)}
-    function lf({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(nf))throw new Error("the certificate is not valid for a server. Issue it with extende\
-    dKeyUsage serverAuth");if(e&&!t.includes(rf))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
+    function pf({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(rf))throw new Error("the certificate is not valid for a server. Issue it with extende\
+    dKeyUsage serverAuth");if(e&&!t.includes(sf))throw new Error("the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or r\
     emove 'tls.clients'. With 'tls.clients', replicas and Sentinels use it as their client certificate")}}function fa(t){return new Date(t).toISOString().replace(".\
     000Z","Z")}function Sa(t){return`'${(t??"").split(`
-    `).join(", ")}'`}var pf=/^tls\.([0-9a-f]{16})$/,pt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
+    `).join(", ")}'`}var uf=/^tls\.([0-9a-f]{16})$/,pt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.writeFiles(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}activate(e){
     let n=this.certificate.id;this.context=this.writeFiles(e),this.certificate=e,this.removeAllExcept(n,e.id)}resolver(e,n){return(r,s)=>{let o=r===this.settings.local?
     e:r,i=(0,va.isIP)(o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.
     get(r)??r,port:s,tls:d}}}writeFiles({id:e,cert:n,key:r,ca:s}){let o=(0,wa.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}\
     .new`;(0,te.rmSync)(a,{recursive:!0,force:!0}),(0,te.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,te.writeFileSync)((0,lt.join)(
     a,H[d]),c,{mode:384});try{(0,te.renameSync)(a,i)}catch(d){if((0,te.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return U(
-    (0,lt.join)(this.settings.runDir,la),(0,lt.basename)(i)),o}removeAllExcept(...e){for(let n of(0,te.readdirSync)(this.settings.runDir)){let[,r]=pf.exec(n)??[];r!==
+    (0,lt.join)(this.settings.runDir,la),(0,lt.basename)(i)),o}removeAllExcept(...e){for(let n of(0,te.readdirSync)(this.settings.runDir)){let[,r]=uf.exec(n)??[];r!==
     void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,lt.join)(this.settings.runDir,`tls.${e}`)}};function Dn(t){return/\/tls\.([0-9a-f]{16})\//.
     exec(t)?.[1]}function jn(t,e){return Ae(t)?{servers:t.servers.map(ue),sentinels:t.sentinels.map(ue)}:e}function ba(t,e){let n=(r,s)=>r.map((o,i)=>[ue(o),s[i]]);
     return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function Le(t,{clients:e}){return{host:Bt(t),asClient:e!=="none",now:Date.now()}}function Bt({
     hasServer:t,servers:e,sentinels:n,ordinal:r}){return ue((t?e:n)[r])}function Ae({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Fn({tls:t,bind:e,local:n}){return t?.transition?n:e}function $n({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Un(t,e,n){
     let r=ba(t,n),s=e?.resolver(Bt(t),r),o=t.tls?.transition;if(!o)return s;let i=(p,l)=>({host:r.get(p)??p,port:l}),a=Ae(t)&&s?s:i,{local:d,redisPort:c}=t;return(p,l)=>p!==
-    d?a(p,l):{host:d,port:(l===c?o.redis:o.sentinel).plain}}var uf=1e3,Hn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    d?a(p,l):{host:d,port:(l===c?o.redis:o.sentinel).plain}}var ff=1e3,Hn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,Ea.join)(this.context.settings.runDir,aa);try{return U(r,n),this.written=n,1/0}catch(s){return this.context.log(y("error",{},
-    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+uf,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...F(
+    `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+ff,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...F(
     e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Ra(t){return t.podIps?[...new Set(
     [t.local,...t.podIps])].join(" "):Fn(t)}function Aa({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var ff={none:"no",optional:"optional",required:"yes"};function Vn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(js(n.dir)).map(([s,o])=>`${s} ${q(o)}`),`tls-auth-clients ${ff[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+    void 0?["-client|capa"]:[]]}var mf={none:"no",optional:"optional",required:"yes"};function Vn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
+    t ${r?.tls??e}`,...Object.entries(js(n.dir)).map(([s,o])=>`${s} ${q(o)}`),`tls-auth-clients ${mf[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
     "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function js(t){return{"tls-cert-file":`${t}/${H.cert}`,"tls-key-file":`${t}/${H.key}`,"tls-ca-cert-file":`${t}/${H.
     ca}`}}var Fs=1;function Ma(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:p}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
     `bind ${r}`,...Vn("redis",s,p),`dir ${q(o)}`,`pidfile ${q(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
@@ -206,13 +207,13 @@ data:
     `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Oa(a[0]):(i==="config-epoch"||i==="leader-epo\
     ch")&&a[0]===e&&(r[i]=Oa(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Oa(t){return t!==
     void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var ed=require("node:crypto"),Ws=require("node:path");var Ia=require("node:net"),_a=require("node:tls");function Na({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function ka(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var mf=1e4;function La({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:mf};return n?(0,_a.connect)({...r,...n}):
-    (0,Ia.connect)(r)}var hf=["ECONNRESET","ECONNABORTED","EPIPE"],yf=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],gf=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Ca(t,e){if(t instanceof AggregateError)return Sf(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
-    hf.includes(n)?{kind:"refused",message:r}:gf.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Sf(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!yf.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
-    silent",afterMs:e,message:n}}var Wt={replyBytes:67108864,lineBytes:65536,depth:16},X=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Da=32,vf=64*1024,wf={"+":t=>t,"-":t=>({
-    error:t}),":":Rf,"(":t=>t,",":Af,"#":t=>t==="t"?1:0,_:()=>null},bf=["$","!","="],Ef={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    test(t)}var hf=1e4;function La({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:hf};return n?(0,_a.connect)({...r,...n}):
+    (0,Ia.connect)(r)}var yf=["ECONNRESET","ECONNABORTED","EPIPE"],gf=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Sf=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Ca(t,e){if(t instanceof AggregateError)return vf(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,isNotListening:!0}:
+    yf.includes(n)?{kind:"refused",message:r}:Sf.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function vf(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!gf.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
+    silent",afterMs:e,message:n}}var Wt={replyBytes:67108864,lineBytes:65536,depth:16},X=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Da=32,wf=64*1024,bf={"+":t=>t,"-":t=>({
+    error:t}),":":Af,"(":t=>t,",":Mf,"#":t=>t==="t"?1:0,_:()=>null},Ef=["$","!","="],Rf={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
     kind:"push",per:1},"|":{kind:"attribute",per:2}},ja=13,Fa=10,Wn=class{constructor(e,n=Wt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     Fa,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new X(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
@@ -220,7 +221,7 @@ data:
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.parseLine(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.held),
     i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==ja||a[d+s+1]!==Fa)throw new X("a bulk \
     string is longer than its declared length");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(
-    4):c),o}parseLine(e,n){let r=wf[e]?.(n),s=Ef[e];if(r!==void 0)this.add(r);else if(bf.includes(e))this.startBulk(e,$a(n));else if(s)this.startList(s.kind,s.per*$a(
+    4):c),o}parseLine(e,n){let r=bf[e]?.(n),s=Rf[e];if(r!==void 0)this.add(r);else if(Ef.includes(e))this.startBulk(e,$a(n));else if(s)this.startList(s.kind,s.per*$a(
     n));else throw new X(`${JSON.stringify((e+n).slice(0,40))} is not a Redis reply`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new X(`a list of ${n} elements`);if(this.open.length>=this.limits.depth)throw new X(`lists nested more than ${this.limits.depth}\
      deep`);if(e==="push"&&this.open.length>0)throw new X("a push message inside a reply");n<0?this.add(null):(this.count(Da),this.open.push({kind:e,items:[],left:n}),
@@ -228,20 +229,20 @@ data:
     at(-1);e?.left===0;e=this.open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(e.
     items,e.kind==="push")}}finish(e,n){this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new X(`a reply \
     of over ${this.limits.replyBytes} bytes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.
-    buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>vf&&(this.buffer=Buffer.allocUnsafe(
-    1024))}};function Rf(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new X(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Af(t){
+    buffer.copy(o,0,0,this.held),this.buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>wf&&(this.buffer=Buffer.allocUnsafe(
+    1024))}};function Af(t){if(!/^[+-]?\d{1,20}$/.test(t))throw new X(`'${t.slice(0,40)}' is not an integer`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Mf(t){
     return/^[+-]?inf$/.test(t)?t.startsWith("-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function $a(t){if(!/^(-1|\d{1,15})$/.test(t))throw new X(
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var Gt=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
-    timeout=setTimeout(n,Math.min(e,this.ms))}};var Ua=["subscribe","psubscribe","ssubscribe"],Mf=["message","pmessage","smessage"],Of=["CLIENT","REPLY","SKIP"],Pf=1e3,xf=1e4,Yt=class t{constructor(e,n){this.
+    timeout=setTimeout(n,Math.min(e,this.ms))}};var Ua=["subscribe","psubscribe","ssubscribe"],Of=["message","pmessage","smessage"],Pf=["CLIENT","REPLY","SKIP"],xf=1e3,Tf=1e4,Yt=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Wn((r,s)=>this.receive(
     r,s),n.limits??Wt),this.socket=La(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(Ca(r,this.waitedMs()))),this.socket.on("close",()=>this.
     end({kind:"refused",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.resolve(this.ended);
-    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??xf)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
-    pending.length} commands without a reply`})}return r&&(this.outbox+=Us(Of)+Us(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=Pf}=this.endpoint,r=Na(this.endpoint);this.connectTimer=new Gt(n,()=>{this.readyAt===
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Tf)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
+    pending.length} commands without a reply`})}return r&&(this.outbox+=Us(Pf)+Us(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=xf}=this.endpoint,r=Na(this.endpoint);this.connectTimer=new Gt(n,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&ka(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
@@ -249,21 +250,21 @@ data:
     afterMs:performance.now()-s});i.timer=new Gt(r,a)}this.pending.push(i),this.outbox+=Us(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
     e)}catch(n){if(!(n instanceof X))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=Y(e)?e[0]:void 0,[s]=this.pending;
-    if(s&&s.confirmations>0&&Ua.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(Y(e)&&(n||this.subscribed&&Mf.includes(
-    String(r)))){this.options.onPush?.(e);return}let o=Tf(e),i=this.pending.shift();i?$s(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
+    if(s&&s.confirmations>0&&Ua.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(Y(e)&&(n||this.subscribed&&Of.includes(
+    String(r)))){this.options.onPush?.(e);return}let o=If(e),i=this.pending.shift();i?$s(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(
     0))$s(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Yt.open({...t,connectTimeoutMs:s},
-    {limits:r}),i=await o.send(e,n);return o.close(),i}function $s(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Tf(t){return typeof t!=
+    {limits:r}),i=await o.send(e,n);return o.close(),i}function $s(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function If(t){return typeof t!=
     "object"||t===null||Y(t)?{kind:"reply",reply:t}:{kind:hi(t.error),message:t.error}}function Us(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var If=1e3,de={...Wt,replyBytes:6*1024*1024},ne=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
+    `).join("")}`}var _f=1e3,de={...Wt,replyBytes:6*1024*1024},ne=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
     readyAt}ask(e,n,r,s){let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,noReplyCommand:s,timeoutMs:r},n,o)}abort(){let{session:e}=this;e&&(e.isAborted=
     !0,this.end(e),e.connection.close())}send(e,n,r){this.session??=this.open();let{session:s}=this,{args:o,timeoutMs:i,noReplyCommand:a}=e;s.connection.send(o,i,a).
     then(d=>{if(d.kind==="denied"&&s.readyAt===void 0&&r>1){(this.session===void 0||this.session===s)&&(this.usesSecondPassword=!this.usesSecondPassword),this.end(s),
     this.send(e,n,r-1);return}n(s.isAborted?{kind:"silent",afterMs:0}:d)})}open(){let{host:e,port:n,keys:r,endpointOf:s,setup:o,onPush:i}=this.props,a=this.usesSecondPassword&&
-    r.accepted!==void 0?r.accepted:r.used,d=Yt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:If},{setup:typeof o=="function"?o():o,limits:de,
+    r.accepted!==void 0?r.accepted:r.used,d=Yt.open({...s?.(e,n)??{host:e,port:n},user:r.user,password:a,connectTimeoutMs:_f},{setup:typeof o=="function"?o():o,limits:de,
     onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),c={connection:d,isAborted:!1};return d.ready.then(p=>{d.state==="ready"&&(c.readyAt=
     this.props.now(),(p.kind==="reply"||p.kind==="error")&&this.props.onReady?.())}),c}end(e){this.session===e&&(this.session=void 0)}};var qt="redis-sentinel:agent:mark",Ha="agent:confirm",Kt="agent:lease";var Va=1e3,Ba=1e3;function Wa(t,e){if(e<Va)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<Va&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Ga(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
@@ -276,25 +277,25 @@ data:
     length===0?void 0:{manifest:n,base:r,increments:s}}var Qe="appendonlydir";async function Ka(t){let e=(0,ft.join)(t,"redis",Qe),n=await(0,ut.readdir)(e).catch(()=>[]);
     return(await Hs(e,n).catch(()=>{}))?.base??""}async function Gn(t,e,n){let r=await(0,ut.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
     0,n,e);return s.subarray(0,o)}finally{await r.close()}}function Xa(t){try{return(0,qa.readdirSync)((0,ft.join)(t,"redis",Qe)).some(e=>/^temp-.*\.incr$/.test(e))}catch{
-    return!0}}var _f={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Qa(t,e,n){
-    let r=He(t),s=o=>{let i=Number(r.get(_f[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
+    return!0}}var Nf={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function Qa(t,e,n){
+    let r=He(t),s=o=>{let i=Number(r.get(Nf[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
     mory-clients"),"client-output-buffer-limit":s("client-output-buffer-limit"),maxclients:s("maxclients")}}var mt=class{link;constructor(e,n){this.link=new ne({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get connectedSince(){return this.
-    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=p=>{d?r(Nf(p,l=>e.take(l,n,o))):p.kind==="reply"&&o.push(
-    p.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Nf(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=p=>{d?r(kf(p,l=>e.take(l,n,o))):p.kind==="reply"&&o.push(
+    p.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function kf(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var kf=100,Yn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new mt(
+    efused":"closed";default:return t.kind}}var Lf=100,Yn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new mt(
     Me(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuery(){return{commands:()=>[["INFO","stats"]],
     take:e=>(this.disconnected=Qa(String(e),this.context.clock.now(),this.disconnected),"same")}}};function Me({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
     ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=at(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function za(t,{
     canonical:e},n){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(r,s)=>{let o=typeof r=="string"?ot(r):void 0;if(!o)return!1;let i=o.replicas.
-    map(c=>({...c,address:e(c.address)})),a={...o,master:e(o.master),replicas:i,...n&&Lf(String(r),n)},d=Ga(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Lf(t,{
+    map(c=>({...c,address:e(c.address)})),a={...o,master:e(o.master),replicas:i,...n&&Cf(String(r),n)},d=Ga(a,t.info);return t.info=a,t.infoAt=s,d?"same":!0}}}}function Cf(t,{
     persistent:e,snapshots:n,dataDir:r}){if(!e||n)return{isOnDisk:!0};let s=t.includes(`
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&Xa(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Ja({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Ha,"?"],commands:()=>[
-    ["WAIT",String(t),String(kf)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function qn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var Bs="agent:local",Cf="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",td="local-password",Df=3e3,Za=["CLIENT","KILL","TYPE","normal","S\
-    KIPME","yes"];function nd(t){let e=(0,ed.randomBytes)(24).toString("hex");return U((0,Ws.join)(t,td),e),`user ${Bs} on #${ve(e)} ${Cf}`}function Vs(t){return`re\
+    ["WAIT",String(t),String(Lf)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function qn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var Bs="agent:local",Df="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",td="local-password",jf=3e3,Za=["CLIENT","KILL","TYPE","normal","S\
+    KIPME","yes"];function nd(t){let e=(0,ed.randomBytes)(24).toString("hex");return U((0,Ws.join)(t,td),e),`user ${Bs} on #${ve(e)} ${Df}`}function Vs(t){return`re\
     plica:epoch-${t}`}var Kn=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new ne({...Me(e,r,"role"),keys:{user:Bs,
     get used(){return N((0,Ws.join)(s,td))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
     wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[Za]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Vs(this.lastTerm())];this.send(e.staysMaster?
@@ -304,7 +305,7 @@ data:
     a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPLICAOF",this.context.
     plan.me,String(Fs)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,ie(i,"replication")]),o=s.length>0?s.map(
     i=>`#${ve(i)}`):["nopass"];return["ACL","SETUSER",Vs(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Bs,
-    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(qn(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},Df)}};var Xn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
+    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(qn(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},jf)}};var Xn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
     setAside:e}){let n=this.redis.waitingRun;if(!n)return;let{settings:r,plan:s,passwords:o,accounts:i,tlsStore:a,log:d}=this.context;e&&d(y("data-moved-aside",{files:await this.
     volume.setAside(),reason:"unreadable"}));let c=await(0,Gs.readFile)((0,ze.join)(r.configDir,"redis.conf"),"utf8"),p=Pn(r.runDir);B(p);let l=Ma({common:Li(c,r.engine,
     ki(n.version)??""),busyReplyMs:oa(s),bind:Ra(r),port:r.redisPort,dir:(0,ze.join)(r.dataDir,"redis"),pidFile:p,me:r.tls?Bt(r):s.me,authLines:[...i.lines("server",
@@ -314,9 +315,9 @@ data:
     accounts:d,tlsStore:c}=this.context,p=(0,ze.join)(s.dataDir,"sentinel"),l=xa({common:await(0,Gs.readFile)((0,ze.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Fn(
     s),port:s.sentinelPort,redisPort:s.redisPort,dir:p,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
     authLines:d.lines("sentinel",a),serverLogin:F(s,"sentinel",i.used),sentinelLogin:F(s,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
-    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Be((0,ze.join)(p,"sentinel.conf"),l),Be(On(s.dataDir),jf(o.servers))]),Ti(s.runDir),this.sentinel.order(
-    "start",r.token)}};function jf(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Ed=require("node:fs/promises"),ht=require("node:path");var rd=require("node:http");var Ff=1e3;function sd(t){let e=AbortSignal.timeout(Ff);return new Promise(n=>{(0,rd.request)({...t,path:da,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
+    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Be((0,ze.join)(p,"sentinel.conf"),l),Be(On(s.dataDir),Ff(o.servers))]),Ti(s.runDir),this.sentinel.order(
+    "start",r.token)}};function Ff(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var Ed=require("node:fs/promises"),ht=require("node:path");var rd=require("node:http");var $f=1e3;function sd(t){let e=AbortSignal.timeout($f);return new Promise(n=>{(0,rd.request)({...t,path:da,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}var pd=require("node:fs/promises"),ud=require("node:path");var Xt={epoch:0,offset:0,bytes:1},Je={epoch:0,offset:0,bytes:0};function Qt({data:t}){return t.there&&t.fault===void 0}function zt(t){let{position:e,outdated:n=!1}=t.
     data;if(Qt(t))return{file:e.epoch>0?e:void 0,isOutdated:n,isSynced:t.plan.syncsWrites}}function od({offset:t}){return t>1}function Qn(t){let e=b(t);return e?.role===
     "replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var id=Buffer.from(`*3\r
@@ -324,18 +325,18 @@ data:
     SET\r
     $${qt.length}\r
     ${qt}\r
-    `),$f=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Uf=Buffer.from(`*2\r
+    `),Uf=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Hf=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),[ad,dd,Hf,Vf,Bf]=[42,36,35,13,48],Ys=2**20,cd=256;function fd({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
+    `),[ad,dd,Vf,Bf,Wf]=[42,36,35,13,48],Ys=2**20,cd=256;function fd({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
     qt,r],["DEL",qt],["EXEC"]]}async function md(t,e,n){let r=new qs(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,ud.join)(t,i))}catch{return Xt}let{
     mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:Xt}var qs=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
     let n=await(0,pd.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(Ys);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,Ys,o);if(i===
     0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<Ys?e.length:e.length-cd,o=0;for(;o<s;){let i=e[o];if(this.
-    argumentsLeft===0)this.startCommand(e,o,n);else if(i!==dd)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Vf;o++)a=10*a+e[o]-Bf;
+    argumentsLeft===0)this.startCommand(e,o,n);else if(i!==dd)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Bf;o++)a=10*a+e[o]-Wf;
     if(o+=2,i===ad&&(this.argumentsLeft=a),i===dd){if(!(a>=0))throw new Error("an argument has an invalid length");o+=a+2,--this.argumentsLeft===0&&n+o<=r&&this.endCommand(
-    n+o)}}return o}startCommand(e,n,r){if(e[n]!==ad&&e[n]!==Hf)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!ld(e,n,Uf),this.foundMark=
-    void 0,!ld(e,n,id))return;let s=$f.exec(e.toString("latin1",n+id.length,n+cd));s&&s[3]===this.id&&(this.foundMark={epoch:Number(s[1]),offset:Number(s[2])})}endCommand(e){
+    n+o)}}return o}startCommand(e,n,r){if(e[n]!==ad&&e[n]!==Vf)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!ld(e,n,Hf),this.foundMark=
+    void 0,!ld(e,n,id))return;let s=Uf.exec(e.toString("latin1",n+id.length,n+cd));s&&s[3]===this.id&&(this.foundMark={epoch:Number(s[1]),offset:Number(s[2])})}endCommand(e){
     this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function ld(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
     r]!==n[r])return!1;return!0}function hd(t){return t.split(`
     `).flatMap(e=>{let n=e.split(" "),r=i=>n.find(a=>a.startsWith(`${i}=`))?.slice(i.length+1)??"",s=r("name");return s.startsWith("sentinel-")&&s.endsWith("-cmd")&&
@@ -349,8 +350,8 @@ data:
     spare.shift();e;e=this.spare.shift()){if(e.connectedSince!==void 0)return e;e.abort()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openReplacement(e,n){
     let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new ne(Me(this.context,this.context.settings.
     local,"lease"))}allowWrites(e,n,r){Sd(e,this.context.plan.minReplicas,n,r)}};function gd(t,e){t.ask(["WAIT",String(vd),String(e)],()=>{})}function Sd(t,e,n,r){let s=[
-    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var wd=require("node:net"),Wf=1e3,Gf=["ECONNREFUSED","ECONNRESET"];function bd(t,e,n){let r=(0,wd.connect)({host:t,port:e});r.setTimeout(Wf,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Gf.includes(s)?"done":"refused"))}var Jt=1e3,Jn=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var wd=require("node:net"),Gf=1e3,Yf=["ECONNREFUSED","ECONNRESET"];function bd(t,e,n){let r=(0,wd.connect)({host:t,port:e});r.setTimeout(Gf,()=>r.destroy()),r.once(
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Yf.includes(s)?"done":"refused"))}var Jt=1e3,Jn=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
     d;this.expire=c;this.lease=new zn(e,i),this.markLink=new ne(Me(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;markLink;lease;writeQueue=Promise.
     resolve();unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(
     e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),
@@ -378,8 +379,8 @@ data:
     r=Buffer.alloc(Zn);if(n.copy(r,Zt)<n.length)throw new Error("the record exceeds one sector");Rd(r.subarray(Zt)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
     file.write(r,0,Zn,0);if(s<Zn)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,Md.open)(this.path,yt.constants.O_WRONLY|
     yt.constants.O_CREAT|yt.constants.O_DSYNC,432);try{return await We((0,er.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function Rd(t){return(0,Ad.createHash)(
-    "sha256").update(t).digest().subarray(0,Zt)}var Od=1e3,Pd=2e3,Yf=0,qf="none",nr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
-    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(Yf,qf,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
+    "sha256").update(t).digest().subarray(0,Zt)}var Od=1e3,Pd=2e3,qf=0,Kf="none",nr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(qf,Kf,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},Pd)}}setDownAfter(e){let{
     settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},Od)}reconnect(){let{settings:e,
     plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>F(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","\
@@ -387,14 +388,14 @@ data:
     sentinels){let d=this.seen.get(a)?.view?.master??o.me,c=this.sentinels.reportedBy(a).port||s.redisPort,p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",d,String(c),String(
     e),n],l=u=>{let[,f,h]=u.kind==="reply"&&Y(u.reply)?u.reply:[],g=this.seen.get(a);g&&typeof f=="string"&&(g.vote={order:r,leader:f,epoch:Number(h)}),i()};this.send(
     a,p,l,Pd)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,
-    {masterName:c,redisPort:p,sentinelPort:l}=o;return[...[a.like(d,i.sentinels[n]),l,i.sentinelIds[n],s],c,a.like(d,r),p,s].join(",")}};var ir=require("node:fs"),ar=require("node:fs/promises"),sr=require("node:path");var Kf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    {masterName:c,redisPort:p,sentinelPort:l}=o;return[...[a.like(d,i.sentinels[n]),l,i.sentinelIds[n],s],c,a.like(d,r),p,s].join(",")}};var ir=require("node:fs"),ar=require("node:fs/promises"),sr=require("node:path");var Xf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},xd="\
-    down-after-milliseconds";function Td(t,e){let n=new Map(Object.entries(Kf));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
+    down-after-milliseconds";function Td(t,e){let n=new Map(Object.entries(Xf));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
     return st(e)&&n.delete("min-replicas-to-write"),n}function Id(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function en(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var _d=5e3,Xf=2e3,Qf=9e5,zf="keep-settings",or=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,ir.readFileSync)(
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function en(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var _d=5e3,Qf=2e3,zf=9e5,Jf="keep-settings",or=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,ir.readFileSync)(
     (0,sr.join)(o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Td(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=Id(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new V(
     _d);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
-    ...r})=>{let s=r.isRestored?Qf:2*_d;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
+    ...r})=>{let s=r.isRestored?zf:2*_d;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(y("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
     if(!this.expectedServer||e?.connectedSince===void 0)return;let n=await rr(e,["CONFIG","GET",...this.expectedServer.keys()]);n.kind==="reply"&&await this.restore(
     e,["CONFIG","SET"],en(this.expectedServer,_e(n.reply)))}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.link(e.nearest);if(!this.
@@ -408,11 +409,11 @@ data:
     ${d.join(`
     `)}
     `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await rr(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
-    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,ir.existsSync)((0,sr.join)(r.runDir,zf))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
-    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function rr(t,e){return new Promise(n=>t.ask(e,n,Xf))}var Nd=1e4,Jf=3e4,Zf=3e4,em=6e4;function kd(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(p,l)=>({memory:{since:l,killedAt:i},orders:[],
-    why:p});if(i!==void 0&&n-i<em)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
+    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,ir.existsSync)((0,sr.join)(r.runDir,Jf))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
+    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function rr(t,e){return new Promise(n=>t.ask(e,n,Qf))}var Nd=1e4,Zf=3e4,em=3e4,tm=6e4;function kd(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(p,l)=>({memory:{since:l,killedAt:i},orders:[],
+    why:p});if(i!==void 0&&n-i<tm)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!o.some(p=>p.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(p=>p.every(l=>l==="sentinel"||l===
-    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Jf+r*Zf?a("the local Sentinel has a stale master_down vote, and\
+    "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<Zf+r*em?a("the local Sentinel has a stale master_down vote, and\
      restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[y("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
     starting"}}var dr=class{constructor(e,n=kd){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new V(Nd);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
@@ -423,38 +424,38 @@ data:
     EL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&pe(i.reply).master.flags.join(",")==="master"},Ld),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
     "reply"?vn(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},Ld)}};var pr=require("node:fs/promises"),Cd=require("node:path");var lr=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=n&&e==="outdated";if(this.cached.get(e)===n&&!r)return;let s=we(this.dataDir,
     e);r?await Be(s,await Ka(this.dataDir)):(n?await(await(0,pr.open)(s,"a",384)).close():await(0,pr.rm)(s,{force:!0}),await We((0,Cd.dirname)(s))),this.cached.set(
-    e,n)}};var jd=require("node:fs"),Fd=require("node:http");var Dd=1e3,tm=1e3,nm="/-/reload";function $d({exporter:t},e){t&&!(0,jd.existsSync)(t.passwordsFile)&&Ud(t.passwordsFile,"{}",e)}var ur=class{constructor(e,n,r,s){
+    e,n)}};var jd=require("node:fs"),Fd=require("node:http");var Dd=1e3,nm=1e3,rm="/-/reload";function $d({exporter:t},e){t&&!(0,jd.existsSync)(t.passwordsFile)&&Ud(t.passwordsFile,"{}",e)}var ur=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
     let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=Dd&&(this.triedAt=e,s&&Ud(
     n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+Dd:1/0}fileContent(){let{
     local:e,redisPort:n,sentinelPort:r}=this.settings,s=Ae(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(
     o).flatMap(([a,d])=>{let{user:c,password:p}=F(this.settings,"exporter",d);return p===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,p]]});return JSON.stringify(
     Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
-    !1)},s=(0,Fd.get)({host:this.settings.local,port:e,path:nm,timeout:tm,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
+    !1)},s=(0,Fd.get)({host:this.settings.local,port:e,path:rm,timeout:nm,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
     s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Ud(t,e,n){try{return U(t,e),!0}catch{return n(y("error",{},`volume: ${t} cannot be written, \
-    so the exporter keeps using the previous passwords`)),!1}}var Vd=1e4,rm=1e3,sm=2,om=10,im=5,am=5e3;function Xs(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Bd(t,e,n){let{secret:r,
-    used:s,accepted:o}=t;if(r.value===void 0)return dm(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
-    r.value!==o?Gd(i,s,r.value,"a new password"):r.value===o?cm(t,i,o,n):lm(t,i,n)}function dm(t,e){if(t.ignored===e)return Yd(t,"the Secret cannot be used");let n=[
-    y("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function cm(t,e,n,r){
+    so the exporter keeps using the previous passwords`)),!1}}var Vd=1e4,sm=1e3,om=2,im=10,am=5,dm=5e3;function Xs(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Bd(t,e,n){let{secret:r,
+    used:s,accepted:o}=t;if(r.value===void 0)return cm(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
+    r.value!==o?Gd(i,s,r.value,"a new password"):r.value===o?lm(t,i,o,n):pm(t,i,n)}function cm(t,e){if(t.ignored===e)return Yd(t,"the Secret cannot be used");let n=[
+    y("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function lm(t,e,n,r){
     let{orders:s,log:o,memory:i}=Wd(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:p}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
     return{memory:i,orders:s,log:o,why:"both passwords are accepted; checking that all members accept the new one"};let l={...i,surveyedAt:a.askedAt};if(a.masterAcceptsOnlyNew)
     return Hd(t,l,n,o,"the master accepts only the new password");let u=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,f={...l,unansweredSince:u};if(a.rejectedBy.
     length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(u!==void 0&&d-u<p+Vd)return{memory:f,
-    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=sm*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
-    n"}:Hd(t,f,n,o,"all members accept the new password")}function lm(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Wd(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Yd(o.memory,"the Secret was changed back"):{...o,...Ks(t)}:pm(t,o,n)}function pm(t,e,n){let r=[...e.
-    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%om===
-    im)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Ks(t)};let{rejectedBy:c,unanswered:p}=o,l=d.rejectedBy.
-    length>0&&d.rejectedBy.join(" ")!==c.join(" "),u=c.length===0&&p.length===0,f=u&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=am;(l||
-    h)&&(r.push({do:"reconnect-sentinel"}),s.push(y("sentinel-reconnects",{reason:"new-password-accepted"})));let g=u&&!l&&!o.seesDown&&d.polls*rm>a+Vd,v=c.length>0?
+    orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=om*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
+    n"}:Hd(t,f,n,o,"all members accept the new password")}function pm(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Wd(t,e,"us\
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?Yd(o.memory,"the Secret was changed back"):{...o,...Ks(t)}:um(t,o,n)}function um(t,e,n){let r=[...e.
+    orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%im===
+    am)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Ks(t)};let{rejectedBy:c,unanswered:p}=o,l=d.rejectedBy.
+    length>0&&d.rejectedBy.join(" ")!==c.join(" "),u=c.length===0&&p.length===0,f=u&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=dm;(l||
+    h)&&(r.push({do:"reconnect-sentinel"}),s.push(y("sentinel-reconnects",{reason:"new-password-accepted"})));let g=u&&!l&&!o.seesDown&&d.polls*sm>a+Vd,v=c.length>0?
     {why:`refused by ${c.join(" ")}`,isStable:!1}:Ks(t);return{memory:{...d,settled:g,rejectedBy:c,seesDownSince:h?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
     function Ks({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Wd(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?y("password-changed",{acceptedBy:i}):y("password-used",{by:i})),{orders:r,
     log:s,memory:{...o,isLogged:!0}}}function Hd(t,e,n,r,s){return{...Gd(e,n,t.used,s),log:r}}function Gd({surveyedAt:t},e,n,r){return{memory:{...Xs(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Yd(t,e){return{memory:t,orders:[],why:e}}var um=1e3,fm=4,fr=class{constructor(e,n=Bd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Xs();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new V(
-    um);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
-    {ordinal:d,downAfter:c}=o,p=e;for(let l=0;l<fm;l++){let{used:u,accepted:f}=n.active,h={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:u,accepted:f,appliedSteps:r,
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function Yd(t,e){return{memory:t,orders:[],why:e}}var fm=1e3,mm=4,fr=class{constructor(e,n=Bd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Xs();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new V(
+    fm);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
+    {ordinal:d,downAfter:c}=o,p=e;for(let l=0;l<mm;l++){let{used:u,accepted:f}=n.active,h={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:u,accepted:f,appliedSteps:r,
     survey:s},{memory:g,orders:v,log:S=[],why:E,isStable:w}=this.decide(h,this.memory,p),I=this.memory;this.memory=g,this.status={state:w?"stable":"rotating",text:E};
     for(let P of S)n.log(P);let C=v.find(P=>P.do==="activate");if(!C){for(let P of v)this.execute(P);return}if(!n.activate(C.used,C.accepted)){this.memory=I;return}
     this.generation++,r.clear(),p=!1}}execute(e){e.do==="apply-step"?this.apply(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="sur\
@@ -493,8 +494,8 @@ data:
     ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...F(s,"agent",r)};return(await ye(i,[
     "PING"],zs,de)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.settings,s=(i,a)=>new Promise(
     d=>{let c=["SENTINEL",i,r];n.ask(c,p=>d(p.kind==="reply"?a(p.reply).flatMap(l=>l.flags):[]),zs)}),o=[s("MASTER",i=>[pe(i).master]),s("REPLICAS",it),s("SENTINELS",
-    vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var mm=1e3,hm=1e3,yr=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new V(
-    mm);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
+    vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var hm=1e3,ym=1e3,yr=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new V(
+    hm);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
     if(this.schedule.startIfDue(e)){this.poll();for(let n of this.parts())this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;
     return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.pending[s].has(e))?
     "two passwords, not applied yet":"two passwords"}}poll(){let{log:e,settings:n}=this.context;try{for(let{user:r,changed:s,fault:o}of this.userPasswords.refresh())
@@ -504,379 +505,379 @@ data:
     s in use";this.context.log(y("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:
     [],...n?["sentinel"]:[]]}apply(e){let{plan:n}=this.context,r=e==="server"?this.transport.servers.link(n.me):this.transport.sentinels.link(n.nearest);for(let s of this.
     pending[e]){let o=this.accounts.userPasswordCommand(s);r?.ask(o,({kind:i})=>{i==="reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].
-    delete(s)},hm)}}};var ym=50,zd=500,gm=3e3;function Jd(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
+    delete(s)},ym)}}};var gm=50,zd=500,Sm=3e3;function Jd(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=D(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!A(t))return m(e,"there is no master to announce");let p=e.epoch===d?e:{epoch:d,since:i},{since:l=i,announcedAt:u}=p;if(s&&u===void 0){if((b(t)?.
-    replicas.filter(({online:g})=>g).length??0)<a.minReplicas&&i-l<ym)return{...m(p,"waiting for the replicas to connect",{own:0}),again:5}}else{let h=(u??l)+zd,g=!1;
+    replicas.filter(({online:g})=>g).length??0)<a.minReplicas&&i-l<gm)return{...m(p,"waiting for the replicas to connect",{own:0}),again:5}}else{let h=(u??l)+zd,g=!1;
     for(let v of t.sentinels.values())g||=(x(v,h)?.epoch??d)<d;if(!g)return m(p,"the Sentinels report the current epoch")}return{...m({...p,announcedAt:i},"announci\
     ng the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function Zd(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===s.ordinal)
     return Js;if(b(t)?.role!=="master"){for(let g of i.values())if(x(g,o-zd)?.failoverInProgress)return{...Js,needs:{own:50}};return Js}let{since:a,number:d}=e,c={allReplicas:100};
-    if(a===void 0){let g={since:o,number:r()};return{...m(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===void 0||o-a>gm)
+    if(a===void 0){let g={since:o,number:r()};return{...m(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===void 0||o-a>Sm)
     return m(e,"left to the Sentinels");let p=[...i.values()].flatMap(({vote:g})=>g?.order===d?[g]:[]),l=p.find(({leader:g,epoch:v})=>p.filter(S=>S.leader===g&&S.epoch===
     v).length>=T(s.sentinels.length)),u=s.sentinelIds.indexOf(l?.leader??""),f=i.get(s.sentinels[u]??"");if(!l||!f||f.replicasAt<a||!f.replicas?.get(s.me)?.includes(
     "promoted"))return m(e,"no elected Sentinel lists this server as promoted",c);let{epoch:h}=l;return{...m({since:a},"announced the promotion",{sentinels:0}),orders:[
     {do:"announce",master:s.me,epoch:h}],log:[y("promotion-announced",{epoch:h,elected:`${u}`,oldMaster:D(t,n.master)})]}}var Js=m({},"no promotion by a Sentinel");var gr=1e3;function Zs(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ae,role:{}},failover:{},switchover:{},
     announcement:{},sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{
-    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:gr,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var Sm=8e3,eo=25;function ec(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
+    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:gr,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var vm=8e3,eo=25;function ec(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
     why:"no Sentinel is running"};if(!n||n.at<=e.seenAt)return{memory:e,orders:[],needs:r,why:"no new CPU sample"};if(n.percent<eo)return{memory:{everyMs:gr,seenAt:n.
     at},orders:[],needs:{cpu:gr},why:"CPU usage is normal"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"CPU usage is high; the Se\
-    ntinel may be in a busy loop"};let s=Math.min(Sm,e.everyMs*2);return{memory:{everyMs:s,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:s},why:"\
-    the Sentinel is in a busy loop",log:[y("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var vm=1e3,tc=1e4,wm=2e3,bm=6e5,nc=500;function rc(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return m(Em,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+vm;if(s.replicas.filter(({online:h,lagMs:g})=>h&&g<o).length>=r.minReplicas)return m(to(e,!0),"enough repli\
+    ntinel may be in a busy loop"};let s=Math.min(vm,e.everyMs*2);return{memory:{everyMs:s,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:s},why:"\
+    the Sentinel is in a busy loop",log:[y("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var wm=1e3,tc=1e4,bm=2e3,Em=6e5,nc=500;function rc(t,e){let{now:n,plan:r}=t,s=b(t);if(s?.role!=="master"||r.minReplicas===0)return m(Rm,"this server is not a ma\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+wm;if(s.replicas.filter(({online:h,lagMs:g})=>h&&g<o).length>=r.minReplicas)return m(to(e,!0),"enough repli\
     cas are connected");if(!e.hadReplicas)return m(e,"no replica has connected yet");let a={own:1e3,sentinels:nc};if(r.sentinels.filter(h=>!J(t.sentinels.get(h),n)).
     length>=T(r.sentinels.length))return m(to(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:p=Number.NEGATIVE_INFINITY}=e,l=c===void 0||n-
-    c>=bm;if(!l&&n-c>=tc)return m(to(e),"isolated: clients were redirected to the other side of the partition",a);let u=l&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
-    p>=wm;return f&&u.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:l?n:c,droppedAt:f?n:p,isSentinelStopped:!0},orders:u,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:l?[y("clients-redirected",{seconds:tc/1e3,reason:"master-isolated"})]:void 0,again:nc}}var Em={};function to(t,e=t.
+    c>=Em;if(!l&&n-c>=tc)return m(to(e),"isolated: clients were redirected to the other side of the partition",a);let u=l&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    p>=bm;return f&&u.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:l?n:c,droppedAt:f?n:p,isSentinelStopped:!0},orders:u,needs:a,why:"isolated: redirecti\
+    ng clients to the other side of the partition",log:l?[y("clients-redirected",{seconds:tc/1e3,reason:"master-isolated"})]:void 0,again:nc}}var Rm={};function to(t,e=t.
     hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}function tn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,o=n.isOutdated||!n.isSynced;
     return t.master===e&&!n.isOutdated?{epoch:t.epoch,maxEpoch:r,wasMaster:!0,file:s,mayHaveLostWrites:o}:{epoch:s?Math.min(s.epoch,r):1,maxEpoch:r,file:s,mayHaveLostWrites:o}}
     function nn(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?
     t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e?void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&
     o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?
-    d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:a.position}var vr=1500,Rm=5e3,Am=1e3;function sc(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:W(t,n.master,1.2*Ut);if(d!==void 0&&(d.ballot.epoch===n.epoch||
+    d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:a.position}var vr=1500,Am=5e3,Mm=1e3;function sc(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:W(t,n.master,1.2*Ut);if(d!==void 0&&(d.ballot.epoch===n.epoch||
     d.server==="recovering")&&!d.isLeading&&!d.isPreparing)return m({reason:"server-exited",isOwn:a},"the master's process has exited");if(n.isWritable!==A(t)){let g=n.
-    isWritable&&!(a&&Om(t))?Am:0,v={own:20,servers:20,reconnect:10};return m({reason:"phase-changed",preferred:n.master,isOwn:a,afterMs:g},"the phase has changed",v)}
-    if(a)return n.isWritable?Mm(t,n):Sr;if(d&&d.server!=="unresponsive"&&!s)return Sr;if(!n.isWritable)return m({reason:"master-down",afterMs:o.downAfter},"the head\
+    isWritable&&!(a&&Pm(t))?Mm:0,v={own:20,servers:20,reconnect:10};return m({reason:"phase-changed",preferred:n.master,isOwn:a,afterMs:g},"the phase has changed",v)}
+    if(a)return n.isWritable?Om(t,n):Sr;if(d&&d.server!=="unresponsive"&&!s)return Sr;if(!n.isWritable)return m({reason:"master-down",afterMs:o.downAfter},"the head\
      does not reply");let p=b(t),l=p!==void 0&&Ht(p)&&!s;if(!(!l||x(t.sentinels.get(o.nearest),i-vr)?.subjectivelyDown))return Sr;let f={sentinels:100,servers:500};
     return l&&fe(t.servers.get(D(t,n.master)??""))||!no(t,n.epoch)?m(void 0,`the master, server ${n.master}, does not reply. Waiting for the Sentinels to agree`,f):
     m({reason:"master-down"},"a quorum of the Sentinels considers the master down",f)}var Sr=m(void 0,"the master is up");function no({sentinels:t,plan:e,now:n},r){
-    let s=0;for(let o of t.values()){let i=x(o,n-vr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Mm(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.
-    values()){let o=x(s,r-vr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=_n(t,o.master)===void 0?0:Rm,a={reason:"sentinels-report-wrong-master",preferred:n.
-    ordinal,isOwn:!0,afterMs:i};return m(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Sr}function Om(t){let e=b(t);return e?.role!=="replica"?
-    !1:he(t).every(n=>{let r=M(t.servers.get(n),t.now-vr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var Pm=2e3,xm=3e3,oc=1500;function so(t,e){let{plan:n,now:r}=t,{promises:s,own:o,preferred:i,since:a}=e,d=s.filter(({server:R})=>R!=="incompatible").sort((R,G)=>km(
+    let s=0;for(let o of t.values()){let i=x(o,n-vr);i?.subjectivelyDown&&i.epoch>=r&&s++}return s>=e.quorum}function Om(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.
+    values()){let o=x(s,r-vr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;let i=_n(t,o.master)===void 0?0:Am,a={reason:"sentinels-report-wrong-master",preferred:n.
+    ordinal,isOwn:!0,afterMs:i};return m(a,`a Sentinel reports ${o.master} as master`,{sentinels:200})}return Sr}function Pm(t){let e=b(t);return e?.role!=="replica"?
+    !1:he(t).every(n=>{let r=M(t.servers.get(n),t.now-vr);return r?.replicationId===e.replicationId&&r.streamOffset===e.streamOffset})}var xm=2e3,Tm=3e3,oc=1500;function so(t,e){let{plan:n,now:r}=t,{promises:s,own:o,preferred:i,since:a}=e,d=s.filter(({server:R})=>R!=="incompatible").sort((R,G)=>Lm(
     G,R,i)),c=t.promoteOrdered&&d.find(({ordinal:R})=>R===n.ordinal);if(c)return{choice:{...ro(c),isForced:!0},isCertain:!1};let p=Math.max(n.servers.length,...Dt([
     o,...s].map(({membership:R})=>R))),l=[...Array(p).keys()].filter(R=>!s.some(G=>G.ordinal===R)),u=R=>(R===n.ordinal?o:W(t,R))?.server,[f]=[o,...s].map(({term:R})=>R).
-    sort((R,G)=>G.epoch-R.epoch),[h]=d,g=h!==void 0&&oo(h),v=Tm(t,f,a),S=l.filter(R=>R!==v&&(u(R)==="running"||!g&&u(R)==="stopped"));if(!h||S.length>0&&r-a<Pm)return rn(
+    sort((R,G)=>G.epoch-R.epoch),[h]=d,g=h!==void 0&&oo(h),v=Im(t,f,a),S=l.filter(R=>R!==v&&(u(R)==="running"||!g&&u(R)==="stopped"));if(!h||S.length>0&&r-a<xm)return rn(
     h?S:l);if(f?.epoch===0&&l.includes(0)&&u(0)!==void 0)return rn([0]);let E=f?.master;if(!g&&h.position.epoch>0&&!(n.holdsReplies&&f?.isWritable)&&E!==void 0&&l.includes(
     E)){let R=`Another server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-a<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${E}, is not\
-     back. ${R}`}}let I=d.find(R=>Ki(R,s)),C=n.strict&&f?.isWritable&&(n.syncsWrites||l.length>0);if(I&&(C||I===h&&g))return{choice:ro(I),isCertain:!0};if(C)return Nm(
-    l);let P=R=>!g&&u(R)==="loading",se=l.filter(R=>P(R)||Im(t,R,h,E,a));return se.length>0?rn(se):_m(t,e,h,l)??{choice:ro(h),isCertain:h===I}}function Tm(t,e,n){let r=e?.
-    master;if(!(r===void 0||r===t.plan.ordinal||e?.isWritable!==A(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function Im(t,e,n,r,s){let{now:o}=t,i=t.servers.
+     back. ${R}`}}let I=d.find(R=>Ki(R,s)),C=n.strict&&f?.isWritable&&(n.syncsWrites||l.length>0);if(I&&(C||I===h&&g))return{choice:ro(I),isCertain:!0};if(C)return km(
+    l);let P=R=>!g&&u(R)==="loading",se=l.filter(R=>P(R)||_m(t,R,h,E,a));return se.length>0?rn(se):Nm(t,e,h,l)??{choice:ro(h),isCertain:h===I}}function Im(t,e,n){let r=e?.
+    master;if(!(r===void 0||r===t.plan.ordinal||e?.isWritable!==A(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function _m(t,e,n,r,s){let{now:o}=t,i=t.servers.
     get(D(t,e)??""),a=M(i,Math.max(s,o-oc)),d=oo(n);return a?a.role==="master"||a.priority>0&&(!d||A(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.
-    askedAt>=s&&!J(i,o)?fe(i)&&!d:o-s<xm}function _m(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=be(e.map(({ordinal:d})=>d),o.servers.length);if(!a&&(o.strict||
+    askedAt>=s&&!J(i,o)?fe(i)&&!d:o-s<Tm}function Nm(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=be(e.map(({ordinal:d})=>d),o.servers.length);if(!a&&(o.strict||
     !A(t)))return rn(s);if(A(t)&&!(oo(r)||e.every(({position:d})=>d.maxEpoch===0))){if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let d=_(t,i-oc).master===
     r.address,c=a&&i-n>=o.whenAbandonedAfter;return s.length===0||c||d&&r.position.wasMaster?void 0:rn(s)}if(o.whenEmpty!=="start")return{waitsFor:`no reachable ser\
     ver has data.${s.length>0?` Waiting for ${Re(s)}.`:""} If all servers have lost their data, run promote (see the runbook)`};if(!(i-n>=o.whenEmptyAfter))return{waitsFor:`\
     no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}}function oo({position:t,term:e}){return t.stream!==void 0&&!(t.wasMaster&&
-    t.epoch<e.epoch)}function Nm(t){return{waitsFor:`no reachable server provably has every confirmed write. ${t.length>0?`Waiting for ${Re(t)}`:"Data has been lost\
+    t.epoch<e.epoch)}function km(t){return{waitsFor:`no reachable server provably has every confirmed write. ${t.length>0?`Waiting for ${Re(t)}`:"Data has been lost\
      on at least one server"}. To accept a possible loss of data, run promote on the most up-to-date server (see the runbook)`}}function rn(t){return t.length===0?{
     waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${Re(t)}, which may have the newest data`}}function ro({ordinal:t,position:e}){
-    return{master:t,position:e}}function km(t,e,n){let r=s=>Number(s(t)??0)-Number(s(e)??0);return Lm(t.position,e.position)||r(({ordinal:s})=>s===n)||r(({canServe:s})=>s)||
-    r(({position:s})=>s.wasMaster)||r(({position:s})=>!s.mayHaveLostWrites)||e.ordinal-t.ordinal}function Lm(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.
+    return{master:t,position:e}}function Lm(t,e,n){let r=s=>Number(s(t)??0)-Number(s(e)??0);return Cm(t.position,e.position)||r(({ordinal:s})=>s===n)||r(({canServe:s})=>s)||
+    r(({position:s})=>s.wasMaster)||r(({position:s})=>!s.mayHaveLostWrites)||e.ordinal-t.ordinal}function Cm(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.
     offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-
     e.stream.offset;if(!t.stream&&!e.stream)return t.file&&e.file?Tn(t.file,e.file):n;let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(
-    t)-r(e)||(t.stream?1:-1)}var Cm=2e3,ic=150,io=10**15-1;function ac(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.length),c=_(t,i),p=w=>({...m(w,"requesting t\
-    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Nn(t,i))return m({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Cm)return m(
+    t)-r(e)||(t.stream?1:-1)}var Dm=2e3,ic=150,io=10**15-1;function ac(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.length),c=_(t,i),p=w=>({...m(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Nn(t,i))return m({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Dm)return m(
     {...e,outcome:"failed"},kn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=io)return m({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
     age can produce");let l=[...t.sentinels.values()];if(a===void 0){let w=l.every(C=>C.askedAt>=i||J(C,s,ic));if(c.answered<d||!(r.strict||w))return p(e);let I={epoch:Math.
     max(e.epoch,c.epoch+1),since:s,number:n()};return{...p(I),orders:[{do:"ask-votes",epoch:I.epoch,number:I.number}]}}let u=w=>w.vote?.order===a&&(r.strict||x(w,i)),
     f=l.filter(u).flatMap(({vote:w})=>w??[]),h=f.filter(({leader:w,epoch:I})=>w===o&&I===e.epoch).length;if(h>=d)return m({...e,outcome:"won"},`elected in epoch ${e.
     epoch}`);let g=l.filter(w=>!u(w)&&w.contact==="answered"&&!J(w,s,ic));if(f.length<d||h+g.length>=d)return p(e);let v=Math.max(e.epoch,...f.map(w=>w.epoch))+1,S=f.
     filter(w=>w.epoch>=e.epoch&&w.leader!==o),E=S.some(({leader:w})=>S.filter(I=>I.leader===w).length>=d&&w!=="*"&&!(r.strict&&r.sentinelIds.includes(w)));return m(
-    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var Dm=300,dc=1500,cc=300,jm=3e3,lc={servers:200,sentinels:500};function pc(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=qe(s);if(!d)return Um(t,{
-    ...e,sealedSince:e.sealedSince??t.now},n,r);let p=e.sealedSince!==void 0||e.election!==void 0?r.add("election",$m(t,e,d)):e,l=sc(t,s,d,o,a),u=r.add("detection",
-    l)??i??Fm(t,d,o);return u?uc(t,p,n,u,r.nextNumber):m({failover:p.attempt?{...p,attempt:void 0}:p},l.why)}function Fm(t,e,n){let r=e.master===n.ordinal?n:W(t,e.master),
-    s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{reason:"manual-promotion",isOwn:!0}:void 0}function $m(t,{election:e,lastCrashMs:n},r){
+    {epoch:v,since:s,outcome:E?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var jm=300,dc=1500,cc=300,Fm=3e3,lc={servers:200,sentinels:500};function pc(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=qe(s);if(!d)return Hm(t,{
+    ...e,sealedSince:e.sealedSince??t.now},n,r);let p=e.sealedSince!==void 0||e.election!==void 0?r.add("election",Um(t,e,d)):e,l=sc(t,s,d,o,a),u=r.add("detection",
+    l)??i??$m(t,d,o);return u?uc(t,p,n,u,r.nextNumber):m({failover:p.attempt?{...p,attempt:void 0}:p},l.why)}function $m(t,e,n){let r=e.master===n.ordinal?n:W(t,e.master),
+    s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{reason:"manual-promotion",isOwn:!0}:void 0}function Um(t,{election:e,lastCrashMs:n},r){
     let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==o)||e.reason==="switchover"||!r.isWritable)return m({lastCrashMs:n},"finished");let{
     reason:a}=e,d=Math.round(t.now-e.since),[c,p]=[D(t,o),D(t,e.oldMaster)];return{...m({lastCrashMs:a==="server-exited"?d:n},"finished"),log:[y("failover-completed",
-    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:p,afterMs:d})]}}function Um(t,e,n,r){let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,p=P=>uc(
+    {to:c,epoch:s,offset:r.startOffset,reason:a,oldMaster:p,afterMs:d})]}}function Hm(t,e,n,r){let{plan:s,realNow:o}=t,{member:i,own:a}=n,{ballot:d,choice:c}=i,p=P=>uc(
     t,e,n,P,r.nextNumber),l=P=>m({failover:{...e,attempt:void 0}},P);if(r.add("election",{...m(void 0,`epoch ${d.epoch} has no master`,lc),again:100}),d.epoch===0)return s.
     ordinal===0||t.promoteOrdered?p({reason:"first-start",isOwn:!0}):l("waiting for server 0 to start the new topology");if(d.isWritable!==A(t))return p({reason:"ph\
     ase-changed",afterMs:dc});let u=c?.master===s.ordinal?a:W(t,c?.master);if(u?.isPreparing)return l(`server ${u.ordinal} has been elected, and is starting`);if(s.
     strict&&!Ft(i))return l("writing the promise to the volume");let f=[a,...Ke(t)],h=e.election?.epoch===d.epoch&&!c?e.election:void 0,g={own:a,preferred:h?.preferred,
-    since:e.sealedSince},v=s.strict||o-(h?.votedAt??o)<jm;if(h&&d.coordinator===t.agentId&&v){let P=so(t,{...g,promises:qi(d,f)});if("choice"in P)return Hm(t,e,h,P)}
+    since:e.sealedSince},v=s.strict||o-(h?.votedAt??o)<Fm;if(h&&d.coordinator===t.agentId&&v){let P=so(t,{...g,promises:qi(d,f)});if("choice"in P)return Vm(t,e,h,P)}
     let S={...d,sizes:fc(t,a)},E=f.flatMap(({position:P,...se})=>P?[{...se,position:P,ballot:S}]:[]),w=so(t,{...g,promises:E}),I=d.coordinator===""&&i.peers.some(P=>P.
     ballot.epoch<d.epoch);if("waitsFor"in w&&!c&&!I)return l(w.waitsFor);let C=h!==void 0&&!v||t.promoteOrdered&&!c&&!h;return p({reason:h?.reason??"election-stalle\
-    d",isOwn:C,afterMs:C?0:dc})}function Hm(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:D(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},
+    d",isOwn:C,afterMs:C?0:dc})}function Vm(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:D(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavailable-servers"},
     i=[y("candidate-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...m({failover:{...e,attempt:void 0},choice:r},"a master is chose\
     n"),log:i}}function uc(t,e,{member:n,own:r},s,o){let{now:i}=t,{reason:a,preferred:d}=s,c=n.ballot.epoch,l=e.attempt?.after===c&&e.attempt.reason===a?e.attempt:{
-    reason:a,after:c,since:i},u=(E,w)=>({...m({failover:{...e,attempt:l}},E,w),again:50}),f=Wm(t,n,r,s,l.since);if(f)return l={...l,votes:void 0},u(f,lc);if(A(t)&&c>=
-    1&&l.votes?.outcome!=="won"){let E=Bm(t,l,o);if(l=E.memory,l.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:l}}}}let h=l.votes?.epoch??
-    c+1;if(a==="sentinels-report-wrong-master")return Vm(t,e,l,h);if(s.isHeld)return u("waiting for a replica to catch up");let g={epoch:h,coordinator:t.agentId,isWritable:A(
+    reason:a,after:c,since:i},u=(E,w)=>({...m({failover:{...e,attempt:l}},E,w),again:50}),f=Gm(t,n,r,s,l.since);if(f)return l={...l,votes:void 0},u(f,lc);if(A(t)&&c>=
+    1&&l.votes?.outcome!=="won"){let E=Wm(t,l,o);if(l=E.memory,l.votes?.outcome!=="won"||s.isHeld)return{...E,memory:{failover:{...e,attempt:l}}}}let h=l.votes?.epoch??
+    c+1;if(a==="sentinels-report-wrong-master")return Bm(t,e,l,h);if(s.isHeld)return u("waiting for a replica to catch up");let g={epoch:h,coordinator:t.agentId,isWritable:A(
     t),sizes:fc(t,r)},v={epoch:h,reason:a,preferred:d,oldMaster:n.record.term.master,since:l.since,votedAt:l.votedAt},S=[y("election-started",{epoch:h,reason:a})];return{
-    ...m({failover:{...e,attempt:void 0,election:v},ballot:g},"a ballot is open"),log:S}}function Vm({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,
+    ...m({failover:{...e,attempt:void 0,election:v},ballot:g},"a ballot is open"),log:S}}function Bm({plan:t,now:e},n,{reason:r,after:s},o){let i={reason:r,after:s,
     since:e+cc};return{...m({failover:{...n,attempt:i}},"correcting the Sentinels",{sentinels:0}),orders:[{do:"announce",master:t.me,epoch:o}],log:[y("election-star\
-    ted",{epoch:o,reason:r})]}}function Bm(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...m(e,`${a}`),again:50};
+    ted",{epoch:o,reason:r})]}}function Wm(t,e,n){let{now:r,realNow:s,plan:o}=t,{votes:i={epoch:e.after+1,since:r},problem:a}=e;if(r<i.since)return{...m(e,`${a}`),again:50};
     let d=ac(t,i,n),{epoch:c,outcome:p}=d.memory;if(p==="failed"){let f=r+cc*(1+o.ordinal/2);return{...d,memory:{...e,votes:{epoch:c,since:f},problem:d.why},again:50}}
-    let l=p==="outvoted"?{epoch:c,since:r}:d.memory,u=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:l,votedAt:u},why:a??d.why,again:d.again??1}}function Wm(t,{
+    let l=p==="outvoted"?{epoch:c,since:r}:d.memory,u=d.orders.length>0?s:e.votedAt;return{...d,memory:{...e,votes:l,votedAt:u},why:a??d.why,again:d.again??1}}function Gm(t,{
     record:e},n,{reason:r,afterMs:s=0,isOwn:o},i){let{plan:a,now:d}=t,{master:c}=e.term,p=Ee(t).filter(({server:S})=>S!=="recovering"),l=({ordinal:S})=>S===c&&r!=="\
-    election-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:Dm*p.filter(l).length))return"an election is about to start";if(t.promoteOrdered)return;let u=[n,...p].
+    election-stalled"?r!=="master-down":S<a.ordinal;if(d-i<s+(o?0:jm*p.filter(l).length))return"an election is about to start";if(t.promoteOrdered)return;let u=[n,...p].
     map(({ordinal:S})=>S),f=[...a.servers.keys()].filter(S=>!u.includes(S)),h=a.strict||!A(t)||r==="sentinels-report-wrong-master";if(h&&!be(u,a.servers.length))return`\
     an election needs a majority of the agents. Waiting for ${Re(f)}`;if(h||!(r==="server-exited"||r==="master-down")||d-i>=a.downAfter+a.failoverTimeout)return;let v=f.
     filter(S=>{let E=t.servers.get(a.servers[S]);if(S===c||!E||J(E,d))return!1;let w=M(E,i);return w?w.priority!==0:E.askedAt<i});return v.length>0?`leaving the fai\
     lover to the Sentinels, because ${Re(v)} has no agent`:void 0}function fc(t,e){let n=[e,...Ee(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),
-    s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var Ce=250,Gm=250,Ym=1500,qm=500,co=1e3,Km=700,Xm=5e3;function mc(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
+    s=[...new Set(n.map(({size:o})=>o))].filter(o=>be(r,o));return s.length>0?s:[e.size]}var Ce=250,Ym=250,qm=1500,Km=500,co=1e3,Xm=700,Qm=5e3;function mc(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
     r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=b(t);if(!a)return{memory:br(e),orders:[],needs:{},why:"no serv\
     er"};if(a.role!=="master")return i.fenced?yc(e,"no longer master"):{memory:br(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Sc(e):br(e),orders:[],
-    needs:{},why:"a switchover is in progress"};if(i.fenced)return Jm(t,e,a);let d=zm(t,a);if(d.replicas>=r.minReplicas)return{memory:br(e),orders:[],needs:lo,why:"\
+    needs:{},why:"a switchover is in progress"};if(i.fenced)return Zm(t,e,a);let d=Jm(t,a);if(d.replicas>=r.minReplicas)return{memory:br(e),orders:[],needs:lo,why:"\
     enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,p=lo,l="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
-    c<Ce)return{memory:e,orders:[],needs:p,why:l,again:Ce-(s-c)};let u=o.unconfirmedSince??s,f=th(t,u);return f>=T(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
-    durable:i},orders:[],needs:p,why:l,again:Ce}:s-u<Gm||d.askedAt<u?{memory:{fence:{unconfirmedSince:u},durable:i},orders:[],needs:{confirmed:0,sentinels:s-u,own:Ce},
-    why:"too few replicas confirm writes; querying the Sentinels",again:50}:Qm(t,e,f,"replicas-and-sentinel-majority-unreachable")}function Qm({plan:t,now:e},{durable:n},r,s){
+    c<Ce)return{memory:e,orders:[],needs:p,why:l,again:Ce-(s-c)};let u=o.unconfirmedSince??s,f=nh(t,u);return f>=T(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
+    durable:i},orders:[],needs:p,why:l,again:Ce}:s-u<Ym||d.askedAt<u?{memory:{fence:{unconfirmedSince:u},durable:i},orders:[],needs:{confirmed:0,sentinels:s-u,own:Ce},
+    why:"too few replicas confirm writes; querying the Sentinels",again:50}:zm(t,e,f,"replicas-and-sentinel-majority-unreachable")}function zm({plan:t,now:e},{durable:n},r,s){
     return{memory:{fence:{fencedAt:e},durable:{...n,fenced:!0}},orders:[],needs:hc,why:"isolated: writes are paused",log:[y("fenced",{replying:r,sentinels:t.sentinels.
-    length,reason:s})],again:200}}function zm(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=qm)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Ym)return n;
+    length,reason:s})],again:200}}function Jm(t,e){let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Km)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<qm)return n;
     let o=e.replicas.filter(({online:i,lagMs:a})=>i&&a<=co).length;return{askedAt:k(t)?.infoAt??-1/0,replicas:o}}var lo={confirmed:Ce,own:1e3},hc={own:200,sentinels:200};
-    function Jm(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=k(t)?.infoAt??o,a=n.replicas.filter(({online:h,lagMs:g})=>h&&i-g-co>=o).length,d=Math.max(o+1,s-
-    co),c=_(t,d),p=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),l=p&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,u=Zm(t,d)>=T(r.
-    sentinels.length),f=l!==void 0&&s-l>=Xm&&!eh(t,d);return p&&u||f?yc(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:l},durable:e.durable},
-    orders:[],needs:hc,why:"isolated: writes are paused",again:200}}function yc(t,e){return{memory:Sc(t),orders:[],needs:lo,why:e,log:[y("fence-lifted")]}}function Zm(t,e){
-    let n=Math.max(Km,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=x(s,e);(o!==void 0&&!gc(o)&&o.heardMs<=n||!o&&fe(s)&&s.askedAt>=e)&&r++}return r}
-    function eh(t,e){return[...t.sentinels.values()].some(n=>{let r=x(n,e);return r!==void 0&&gc(r)})}function gc({subjectivelyDown:t,objectivelyDown:e}){return t||
-    e}function th(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function br(t){return Object.
-    keys(t.fence).length===0?t:{...t,fence:{}}}function Sc({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Er=6e4,nh=500,rh=5e3,po=50,sh=20;function wc(t,e,n,r=!1){let{plan:s,now:o}=t,i=k(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
-    orders:[],needs:{},why:"the server is not listening"};let a=r?"record-lost":oh(t,n);if(a!==void 0)return vc(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
+    function Zm(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s}=e.fence,i=k(t)?.infoAt??o,a=n.replicas.filter(({online:h,lagMs:g})=>h&&i-g-co>=o).length,d=Math.max(o+1,s-
+    co),c=_(t,d),p=c.answered===0||c.master===r.me&&(r.strict||!c.failoverInProgress),l=p&&a>=r.minReplicas?e.fence.replicasConnectedSince??s:void 0,u=eh(t,d)>=T(r.
+    sentinels.length),f=l!==void 0&&s-l>=Qm&&!th(t,d);return p&&u||f?yc(e,"no longer isolated"):{memory:{fence:{fencedAt:o,replicasConnectedSince:l},durable:e.durable},
+    orders:[],needs:hc,why:"isolated: writes are paused",again:200}}function yc(t,e){return{memory:Sc(t),orders:[],needs:lo,why:e,log:[y("fence-lifted")]}}function eh(t,e){
+    let n=Math.max(Xm,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=x(s,e);(o!==void 0&&!gc(o)&&o.heardMs<=n||!o&&fe(s)&&s.askedAt>=e)&&r++}return r}
+    function th(t,e){return[...t.sentinels.values()].some(n=>{let r=x(n,e);return r!==void 0&&gc(r)})}function gc({subjectivelyDown:t,objectivelyDown:e}){return t||
+    e}function nh(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function br(t){return Object.
+    keys(t.fence).length===0?t:{...t,fence:{}}}function Sc({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Er=6e4,rh=500,sh=5e3,po=50,oh=20;function wc(t,e,n,r=!1){let{plan:s,now:o}=t,i=k(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
+    orders:[],needs:{},why:"the server is not listening"};let a=r?"record-lost":ih(t,n);if(a!==void 0)return vc(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
     NEGATIVE_INFINITY}=i,l=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:l>=150?{own:100}:{},why:"the server replies"};let u=o-i.
-    pendingSince,f=u>=nh?Math.max(u,l):u,h=s.strict&&!s.holdsReplies&&n?s.maxLag:Er,g={orders:[],needs:{},why:"waiting for the server's reply",again:po};if(f<h-2*po)
-    return{...g,memory:e};let v=ih(t,e),S={...e,runs:v};return f<h||o-v.since<po?{...g,memory:S}:vc(t,S,{silentMs:Math.round(f),limitMs:h,reason:"unresponsive"})}function oh(t,e){
+    pendingSince,f=u>=rh?Math.max(u,l):u,h=s.strict&&!s.holdsReplies&&n?s.maxLag:Er,g={orders:[],needs:{},why:"waiting for the server's reply",again:po};if(f<h-2*po)
+    return{...g,memory:e};let v=ah(t,e),S={...e,runs:v};return f<h||o-v.since<po?{...g,memory:S}:vc(t,S,{silentMs:Math.round(f),limitMs:h,reason:"unresponsive"})}function ih(t,e){
     let{plan:n,now:r,busySince:s}=t;return Qn(t)&&b(t)?.master===n.me?"full-sync-failed":s===void 0||!n.strict||!e?void 0:Ln(t)?Ee(t).length+1<T(n.servers.length)&&
-    !n.holdsReplies&&r-s>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function vc({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<rh?{...m(e,
-    "the server was killed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[y("server-killed",n)]}}function ih({now:t,realNow:e},{
-    runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<sh?n:{since:t,stalledMs:r}}var bc=["active","standby","demoted","fenced"];function Ec(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}var ah="redis_sentinel_heartbeat",tA=`#!lua name=${ah}
+    !n.holdsReplies&&r-s>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function vc({now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<sh?{...m(e,
+    "the server was killed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-server"}],log:[y("server-killed",n)]}}function ah({now:t,realNow:e},{
+    runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<oh?n:{since:t,stalledMs:r}}var bc=["active","standby","demoted","fenced"];function Ec(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}var dh="redis_sentinel_heartbeat",nA=`#!lua name=${dh}
     `;var z={agents:2e3};function St({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Oe({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function De({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function Pe({phase:t}){
     return t==="promoting"||t==="active"}function sn(t,e=Number.NEGATIVE_INFINITY){return De(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<
-    e||Pe(r.record)})}function je(t){let e=t.flatMap(n=>n?.site??[]);return e.find(n=>e.every(r=>Ec(n,r)>=0))}function Rc(t){let{record:e,isSaving:n}=t.incarnation;return n?m(void 0,"writing the topology's phase to the volume",z):e?.phase==="receiving"?lh(t,e):dh(t)?j({
-    phase:"active"},"volume-in-use"):e?ch(t,e):!t.plan.hasServer||t.server.state==="waiting"?j({phase:"new"},"empty-volume"):m(void 0,"inspecting the volume",z)}function fo({
-    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Pe(n))}function dh({data:t,server:e,
-    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function ch(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.
+    e||Pe(r.record)})}function je(t){let e=t.flatMap(n=>n?.site??[]);return e.find(n=>e.every(r=>Ec(n,r)>=0))}function Rc(t){let{record:e,isSaving:n}=t.incarnation;return n?m(void 0,"writing the topology's phase to the volume",z):e?.phase==="receiving"?ph(t,e):ch(t)?j({
+    phase:"active"},"volume-in-use"):e?lh(t,e):!t.plan.hasServer||t.server.state==="waiting"?j({phase:"new"},"empty-volume"):m(void 0,"inspecting the volume",z)}function fo({
+    incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!Pe(n))}function ch({data:t,server:e,
+    sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function lh(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.
     record),o=s.find(({phase:l})=>l==="active");if(o)return j({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!fo(t))return m(void 0,"no data is expec\
     ted",z);let i=sn(t);if(i.length>0)return uo(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
     hasServer||n.ordinal!==0)return Ac(t,e)??uo("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return j({phase:"new",id:s.
     find(({id:l})=>l!==void 0)?.id??r.unusedId},"proposed");let a=De(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return uo(`the agents at ${a.join(
     " ")} have not accepted the ID of the new data set`);let d=s.map(({load:l})=>l),c=d.find(l=>l?.state==="complete")??d.find(l=>l!==void 0),p=je(s);return j({phase:"\
-    receiving",id:e.id,load:c,hasReceived:!0,site:p},"all-members-agree")}function lh(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
+    receiving",id:e.id,load:c,hasReceived:!0,site:p},"all-members-agree")}function ph(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(
     Pe),o=s.length===De(n).length,i=s.find(({id:d})=>d===e.id||o);if(i){let{load:d=e.load,promotedOffset:c,site:p}=i;return j({...e,phase:"active",load:d,promotedOffset:c,
     site:p},"peer-is-active")}let a=r.peers.get(n.servers[St(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(
     e.load)?{...j({...e,load:a.load},"copying the load record"),log:[]}:Ac(t,e)??m(void 0,"receiving",z)}function Ac(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.
     record;if(n?.id===void 0||n.id===e.id||sn(t).length>0)return;let[r,s]=[n.load??e.load,je([n,e])];return j({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:s},
     "joining-server-0")}function uo(t){return m(void 0,t,z)}function j(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:z,why:e,log:[y("inc\
-    arnation",{phase:t.phase,id:t.id,reason:e})]}}var ph=5e3,uh=6e4;function Mc(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(vt,"no active server");if(n.isSaving)return m(
+    arnation",{phase:t.phase,id:t.id,reason:e})]}}var uh=5e3,fh=6e4;function Mc(t,e){let{incarnation:n,now:r}=t,s=b(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(vt,"no active server");if(n.isSaving)return m(
     e,"writing the ID of the data set to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return m(vt,"the master has an ID fo\
-    r its data set");let c=e.askingSince??r,p=he(t).map(i).find(Boolean),l=he(t).every(u=>n.peers.has(u));return!p&&!l&&r-c<ph?m({askingSince:c},"asking",z):{...j({
+    r its data set");let c=e.askingSince??r,p=he(t).map(i).find(Boolean),l=he(t).every(u=>n.peers.has(u));return!p&&!l&&r-c<uh?m({askingSince:c},"asking",z):{...j({
     ...o,id:p??n.unusedId},p?"id-from-peer":"first-id"),memory:vt}}if(!s.linkUp)return m(vt,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<
-    uh)return m(e,"the ID of the data set is current");let d=i(s.master);return d===void 0?m(vt,"querying the master",z):d!==o.id?{...j({...o,id:d,migration:void 0},
-    "id-from-master"),memory:vt}:m({checked:{master:s.master,at:r}},"the ID of the data set is current")}var vt={};var mo=700,fh=5e3,mh=10;function Oc(t,e,n,r,s){let o=a=>m({lease:e,mustFence:!1},a);if(!st(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
-    "master";if(hh(t,e)){let a=i&&r,d=a?[y("fenced",{reason:"lease-expired"})]:[];return{...m({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
+    fh)return m(e,"the ID of the data set is current");let d=i(s.master);return d===void 0?m(vt,"querying the master",z):d!==o.id?{...j({...o,id:d,migration:void 0},
+    "id-from-master"),memory:vt}:m({checked:{master:s.master,at:r}},"the ID of the data set is current")}var vt={};var mo=700,mh=5e3,hh=10;function Oc(t,e,n,r,s){let o=a=>m({lease:e,mustFence:!1},a);if(!st(t.plan))return o("leases are off in this topology");let i=b(t)?.role===
+    "master";if(yh(t,e)){let a=i&&r,d=a?[y("fenced",{reason:"lease-expired"})]:[];return{...m({lease:{refuses:!0},mustFence:a},"the lease expired"),log:d,again:1}}if(!i||
     !r){let a="not a writable master",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},mustFence:!1},orders:[{do:"end-lease",mayWrite:!i}],
-    needs:{},why:a}}return e.refuses?{...m({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:yh(t,e,n,s)}function hh({results:t,
-    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function yh(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:Ce},
-    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>mh){let h={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return m(h,"the agent has just started or stalled;\
+    needs:{},why:a}}return e.refuses?{...m({lease:{},mustFence:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:gh(t,e,n,s)}function yh({results:t,
+    realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function gh(t,e,n,r){let{confirmed:s,plan:o,now:i,realNow:a}=t,d={confirmed:Ce},
+    c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>hh){let h={lease:{...e,verifiedAt:i-1,stalledMs:c},mustFence:!1};return m(h,"the agent has just started or stalled;\
      waiting for the replicas to confirm a new write",{confirmed:0})}let p=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,l=Math.max(p,n.sentinelsRepliedAt??-1/0),u=Math.
     floor(mo-(i-l));if(l<=(e.verifiedAt??-1/0)||u<Ce)return m({lease:e,mustFence:!1},"checking that the replicas confirm writes",d);let f=r();return{memory:{lease:{
-    verifiedAt:l,number:f,stalledMs:c,endsAt:a+u},mustFence:!1},orders:[{do:"hold-lease",ms:u,refuseMs:fh,number:f}],needs:d,why:"the lease is renewed"}}var Pc=100,wt=1e3,Tc=200,gh=50,Sh=1e4,vh=2,wh=.7,xc=2500;function Ic(t,e,n){let r=b(t);return r?r.role==="master"?bh(t,e,r,n):Rh(t,e,r):{memory:{maintenance:e.maintenance.
-    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Tc},why:"no server is running"}}function bh(t,{maintenance:e,
+    verifiedAt:l,number:f,stalledMs:c,endsAt:a+u},mustFence:!1},orders:[{do:"hold-lease",ms:u,refuseMs:mh,number:f}],needs:d,why:"the lease is renewed"}}var Pc=100,wt=1e3,Tc=200,Sh=50,vh=1e4,wh=2,bh=.7,xc=2500;function Ic(t,e,n){let r=b(t);return r?r.role==="master"?Eh(t,e,r,n):Ah(t,e,r):{memory:{maintenance:e.maintenance.
+    role===void 0?e.maintenance:{...e.maintenance,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Tc},why:"no server is running"}}function Eh(t,{maintenance:e,
     durable:n},r,s){let o=[],i=[],a=_c(t.plan,e,r,!0);o.push(...a.orders),e.role!=="master"&&r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(y("priority",
     {value:0,reason:"master"}))),t.promoteOrdered&&s!==void 0&&o.push({do:"forget-promote"});let d=e.mark,c="master";if(t.plan.persistent&&s!==void 0){let u=s,f=d&&
-    me(t)-d.at>=wt*wh,h=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),g=d?.replicas.length!==h.length||h.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
-    Sh,S=!d||d.epoch!==u||g||f&&r.changes!==d.changes||v,E=d?.epoch!==u||r.offset>d.offset;S&&E&&h.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:u,offset:r.offset,
-    id:t.incarnation?.record?.id}),d={epoch:u,offset:r.offset,changes:r.changes+vh,replicas:h,at:t.now},c="master, position mark written")}let p={maintenance:{role:"\
-    master",file:a.holds,mark:d},durable:n.seenAsMaster?n:{...n,seenAsMaster:!0}},l=Eh(t)?gh:wt;return{memory:p,orders:o,needs:{own:wt,sentinels:l},why:c,log:i}}function Eh({
+    me(t)-d.at>=wt*bh,h=r.replicas.filter(({online:w})=>w).map(({address:w})=>w),g=d?.replicas.length!==h.length||h.some(w=>!d?.replicas.includes(w)),v=d&&t.now-d.at>=
+    vh,S=!d||d.epoch!==u||g||f&&r.changes!==d.changes||v,E=d?.epoch!==u||r.offset>d.offset;S&&E&&h.length>=t.plan.minReplicas&&(o.push({do:"mark",epoch:u,offset:r.offset,
+    id:t.incarnation?.record?.id}),d={epoch:u,offset:r.offset,changes:r.changes+wh,replicas:h,at:t.now},c="master, position mark written")}let p={maintenance:{role:"\
+    master",file:a.holds,mark:d},durable:n.seenAsMaster?n:{...n,seenAsMaster:!0}},l=Rh(t)?Sh:wt;return{memory:p,orders:o,needs:{own:wt,sentinels:l},why:c,log:i}}function Rh({
     now:t,plan:e,sentinels:n}){let r=x(n.get(e.nearest),t-xc);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=x(s,t-xc);return o!==void 0&&o.epoch<r.epoch})}
-    function Rh(t,{maintenance:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?wt:Tc,nearest:wt},{raisedAt:c}=e,p=_c(t.plan,e,r,i);return s.
+    function Ah(t,{maintenance:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,d={own:i?wt:Tc,nearest:wt},{raisedAt:c}=e,p=_c(t.plan,e,r,i);return s.
     push(...p.orders),i&&(t.promoteOrdered&&s.push({do:"forget-promote"}),r.priority===0&&(c===void 0||me(t)-c>=wt/2)&&(s.push({do:"set-priority",value:Pc}),o.push(
     y("priority",{value:Pc,reason:"in-sync"})),c=t.now)),{memory:{maintenance:{role:"replica",file:p.holds,raisedAt:c},durable:n.seenAsMaster?{...n,seenAsMaster:!1}:
     n},orders:s,needs:d,why:i?"replica in sync":"replica not in sync",log:o}}function _c({persistent:t},{file:e},n,r){let s=n.loading&&n.syncing,o=e==="copying"||e===
     "outdated";return t&&(s||!n.loading&&!n.isOnDisk&&!o)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],holds:s?"copying":"outdated"}:o&&(!r||
     !n.isOnDisk)?{orders:[],holds:"outdated"}:r?e==="complete"?{orders:[],holds:e}:{orders:["incomplete","outdated"].map(a=>({do:"set-fact",fact:a,holds:!1})),holds:"\
-    complete"}:{orders:[],holds:void 0}}var Ah=2e3,kc=1500;function ho({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Lc(t,e){let{plan:n,now:r,server:s,
+    complete"}:{orders:[],holds:void 0}}var Mh=2e3,kc=1500;function ho({data:t,server:e}){return t.there||e.state==="running"?Math.max(1,t.position.epoch):0}function Lc(t,e){let{plan:n,now:r,server:s,
     data:o,promoteOrdered:i}=t,a=S=>({...m(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
     "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
     holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),p=Zi(n.
     ordinal,n.servers.length,c),l=d?0:ho(t),u=n.strict&&n.syncsWrites;if(!u&&A(t)){let S=_(t,r-kc);if(S.answered<T(n.sentinels.length))return a(kn(t,S.answered));c.
-    some(({isLeading:E})=>E)||(l=Math.max(l,S.epoch))}let f=r-s.since<Ah&&!c.some(({isLeading:S})=>S);if(p.length>0&&!i&&(u||f))return a(`this volume is new, so the\
+    some(({isLeading:E})=>E)||(l=Math.max(l,S.epoch))}let f=r-s.since<Mh&&!c.some(({isLeading:S})=>S);if(p.length>0&&!i&&(u||f))return a(`this volume is new, so the\
      agent needs a report from every other server. It is waiting for ${Re(p)}. To continue without that report and risk a loss of data, run promote (see the runbook\
     )`);let h=ea(c,l),g=[{do:"save-record",record:h}];i&&g.push({do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:g,
     log:[y("record-created",{epoch:h.term.epoch,reason:v})]}}function Cc(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-kc,d=o.term.master===void 0&&i.
     epoch===o.term.epoch&&i.epoch>0,c=(C=-1)=>C>i.epoch||d&&C===i.epoch;if(n.strict||!A(t))return Nc;let p=_(t,a),l=_n(t,p.master);if(!c(p.epoch)||p.epoch>=io||l===
-    void 0)return x(t.sentinels.get(n.nearest),a)?Nc:Mh;let u={sentinels:100,servers:100,own:100},f=D(t,l);if(!(p.votes>=T(n.sentinels.length)&&M(t.servers.get(f),a)?.
+    void 0)return x(t.sentinels.get(n.nearest),a)?Nc:Oh;let u={sentinels:100,servers:100,own:100},f=D(t,l);if(!(p.votes>=T(n.sentinels.length)&&M(t.servers.get(f),a)?.
     role==="master"))return m(void 0,`the Sentinels report ${f} as master`,u);let{epoch:g}=p,[v,S]=[b(t),s.run];if(s.state==="running"&&!v)return m(void 0,"querying\
      the local server",u);let E=v?.master===f&&v.linkUp,w=v&&S!==void 0&&!E?{run:S,replicationId:v.replicationId,position:nn(o,n.ordinal,{run:S,info:v})??tn(o,n.ordinal,
     zt(t))}:void 0,I={epoch:g,master:l,isWritable:!0,startOffset:0,lineage:o.term.lineage};return m({...o,promised:{...ae,epoch:g},term:I,joinedWith:w},`adopting th\
-    e master ${f}`)}var Nc=m(void 0,"the Sentinels report no newer master"),Mh=m(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Oh=100,Ph=500,xh=1e3;function Dc(t,e,n,r,s){let{now:o,plan:i}=t,a=Th(t,e),d=b(t);if(!d||d.loading)return m(a,"the server is not available",d&&{own:50});if(a.
+    e master ${f}`)}var Nc=m(void 0,"the Sentinels report no newer master"),Oh=m(void 0,"the nearest Sentinel does not reply",{sentinels:1e3});var Ph=100,xh=500,Th=1e3;function Dc(t,e,n,r,s){let{now:o,plan:i}=t,a=Ih(t,e),d=b(t);if(!d||d.loading)return m(a,"the server is not available",d&&{own:50});if(a.
     pending!==void 0)return m(a,"changing the server's role");let{since:c=o}=a;if(me(t)<c)return m(a,"querying the server's role",{own:o<c?50:0});let p=a.role!==void 0&&
-    So(t,d,a.role);if(p&&yo(n,a.role))return m(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!p&&Ih(t,d,n)){let f=a.changedAt??o;if(yo(n,a.role)&&o-f<i.
-    failoverTimeout||!_h(t,n.epoch,f))return m({...a,changedAt:f},"a Sentinel may have changed the server's role",{sentinels:100})}if(n.kind==="sealed"&&n.staysMaster&&
+    So(t,d,a.role);if(p&&yo(n,a.role))return m(a.changedAt===void 0?a:{...a,changedAt:void 0},n.kind);if(!p&&_h(t,d,n)){let f=a.changedAt??o;if(yo(n,a.role)&&o-f<i.
+    failoverTimeout||!Nh(t,n.epoch,f))return m({...a,changedAt:f},"a Sentinel may have changed the server's role",{sentinels:100})}if(n.kind==="sealed"&&n.staysMaster&&
     r===void 0)return m(a,"pausing writes");let l=n.kind==="follower"?D(t,n.master):void 0;if(n.kind==="follower"&&l===void 0)return m(a,"the master's address is un\
     known");let u=s();return{...m({...a,role:n,pending:u,changedAt:void 0},"changing the server's role"),orders:[{do:"set-role",role:n,master:l,wasMaster:d.role==="\
-    master",number:u}]}}function Th({now:t,realNow:e,plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Ph;if(o.since===void 0||o.run!==r.run)return{
+    master",number:u}]}}function Ih({now:t,realNow:e,plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>xh;if(o.since===void 0||o.run!==r.run)return{
     run:r.run,stalledMs:i,since:t};if(a&&o.pending===void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d===
-    "done"?{...o,pending:void 0,since:t}:{...o,role:void 0,pending:void 0,since:t+Oh}}function Ih(t,e,n){let{strict:r,me:s}=t.plan;return!r&&A(t)&&!Vt(e,s)&&!So(t,e,
-    n)}function _h(t,e,n){let r=Math.max(n,t.now-xh),s=_(t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Nn(t,r)}function go(t,e){return t.pending===
+    "done"?{...o,pending:void 0,since:t}:{...o,role:void 0,pending:void 0,since:t+Ph}}function _h(t,e,n){let{strict:r,me:s}=t.plan;return!r&&A(t)&&!Vt(e,s)&&!So(t,e,
+    n)}function Nh(t,e,n){let r=Math.max(n,t.now-Th),s=_(t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Nn(t,r)}function go(t,e){return t.pending===
     void 0&&yo(e,t.role)}function jc(t,e,n){let r=b(t);if(!(!r||r.loading||!go(e,n)))return me(t)>=(e.since??1/0)&&So(t,r,n)?r:void 0}function So(t,e,n){return n.kind===
     "follower"?e.master===D(t,n.master):n.kind==="leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Vt(e,t.plan.me)}function yo(t,e){return t.
     epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind===
-    "follower"&&t.master===e.master}var Nh=100,kh=150;function Fc(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Ke(t);if(o.length<r.size&&ta(s,[...r.values()].map(({report:l})=>l)))
+    "follower"&&t.master===e.master}var kh=100,Lh=150;function Fc(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=Ke(t);if(o.length<r.size&&ta(s,[...r.values()].map(({report:l})=>l)))
     return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:l})=>l.coordinator!==""),d=Ls(i,a),c=l=>l.choice&&jt(l.ballot,d),
-    p=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:p,peers:o}}function $c(t,e,n,r,s){if(!n)return Ch(t,e,
-    s);let{ballot:o,choice:i,record:a}=n,d=Dh(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",p=c?s.add("demotion",jh(t,n,e.replaced)):void 0,l=d.kind==="sealed"&&p?.
-    staysMaster?{...d,staysMaster:!0}:d,u=s.add("role",Dc(t,e.role,l,r.pausedAt,s.nextNumber)),f=l.kind==="sealed"?Fh(t,n,u,l):void 0,h=f?.stream&&s.add("scan",$h(t,
-    n,e.scan,u,s));f&&h?.isDone&&(f={...f,file:tn(a,-1,zt(t)).file});let g=s.add("adoption",Cc(t,n)),v=t.isSavingRecord?void 0:g??Uh(t,n,l,f);v&&s.add("record",Hh(t,
-    a,v));let S=Bh(t),E=S!=="down"&&S!=="unresponsive",w=l.kind==="leader"&&S!=="down"&&go(u,l),I=i!==void 0&&Ye(n)&&(!f||xn(f,i.position)),C={ordinal:n.ordinal,size:n.
-    size,address:t.plan.me,server:S,canServe:Wh(t,r),ballot:o,position:Ft(n)&&Lh(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:I?
-    E:l.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:l.kind==="follower"&&Vh(t,a)},{replaced:P}=p??{};return{ballot:o,choice:i,role:u,scan:h,replaced:P,isDeposed:c,report:Uc(
-    C,e.report)}}function Lh(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===A(t)&&t.incarnation?.record?.phase!=="promoting"}function Ch(t,e,n){
+    p=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:p,peers:o}}function $c(t,e,n,r,s){if(!n)return Dh(t,e,
+    s);let{ballot:o,choice:i,record:a}=n,d=jh(t,n),c=d.kind==="sealed"&&b(t)?.role==="master",p=c?s.add("demotion",Fh(t,n,e.replaced)):void 0,l=d.kind==="sealed"&&p?.
+    staysMaster?{...d,staysMaster:!0}:d,u=s.add("role",Dc(t,e.role,l,r.pausedAt,s.nextNumber)),f=l.kind==="sealed"?$h(t,n,u,l):void 0,h=f?.stream&&s.add("scan",Uh(t,
+    n,e.scan,u,s));f&&h?.isDone&&(f={...f,file:tn(a,-1,zt(t)).file});let g=s.add("adoption",Cc(t,n)),v=t.isSavingRecord?void 0:g??Hh(t,n,l,f);v&&s.add("record",Vh(t,
+    a,v));let S=Wh(t),E=S!=="down"&&S!=="unresponsive",w=l.kind==="leader"&&S!=="down"&&go(u,l),I=i!==void 0&&Ye(n)&&(!f||xn(f,i.position)),C={ordinal:n.ordinal,size:n.
+    size,address:t.plan.me,server:S,canServe:Gh(t,r),ballot:o,position:Ft(n)&&Ch(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,isPreparing:I?
+    E:l.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:l.kind==="follower"&&Bh(t,a)},{replaced:P}=p??{};return{ballot:o,choice:i,role:u,scan:h,replaced:P,isDeposed:c,report:Uc(
+    C,e.report)}}function Ch(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===A(t)&&t.incarnation?.record?.phase!=="promoting"}function Dh(t,e,n){
     if(t.server.state==="absent")return e;n.add("recovery",Lc(t,n.nextNumber));let r=t.epochRecord?0:ho(t),s=e.report?.ballot===ae&&e.report.term.epoch===r,o={ordinal:t.
     plan.ordinal,size:t.plan.servers.length,address:t.plan.me,server:"recovering",canServe:!1,ballot:ae,term:s?e.report.term:{epoch:r,isWritable:!0,startOffset:0},membership:Bi,
-    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:ae,role:{},report:Uc(o,e.report)}}function Dh(t,e){let n=Yi(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
+    isLeading:!1,isPreparing:!1,hasCaughtUp:!1};return{ballot:ae,role:{},report:Uc(o,e.report)}}function jh(t,e){let n=Yi(e,t.server.run);if(n.kind!=="leader"||!n.isWritable)
     return n;if(!A(t))return{...n,isWritable:!1};let r=b(t);return r?.role!=="replica"||Vt(r,t.plan.me)&&r.replicationId===e.record.joinedWith?.replicationId?n:{kind:"\
-    sealed",epoch:n.epoch,staysMaster:!1}}function jh(t,e,n){let{now:r,plan:s}=t;if(Ye(e)||!A(t))return m({staysMaster:!1},"demoting the server");let o=qe(e);if(!o||
+    sealed",epoch:n.epoch,staysMaster:!1}}function Fh(t,e,n){let{now:r,plan:s}=t;if(Ye(e)||!A(t))return m({staysMaster:!1},"demoting the server");let o=qe(e);if(!o||
     o.master===s.ordinal)return m({staysMaster:!0},"waiting for the next master");let i=n??{at:r},{epoch:a,votes:d}=_(t,i.at),c=a>=o.epoch&&d>=T(s.sentinels.length),
-    p=r-i.at;if(!c&&p<Nh&&!i.hasRedirected)return{...m({staysMaster:!0,replaced:i},"waiting for the announcement",{sentinels:0}),again:10};let l=t.isProxied===!0&&p<
-    kh;return{...m({staysMaster:l,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:l&&!i.hasRedirected?[{do:"drop-clients"}]:[],again:10}}function Fh(t,e,n,r){
+    p=r-i.at;if(!c&&p<kh&&!i.hasRedirected)return{...m({staysMaster:!0,replaced:i},"waiting for the announcement",{sentinels:0}),again:10};let l=t.isProxied===!0&&p<
+    Lh;return{...m({staysMaster:l,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:l&&!i.hasRedirected?[{do:"drop-clients"}]:[],again:10}}function $h(t,e,n,r){
     let{record:s,ordinal:o}=e,{state:i,run:a}=t.server,d=tn(s,o,zt(t));if(i==="waiting")return d;let c=jc(t,n,r);if(!(!c||a===void 0||Qn(t)))return nn(s,o,{run:a,info:c})??
-    d}function $h(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({
+    d}function Uh(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({
     position:a})=>a?.file&&!a.wasMaster)||!t.plan.syncsWrites||!b(t)?.isOnDisk)return m(void 0,"not needed");let i=s.nextNumber();return{...m({number:i,sealedAt:r},
-    "reading the AOF"),orders:[{do:"read-position",number:i}]}}function Uh(t,e,n,r){if(n.kind!=="sealed")return Ji(e);let{plan:s,server:o}=t,i=b(t),a=Gi(e);if(a||!r||
-    !i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Xi(e,d,s.strict&&s.syncsWrites)??Qi(e,d)}function Hh(t,e,n){let{plan:r,incarnation:s}=t,{
+    "reading the AOF"),orders:[{do:"read-position",number:i}]}}function Hh(t,e,n,r){if(n.kind!=="sealed")return Ji(e);let{plan:s,server:o}=t,i=b(t),a=Gi(e);if(a||!r||
+    !i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Xi(e,d,s.strict&&s.syncsWrites)??Qi(e,d)}function Vh(t,e,n){let{plan:r,incarnation:s}=t,{
     epoch:o,master:i}=n.term,a=[],d=[];if(n.term!==e.term&&i!==r.ordinal){let c=e.term.master===r.ordinal&&e.joinedWith?.run===t.server.run?"demote":"follow";d.push(
     y(c,{newMaster:D(t,i),epoch:o}))}else if(n.term!==e.term){if(d.push(y("elected",{epoch:o})),n.term.isWritable&&b(t)?.isOnDisk)for(let p of["incomplete","outdate\
     d"])a.push({do:"set-fact",fact:p,holds:!1});let c=n.joinedWith?.position.epoch===0&&n.promised.coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:p,record:l}=s;
     a.push({do:"save-incarnation",record:{phase:"active",id:p,site:l?.site}})}}return{...m(void 0,"writing to the volume"),orders:[...a,{do:"save-record",record:n}],
-    log:d}}function Vh(t,e){let[n,{run:r}]=[b(t),t.server];return!n?.linkUp||r===void 0?!1:nn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function Bh(t){
+    log:d}}function Bh(t,e){let[n,{run:r}]=[b(t),t.server];return!n?.linkUp||r===void 0?!1:nn(e,t.plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function Wh(t){
     let{server:e,now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"stopped":e.state==="absent"?"down":ra(t)?me(t)<e.since?"loading":"dow\
-    n":t.busySince!==void 0?Ln(t)?"busy":"unresponsive":J(k(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function Wh(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.
+    n":t.busySince!==void 0?Ln(t)?"busy":"unresponsive":J(k(t),n)?"unresponsive":b(t)?.loading===!1?"running":"loading"}function Gh(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.
     plan,s=n&&r&&b(t)?.isOnDisk===!1;return!e&&!s&&!t.isGatewayDown}function Uc(t,e){if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.
-    stringify(e[r]))return t}return e}var Gh=350,Yh=mo+200,qh=3e3,Rr=50,Kh=10,Xh=200;function Hc(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return m(e,"node loss detection is off in thi\
-    s topology");let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?In+100:Gh,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
+    stringify(e[r]))return t}return e}var Yh=350,qh=mo+200,Kh=3e3,Rr=50,Xh=10,Qh=200;function Hc(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return m(e,"node loss detection is off in thi\
+    s topology");let i=b(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?In+100:Yh,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
     e.master||s-o.renewedAt<d)return m({master:a,since:c},"the master is reachable",{lease:d});if(Ar(e))return m(e,"the master's node was reported as lost",Vc);if(e.
-    probeResult)return m(e,e.probeResult);let p=Math.max(o.steadySince,c??s);return o.renewedAt-p<qh?m(e,"the master's lease is too new to be used for node loss det\
-    ection"):Qh(t,e,a,s-o.renewedAt,n)}function Qh(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:g})=>a.get(g)).find(g=>g!==void 0);if(c!==
+    probeResult)return m(e,e.probeResult);let p=Math.max(o.steadySince,c??s);return o.renewedAt-p<Kh?m(e,"the master's lease is too new to be used for node loss det\
+    ection"):zh(t,e,a,s-o.renewedAt,n)}function zh(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:g})=>a.get(g)).find(g=>g!==void 0);if(c!==
     void 0){let g=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return m({...e,probeResult:g},g)}let p=d.filter(({
-    at:g})=>i-g>=Xh).length;if(r>=Yh&&p>=Kh)return{memory:{...e,declaredLostAt:i},orders:[],needs:Vc,why:"the master's node is lost",log:[y("node-lost",{master:n,silentMs:Math.
+    at:g})=>i-g>=Qh).length;if(r>=qh&&p>=Xh)return{memory:{...e,declaredLostAt:i},orders:[],needs:Vc,why:"the master's node is lost",log:[y("node-lost",{master:n,silentMs:Math.
     round(r),attempts:d.length})],again:Rr};let l="probing the master's node",u=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-u<Rr)return{...m(e,l),again:Rr-(i-u)};let f=s(),
     h=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:h,number:f}],needs:{},why:l,again:Rr}}var Vc={
-    sentinels:50,own:50};function Ar({declaredLostAt:t}){return t!==void 0}var zh=6e3,Bc=1e4,Jh=500;function Wc(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(Gc,"no server");let a=vo(t,e),d=b(t),c=n!==void 0&&d?.
-    role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let p=`writes are paused (${n??"resuming"})`,l=s-(a.orderedAt??-1/0)>=Jh||!c&&a.pausedAt!==
+    sentinels:50,own:50};function Ar({declaredLostAt:t}){return t!==void 0}var Jh=6e3,Bc=1e4,Zh=500;function Wc(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(Gc,"no server");let a=vo(t,e),d=b(t),c=n!==void 0&&d?.
+    role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let p=`writes are paused (${n??"resuming"})`,l=s-(a.orderedAt??-1/0)>=Zh||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!l)return{...m(a,p),again:100};let u=r(),f={mayBePaused:!0,pending:{number:u,pauses:c},orderedAt:s};if(!c)return{...m(f,p),orders:[{do:"\
-    unpause",number:u}]};let h=n==="fenced"?o.downAfter+zh:Math.max(Bc,o.grace-Bc),g=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:h,drains:g,
+    unpause",number:u}]};let h=n==="fenced"?o.downAfter+Jh:Math.max(Bc,o.grace-Bc),g=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:h,drains:g,
     number:u}];return a.mayBePaused&&v.push({do:"free-sentinels"}),{...m({...f,pausedAt:a.pausedAt},p),orders:v,again:100}}var Gc={mayBePaused:!1};function vo({results:t,
-    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Gc}var Zh=2e3,ey={own:0,servers:0};function bt({observed:t,nextNumber:e},n){let r=e();return{...xe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
-    r)]}}function Ze({observed:t,receivedAt:e},n,r){return t.now-e<Zh?xe({},r):$(n,r)}function xe(t,e){return{memory:t,orders:[],needs:ey,why:e,again:20}}function $({
+    now:e},n){let{pending:r}=n,s=r&&t.get(r.number);return!r||s===void 0?n:s!=="done"?{...n,pending:void 0}:r.pauses?{...n,pending:void 0,pausedAt:n.pausedAt??e}:Gc}var ey=2e3,ty={own:0,servers:0};function bt({observed:t,nextNumber:e},n){let r=e();return{...xe({command:{number:r,sentAt:t.now}},"sending a command"),orders:[n(
+    r)]}}function Ze({observed:t,receivedAt:e},n,r){return t.now-e<ey?xe({},r):$(n,r)}function xe(t,e){return{memory:t,orders:[],needs:ty,why:e,again:20}}function $({
     order:t},e){let n=[e?y("order-refused",{order:t},e):y("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"d\
-    one",log:n}}function wo(t){return t.order==="site"||t.order==="allow-start"||t.order==="keep-dump"}function Yc(t,e){return t.observed.incarnation.isSite?e.order==="site"?ty(
-    t,e):e.order==="keep-dump"?ry(t,e):$(e):$(e,"This pod's topology has no 'standbyOf'.")}function ty(t,e){let{observed:n,record:r}=t,{site:s}=e;if(JSON.stringify(
+    one",log:n}}function wo(t){return t.order==="site"||t.order==="allow-start"||t.order==="keep-dump"}function Yc(t,e){return t.observed.incarnation.isSite?e.order==="site"?ny(
+    t,e):e.order==="keep-dump"?sy(t,e):$(e):$(e,"This pod's topology has no 'standbyOf'.")}function ny(t,e){let{observed:n,record:r}=t,{site:s}=e;if(JSON.stringify(
     s)===JSON.stringify(r.site))return $(e);if(s.version!==(r.site?.version??0)+1)return $(e,"The state of the site was changed by another request.");let o=i=>({...j(
     i,`site-${s.role}`),memory:{}});return r.phase==="active"?s.role==="demoted"||s.role==="fenced"?o(bo(r,s)):s.role==="active"&&!r.site?o({...r,site:s}):$(e,"An a\
     ctive site can only be demoted or fenced."):r.phase!=="receiving"||!n.isHead?$(e,"Only the agent of the head can change the role of a read-only site."):s.role===
-    "active"?ny(t,e)??o(on(n,{...r,site:s})):{...o({...r,site:s}),...s.role===r.site?.role&&{log:[]}}}function ny(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.
+    "active"?ry(t,e)??o(on(n,{...r,site:s})):{...o({...r,site:s}),...s.role===r.site?.role&&{log:[]}}}function ry(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.
     plan,i=M(k(n),r.command?.sentAt??s);if(!(i?.master===o&&!i.loading))return r.command?xe(r,"detaching from the bridge"):!i||i.loading?Ze(t,e,"The head is not run\
-    ning, or is loading its data."):bt(t,a=>({do:"set-feeder",number:a}))}function ry(t,e){let{observed:n,record:r,memory:s}=t;if(r.phase!=="receiving")return $(e,"\
+    ning, or is loading its data."):bt(t,a=>({do:"set-feeder",number:a}))}function sy(t,e){let{observed:n,record:r,memory:s}=t;if(r.phase!=="receiving")return $(e,"\
     The site is not read-only.");if(!s.command)return bt(t,i=>({do:"keep-dump",file:e.file,number:i}));let o=n.results.get(s.command.number);return o===void 0?xe(s,
     "keeping the dump"):$(e,o==="done"?void 0:"The dump could not be saved to disk. See the agent's log.")}function bo({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,
-    site:e}}function on({epochRecord:t},e){return{...e,phase:"promoting",promotedIn:t?.term.epoch}}var sy=500;function qc(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,o=m(void 0,"waiting for another member to record the promotion",z);if(t.promoteOrdered)return{
+    site:e}}function on({epochRecord:t},e){return{...e,phase:"promoting",promotedIn:t?.term.epoch}}var oy=500;function qc(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,o=m(void 0,"waiting for another member to record the promotion",z);if(t.promoteOrdered)return{
     ...o,orders:[{do:"forget-promote"}],again:20};if(r.isSaving)return o;if([...r.peers.values()].some(u=>u.record.phase==="active")||De(n).length===0)return j({...e,
     phase:"active"},"promoted");let{promotedIn:a=0,promotedOffset:d,...c}=e,p=s?.term.isWritable===!1&&s.term.epoch>a,l=je([...r.peers.values()].map(u=>u.record));return!p||
     r.peers.size===0?o:j({...c,phase:"receiving",site:l},"promotion-superseded")}function Kc(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)
-    return m(void 0,"not ordered");let s=M(k(t),r-sy),o={...m(void 0,"promoting",{own:20}),again:20};if(Ee(t).some(({isLeading:d})=>d)||s?.linkUp||s?.syncing)return{
+    return m(void 0,"not ordered");let s=M(k(t),r-oy),o={...m(void 0,"promoting",{own:20}),again:20};if(Ee(t).some(({isLeading:d})=>d)||s?.linkUp||s?.syncing)return{
     ...o,orders:[{do:"forget-promote"}],log:[y("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the proce\
     ss that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(Oe(t,s))return{...o,orders:[{do:"set-feeder"}]};let{site:i}=e,a=i&&{version:i.version+1,role:"\
     active",term:i.term+1,pair:i.pair,isForced:!0};return j(on(t,{...e,site:a}),"manual-promotion")}function Xc(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.
     state!=="waiting")return t;let s=r?.term??Ke(t).find(({isLeading:i})=>i)?.term,o=D(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,
-    sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Et="/incarnation",Mr="x-signature";var Or=["new","receiving","promoting","active"];var Qc="The nonce is stale: another order was accepted, or the agent has restarted.";var oy=4e3,Zc="The head has no link to the feeder (the process that imports data).";function el(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
-    return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=oy;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
+    sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Et="/incarnation",Mr="x-signature";var Or=["new","receiving","promoting","active"];var Qc="The nonce is stale: another order was accepted, or the agent has restarted.";var iy=4e3,Zc="The head has no link to the feeder (the process that imports data).";function el(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=iy;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:l,sentinels:u}=t;return l?.term.isWritable&&u.get(t.plan.nearest)?.view?.epoch===l.term.epoch||d?$(i):{...m({},"promoting",{nearest:10}),
-    again:100}}if(!t.isHead&&St(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&i.order!=="migration")return xe({},"becoming the head");let c=iy(t,s,r);if(c)return $(
-    i,c);let p=ay({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},i);return d&&p.orders[0]?.do!=="reply-to-feeder"?$(i,"The order timed out."):p}function iy(t,e,n){
+    again:100}}if(!t.isHead&&St(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&i.order!=="migration")return xe({},"becoming the head");let c=ay(t,s,r);if(c)return $(
+    i,c);let p=dy({observed:t,record:s,memory:e,receivedAt:a,nextNumber:n},i);return d&&p.orders[0]?.do!=="reply-to-feeder"?$(i,"The order timed out."):p}function ay(t,e,n){
     let{order:r,hasCurrentNonce:s}=n;if(!(r.order==="migration"&&(e.phase==="active"||e.phase==="receiving"))&&!wo(r)){if(e.phase!=="receiving")return`The topology \
     is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head accepts this order.";let[i]=[...t.incarnation.
     peers].find(([,d])=>Pe(d.record))??[];if(i)return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(!a&&e.load?.
     state==="complete"&&sn(t).length>1)return"Several members do not reply, so the topology may already have been promoted.";if(a&&!(r.order==="attach"&&a.role==="s\
     tandby"&&r.source===a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set."}return r.
-    id!==e.id?"The order is for another data set of the topology.":s?void 0:Qc}function ay(t,e){if(wo(e))return Yc(t,e);switch(e.order){case"attach":return dy(t,e);case"\
-    record":return cy(t,e);case"promote":return ly(t,e);case"migration":return JSON.stringify(e.record)===JSON.stringify(t.record.migration)?$(e):{...j({...t.record,
-    migration:e.record},"migration-recorded"),memory:{}}}}function dy(t,e){let{record:n}=t;if(n.site)return zc(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state===
+    id!==e.id?"The order is for another data set of the topology.":s?void 0:Qc}function dy(t,e){if(wo(e))return Yc(t,e);switch(e.order){case"attach":return cy(t,e);case"\
+    record":return ly(t,e);case"promote":return py(t,e);case"migration":return JSON.stringify(e.record)===JSON.stringify(t.record.migration)?$(e):{...j({...t.record,
+    migration:e.record},"migration-recorded"),memory:{}}}}function cy(t,e){let{record:n}=t;if(n.site)return zc(t,e);let{source:r,discard:s}=e,{load:o}=n;if(o?.state===
     "complete"&&!s){if(o.source!==r)return $(e,`The topology holds a complete copy of ${o.source}. Another source can only be imported if you explicitly discard tha\
     t copy.`)}else if(o?.state!=="loading"||o.source!==r)return nl(n,{source:r,state:"loading"});return tl(t,e)??zc(t,e)}function tl(t,e){let{observed:n,record:r,memory:s}=t;
     if(r.load?.state==="complete"||s.command)return;let o=he(n).find(a=>{let d=n.incarnation.peers.get(a);return!d||d.record.load?.state==="complete"});if(o===void 0)
     return;let i=n.plan.servers.indexOf(o);return Ze(t,e,`The agent of server ${i} has not recorded the state of the import.`)}function zc(t,e){let{observed:n,memory:r}=t,
     {host:s,port:o}=e;if(!r.command){let d=M(k(n),t.receivedAt);return!d||d.loading?Ze(t,e,"The head is not running, or is loading its files."):bt(t,c=>({do:"set-fe\
     eder",feeder:{host:s,port:o},number:c}))}let i=n.results.get(r.command.number);return i!==void 0&&i!=="done"?$(e,"The head did not accept REPLICAOF."):i==="done"&&
-    Oe(n,M(k(n),r.command.sentAt))?$(e):xe(r,"attaching")}function cy(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))
-    return tl(t,e)??$(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let o=M(k(n),s);if(!o||!Eo(o))return Ze(t,e,Zc)}return nl(r,e.load)}function ly(t,e){
+    Oe(n,M(k(n),r.command.sentAt))?$(e):xe(r,"attaching")}function ly(t,e){let{observed:n,record:r,receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))
+    return tl(t,e)??$(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let o=M(k(n),s);if(!o||!Eo(o))return Ze(t,e,Zc)}return nl(r,e.load)}function py(t,e){
     let{observed:n,record:r,memory:s,receivedAt:o}=t;if(r.load?.state!=="complete")return $(e,"The load is not complete.");if(!s.command){let d=M(k(n),o),c=d&&Eo(d)?
     Jc(n,d,e.offset,o):Zc;return c?Ze(t,e,c):bt(t,p=>({do:"set-feeder",number:p}))}let i=M(k(n),s.command.sentAt);if(!i||Oe(n,i))return xe(s,"detaching from the fee\
     der");let a=Jc(n,i,e.offset,o);return a?$(e,a):{...j(on(n,{...r,promotedOffset:e.offset}),"feeder-request"),memory:s}}function Jc(t,e,n,r){let{plan:s}=t;if(e.loading||
     e.offset<n)return`The head has not reached offset ${n}.`;for(let o of he(t)){let i=M(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Eo(
     i)||i.offset<n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Eo({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}
     function nl(t,e){let n=[y("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"\
-    saving",log:n}}var rl=3e4,py=1500,uy="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
+    saving",log:n}}var rl=3e4,uy=1500,fy="this volume belongs to a site of an active/standby pair, but the topology has no 'standbyOf'. Add 'standbyOf' again, or set 'standbyOf: n\
     one' if the other site is gone for good";function sl(t){let{record:e,isSaving:n,isSite:r}=t.incarnation,s=m(void 0,"no newer site record",r?z:void 0);if(!e||e.phase===
-    "new"||n)return s;let o=fy(t,e),i=je([e,...o]);if(!i||i===e.site)return s;let a=`site-${i.role}`;if(i.role==="active"===Pe(e))return{...j({...e,site:i},a),log:[]};
-    if(i.role!=="active")return r?j(bo(e,i),a):s;let{load:d}=o.find(c=>c.site===i)??{};return j({...e,phase:"active",load:d,site:i},a)}function fy({incarnation:t},{
+    "new"||n)return s;let o=my(t,e),i=je([e,...o]);if(!i||i===e.site)return s;let a=`site-${i.role}`;if(i.role==="active"===Pe(e))return{...j({...e,site:i},a),log:[]};
+    if(i.role!=="active")return r?j(bo(e,i),a):s;let{load:d}=o.find(c=>c.site===i)??{};return j({...e,phase:"active",load:d,site:i},a)}function my({incarnation:t},{
     id:e,site:n}){return[...t.peers.values()].map(({record:s})=>s).filter(s=>s.id===e||n?.pair!==void 0&&s.site?.pair===n.pair)}function ol(t){let{record:e,peers:n}=t.
-    incarnation,r=[...n].filter(([,a])=>!my(t,a.record)),s=je([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Pe(a)||s.role==="active"&&(a.site?.term??1)>=s.term,i=new Map(
-    r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function my({plan:t,epochRecord:e,isSavingRecord:n},r){return r.phase!=="prom\
+    incarnation,r=[...n].filter(([,a])=>!hy(t,a.record)),s=je([e,...r.map(([,a])=>a.record)]),o=a=>!s||!Pe(a)||s.role==="active"&&(a.site?.term??1)>=s.term,i=new Map(
+    r.filter(([,a])=>o(a.record)));return{...t,incarnation:{...t.incarnation,peers:i}}}function hy({plan:t,epochRecord:e,isSavingRecord:n},r){return r.phase!=="prom\
     oting"||t.servers.length<=2?!1:!e||n===!0||e.promised.epoch>(r.promotedIn??0)}function il(t,e){let{incarnation:n,server:r,now:s}=t;if(!n?.record?.site||n.isFormerSite||
-    r.state!=="waiting"||!A(t))return;if(!n.isSite)return{...m(e,uy),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;if(o>=r.since||s-r.since>=rl||he(t).
-    some(a=>M(t.servers.get(a),s-py)))return;let i=`all servers are down; waiting up to ${rl/1e3} s for the bridge pod to check whether the other site was promoted`;
-    return{...m(e,i,{servers:200}),again:100}}var hy=3e4;function al(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i,isSite:a}=s;if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
-    !0&&!n.term.isWritable,c=ol({...t,incarnation:s,isHead:d}),p=()=>r.hasOrdered("save-incarnation")?yy(c):c;(a||o?.site)&&r.add("site",sl(c)),o?.phase==="promotin\
+    r.state!=="waiting"||!A(t))return;if(!n.isSite)return{...m(e,fy),again:1e3};let{startAllowedAt:o=Number.NEGATIVE_INFINITY}=n;if(o>=r.since||s-r.since>=rl||he(t).
+    some(a=>M(t.servers.get(a),s-uy)))return;let i=`all servers are down; waiting up to ${rl/1e3} s for the bridge pod to check whether the other site was promoted`;
+    return{...m(e,i,{servers:200}),again:100}}var yy=3e4;function al(t,e,n,r){let{incarnation:s}=t;if(!s)return e;let{record:o,pending:i,isSite:a}=s;if(o?.phase==="active"&&!a&&!i)return e;let d=n?.isLeading===
+    !0&&!n.term.isWritable,c=ol({...t,incarnation:s,isHead:d}),p=()=>r.hasOrdered("save-incarnation")?gy(c):c;(a||o?.site)&&r.add("site",sl(c)),o?.phase==="promotin\
     g"?r.add("promotion",qc(p(),o)):o?.phase!=="active"&&r.add("phase",Rc(p()));let l=r.add("feeder-order",el(p(),e.feederOrder,r.nextNumber));return o?.phase!=="re\
-    ceiving"?{feederOrder:l}:(r.add("manual-promotion",Kc(p(),o)),{feederOrder:l,feederLostAt:r.add("feeder",gy(c,e.feederLostAt))})}function dl({incarnation:t}){return t!==
-    void 0&&(t.record?.phase??"new")==="new"&&fo({incarnation:t})}function yy(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function gy(t,e=t.now){let n=b(
-    t);if(!t.isHead||!Oe(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(void 0,"no feeder is lost");if(t.now-e<hy)return m(e,"waiting for the feeder");
-    let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Sy=1e3,vy=1e3,cl=3e4,wy=8,Pr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=by();names=[];reasons=[];again=Sy;nextNumber=()=>(this.numbers++,
+    ceiving"?{feederOrder:l}:(r.add("manual-promotion",Kc(p(),o)),{feederOrder:l,feederLostAt:r.add("feeder",Sy(c,e.feederLostAt))})}function dl({incarnation:t}){return t!==
+    void 0&&(t.record?.phase??"new")==="new"&&fo({incarnation:t})}function gy(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Sy(t,e=t.now){let n=b(
+    t);if(!t.isHead||!Oe(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(void 0,"no feeder is lost");if(t.now-e<yy)return m(e,"waiting for the feeder");
+    let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var vy=1e3,wy=1e3,cl=3e4,by=8,Pr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Ey();names=[];reasons=[];again=vy;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
     needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
     reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.logged??[],a=i.find(l=>l.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-o>=vy&&e-a>=cl,c=e-(i[0]?.at??s)>=cl;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(y("waiting",{},r));let p=i.filter(l=>l.reason!==r).
-    slice(0,wy-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...p]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
+    d=e-o>=wy&&e-a>=cl,c=e-(i[0]?.at??s)>=cl;if(!d&&!c)return{reason:r,since:s,changedAt:o,logged:i};this.log.push(y("waiting",{},r));let p=i.filter(l=>l.reason!==r).
+    slice(0,by-1);return{reason:r,since:s,changedAt:o,logged:[{reason:r,at:e},...p]}}finish(e){let{orders:n,log:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,
     since:c}=e.waiting,p=d===void 0?void 0:{reason:d,since:c};return new Ro(e,n,s,r,p,a,o,i)}},Ro=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.
     needs=r;this.log=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;log;waiting;again;names;reasons;get why(){return Object.fromEntries(
-    this.names.map((e,n)=>[e,this.reasons[n]]))}};function by(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Oo=5e3,Ey=1e4,Ry=500;function ll(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<Oo?
+    this.names.map((e,n)=>[e,this.reasons[n]]))}};function Ey(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var Oo=5e3,Ry=1e4,Ay=500;function ll(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<Oo?
     {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?pl(t,e,r.master,r,[y("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    Ay(t,xr(e,{adoptingSince:o,startedAt:void 0}),o)}function Ay(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=xy(t,i?
-    a:o??n);if(d.asking!==void 0)return i?Ao(e):Mo(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),p=c.answered===0?Oy(d):void 0;if(p!==void 0)
-    return Mo(e,p,{sentinels:500});let l=My(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(u||d.someUnreached);if(f&&i)return Ao(xr(e,{adopted:l,
-    seesDown:u}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,Ey)+1e3;return{...Ao(xr(e,{adopted:l,seesDown:u,heldUntil:r+h})),log:[y("sentinel-start-delayed",
-    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return Py(t,xr(e,Ty),l,c.answered)}function My(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
-    epoch:n}:t}function Oy({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
-    ach other's certificates":void 0}function Py(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
+    My(t,xr(e,{adoptingSince:o,startedAt:void 0}),o)}function My(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Ty(t,i?
+    a:o??n);if(d.asking!==void 0)return i?Ao(e):Mo(e,`querying ${d.asking}`,{sentinels:200});let c=_(t,i?a:o??a,s.nearest),p=c.answered===0?Py(d):void 0;if(p!==void 0)
+    return Mo(e,p,{sentinels:500});let l=Oy(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(u||d.someUnreached);if(f&&i)return Ao(xr(e,{adopted:l,
+    seesDown:u}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,Ry)+1e3;return{...Ao(xr(e,{adopted:l,seesDown:u,heldUntil:r+h})),log:[y("sentinel-start-delayed",
+    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return xy(t,xr(e,Iy),l,c.answered)}function Oy(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    epoch:n}:t}function Py({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
+    ach other's certificates":void 0}function xy(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
     currentEpoch:Math.max(i,s.currentEpoch)},d=n?[y("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return pl(t,e,n?.master??o.servers[0],a,
     d)}function xr(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Mo(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Ao(t){return Mo(t,
-    "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Ry})}function xy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
+    "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:Ay})}function Ty(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
     for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=x(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(J(
     s,t.now))n.someUnreached=!0;else if(fe(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
-    sed"||s.askedAt<e)return{...n,asking:r}}return n}var Ty={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function pl(t,e,n,r,s){let o=t.sentinelState.
+    sed"||s.askedAt<e)return{...n,asking:r}}return n}var Iy={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function pl(t,e,n,r,s){let o=t.sentinelState.
     hadData&&r.configEpoch===0?1:r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,graceSince:void 0},
     durable:{...e.durable,patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starting the local Sentinel",
-    log:[...s,y("start-sentinel",{master:n,epoch:o})],again:100}}var Iy=1e4,_y=3e3;function ul(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?ll(t,e):ky(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
-    el in this pod"}}function Ny(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<Oo?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
+    log:[...s,y("start-sentinel",{master:n,epoch:o})],again:100}}var _y=1e4,Ny=3e3;function ul(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?ll(t,e):Ly(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
+    el in this pod"}}function ky(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<Oo?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
      was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
-    y("sentinel-killed",{limitMs:Er,reason:"unresponsive"})]}}function ky(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Er)return Ny(t,e);let d=x(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    y("sentinel-killed",{limitMs:Er,reason:"unresponsive"})]}}function Ly(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Er)return ky(t,e);let d=x(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
     orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),p=c?{nearest:e.durable.patient?300:1e3}:
     {nearest:300,replicas:1e3},l={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:p,log:[]};return!c&&d.hasLinkedReplica&&
-    (l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,hadDataRecorded:!0}),l.durable.patient&&Ly(t,d,c,l),{memory:l.sentinel===e.sentinel&&
-    l.durable===e.durable?e:{sentinel:l.sentinel,durable:l.durable},orders:l.orders,needs:p,why:l.why,log:l.log}}function Ly(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
-    sentinel,a=!e.met&&Dy(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
-    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=Iy;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Cy(s,r);return}r.durable={...r.
+    (l.orders.push({do:"set-fact",fact:"had-data",holds:!0}),l.sentinel={...l.sentinel,hadDataRecorded:!0}),l.durable.patient&&Cy(t,d,c,l),{memory:l.sentinel===e.sentinel&&
+    l.durable===e.durable?e:{sentinel:l.sentinel,durable:l.durable},orders:l.orders,needs:p,why:l.why,log:l.log}}function Cy(t,e,n,r){let{now:s}=t,{graceSince:o,masterRepliesSince:i}=r.
+    sentinel,a=!e.met&&jy(t,e.master);if(r.why="the local Sentinel has not reached the master yet",!a&&i!==void 0&&(r.sentinel={...r.sentinel,masterRepliesSince:void 0}),
+    o===void 0){r.sentinel={...r.sentinel,graceSince:s};return}let d=(n||e.epoch>0)&&s-o>=_y;if(a||!(e.met||d)){r.needs.servers=1e3,a&&Dy(s,r);return}r.durable={...r.
     durable,patient:!1},r.sentinel={...r.sentinel,graceSince:void 0,reconnectAfter:void 0},r.why=e.met?"the local Sentinel has reached the master":"the local Sentin\
-    el did not reach the master within its startup grace period"}function Cy(t,e){let{masterRepliesSince:n,reconnectAfter:r=_y}=e.sentinel;n===void 0?e.sentinel={...e.
+    el did not reach the master within its startup grace period"}function Dy(t,e){let{masterRepliesSince:n,reconnectAfter:r=Ny}=e.sentinel;n===void 0?e.sentinel={...e.
     sentinel,masterRepliesSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.log.push(y("sentinel-reconnects",{reason:"no-link-to-reachable-master"})),e.sentinel=
-    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function Dy({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
-    e-(r.answeredAt??-1/0)<2500}var jy=5e3,Fy=1500;function fl(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return m(Po,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
-    if(i>=r.since&&s-i<jy)return{...m(e,"start requested"),again:100};if(o.there&&o.foreign)return m(Po,`${o.fault}`);let a=n&&$y(t,n);if(!n||!(Ye(n)||a!==void 0||!A(
+    {...e.sentinel,masterRepliesSince:t,reconnectAfter:2*r})}function jy({servers:t,now:e},n){let r=t.get(n);return r?.contact==="answered"&&r.info?.role==="master"&&
+    e-(r.answeredAt??-1/0)<2500}var Fy=5e3,$y=1500;function fl(t,e,n){let{server:r,now:s,data:o}=t;if(r.state!=="waiting")return m(Po,"the server is not waiting to start");let{startedAt:i=-1/0}=e;
+    if(i>=r.since&&s-i<Fy)return{...m(e,"start requested"),again:100};if(o.there&&o.foreign)return m(Po,`${o.fault}`);let a=n&&Uy(t,n);if(!n||!(Ye(n)||a!==void 0||!A(
     t)))return{...m(Po,xo,{servers:200,sentinels:200}),again:200};let d=Qt(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}];d.push({do:"start-server",setAside:o.fault!==
     void 0});let c={epoch:n.ballot.epoch,movedAside:o.fault&&`damaged-file (${o.fault})`},p=[Ye(n)?y("start-master",c):y("start-replica",{master:a,...c})];return{...m(
-    {startedAt:s},"starting the server"),orders:d,log:p}}var xo="there is no master yet",Po={};function $y(t,e){let n=qe(e)?.master,r=D(t,n);if(r===void 0||n===e.ordinal)
-    return;let s=M(t.servers.get(r),t.now-Fy);return W(t,n)?.isLeading||s?.role==="master"?r:void 0}var ml="/switchover";var Io=3e3,yl=100,Uy=1e3,Hy=5e3,Vy=150,By=15e3,Wy=3,Gy=1500,Yy=4;function gl(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
+    {startedAt:s},"starting the server"),orders:d,log:p}}var xo="there is no master yet",Po={};function Uy(t,e){let n=qe(e)?.master,r=D(t,n);if(r===void 0||n===e.ordinal)
+    return;let s=M(t.servers.get(r),t.now-$y);return W(t,n)?.isLeading||s?.role==="master"?r:void 0}var ml="/switchover";var Io=3e3,yl=100,Hy=1e3,Vy=5e3,By=150,Wy=15e3,Gy=3,Yy=1500,qy=4;function gl(t,e,n){let{switchover:r,stopRequestedAt:s,server:o,now:i}=t,d=e.stopping&&o.state!==
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:p}=d,{own:l}=n,u=l?.isLeading===!0&&l.term.isWritable&&A(t),f=(S,E)=>{let w=l?.term.
-    epoch??0;return hl(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!p?.some(({id:S})=>S===r.id)){let S=Xy(
+    epoch??0;return hl(t,d,{cause:S,request:E,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!p?.some(({id:S})=>S===r.id)){let S=Qy(
     t,d,r,u,n.isFenced);return S===void 0?f("requested",r):_o(d,{id:r.id,outcome:"refused",reason:S})}if(c)return hl(t,d,c,n);if(s!==void 0&&!d.stopping)return u?f(
-    "pod-stopping"):qy(t,d,l,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=l.server==="running"&&no(t,l.term.epoch)?d.downSince??
-    i:void 0,v=Ky(t,l,g);return v?f(v):m(g===d.downSince?d:{...d,downSince:g},"no switchover")}function qy(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
-    epoch&&n.server==="running")&&r<Io?ge(e,"waiting for the election",{}):bl(t,m(e,"not master"))}function Ky(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&Ee(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=x(a,s-Gy);if(d?.isForced&&d.master===r.me&&d.epoch>=e.term.epoch)
+    "pod-stopping"):Ky(t,d,l,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=l.server==="running"&&no(t,l.term.epoch)?d.downSince??
+    i:void 0,v=Xy(t,l,g);return v?f(v):m(g===d.downSince?d:{...d,downSince:g},"no switchover")}function Ky(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
+    epoch&&n.server==="running")&&r<Io?ge(e,"waiting for the election",{}):bl(t,m(e,"not master"))}function Xy(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
+    if(i&&Ee(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=x(a,s-Yy);if(d?.isForced&&d.master===r.me&&d.epoch>=e.term.epoch)
     return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function Sl({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==t.epoch))
     return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function an({current:t,stopping:e}){return t?.pausedAt!==void 0||e!==void 0}
-    function Xy({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?"\
+    function Qy({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?"\
     another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:
     s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function hl(t,e,n,{own:r,hasVotes:s,pausedAt:o}){let{now:i,
-    realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?Jy(t,d,r):r?.isLeading?n.phase==="preflight"?Qy(t,d):n.phase==="catch-up"?zy(t,
+    realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?Zy(t,d,r):r?.isLeading?n.phase==="preflight"?zy(t,d):n.phase==="catch-up"?Jy(t,
     d,o):n.phase==="votes"&&s?ge({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<Io?ge(d,"starting the election",{}):Te(t,d,
-    "too few Sentinels or agents are reachable for an election"):Te(t,d,"the server has exited")}function Qy(t,e){let{now:n,plan:r}=t,{current:s}=e,{since:o,request:i,
+    "too few Sentinels or agents are reachable for an election"):Te(t,d,"the server has exited")}function zy(t,e){let{now:n,plan:r}=t,{current:s}=e,{since:o,request:i,
     cause:a}=s,d=(v,S=e)=>n-o<Io?ge(S,v,{own:20,servers:20,sentinels:20}):Te(t,e,v),c=k(t),p=M(c,o);if(!c||!p)return d("the master does not reply");if(i&&s.elections===
     0){let v=_(t,o);if(v.answered<T(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)return Te(t,e,"\
     a failover or another switchover has started since the request was made")}let u=s.checkpoint!==void 0&&n-s.checkpoint.at<=yl?s.checkpoint:{offset:p.offset,at:c.
@@ -885,42 +886,42 @@ data:
     plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function wl(t,e,n,r,s){let o=`server ${e}`,i=t.servers.get(t.plan.
     servers[e]),a=M(i,r);if(!a||fe(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)
     return`${o} is not replicating from the master`;let d=W(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${yl} ms behind the master`:void 0:`${o} is stopp\
-    ing, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function zy(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?
+    ing, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function Jy(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?
     void 0:M(k(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=vl(t,s),c=d.find(l=>wl(t,l,o,n,o.offset)===void 0),p=d.find(l=>W(t,l)?.canServe&&W(t,l)?.hasCaughtUp);
-    if(c!==void 0&&(c<=(p??c)||i>=Vy))return ge({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopping"||
-    n===void 0?Hy:Uy;return i<a?ge(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):Te(t,e,`the replica did not catch up within ${a/1e3} s`)}function Jy(t,e,n){
-    let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;if(S>=Wy)return Te(t,e,"this server was elected again");
+    if(c!==void 0&&(c<=(p??c)||i>=By))return ge({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopping"||
+    n===void 0?Vy:Hy;return i<a?ge(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):Te(t,e,`the replica did not catch up within ${a/1e3} s`)}function Zy(t,e,n){
+    let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;if(S>=Gy)return Te(t,e,"this server was elected again");
     let{cause:E,request:w}=i;return ge({...e,current:{cause:E,request:w,phase:"preflight",since:r,epoch:a,elections:S}},"trying again",{})}let c=D(t,d),p=_(t,i.since),
     l=p.epoch>i.epoch&&p.votes>=T(o.sentinels.length),u=i.pausedMs??(l?Math.round(s-(i.pausedAt??s)):void 0);if(!l||d===void 0||d===o.ordinal||b(t)?.master!==c)return n.
-    server==="down"||n.server==="stopped"?Te(t,e,"the server has exited"):r-i.since>=By?Te(t,e,"the election did not finish in time"):ge({...e,current:{...i,pausedMs:u}},
+    server==="down"||n.server==="stopped"?Te(t,e,"the server has exited"):r-i.since>=Wy?Te(t,e,"the election did not finish in time"):ge({...e,current:{...i,pausedMs:u}},
     "waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))return Te(t,e,`a failover promoted server ${d} in the \
     meantime`);let h=u??0,g={...e,current:void 0,lastMs:h};return{...f?_o(g,{id:f.id,outcome:"switched",master:d,writesPausedMs:h}):ge(g,"switched",{}),log:[y("swit\
     chover-completed",{to:c,epoch:a,writesPausedMs:h})]}}function Te(t,{current:e,...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return _o(n,{id:e.
     request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,r),log:[y(`switchover-${o}`,{},r)]};let i=[y("switchover-failed",{},`${r}; the shutdow\
     n waits for the replicas`)];return bl(t,{...m(n,r),log:i})}function bl({server:t},e){return{...e,memory:{...e.memory,stopping:{run:t.run}},orders:[{do:"release-\
-    hook"}]}}function _o(t,e){let n=[e,...t.results??[]].slice(0,Yy),r=e.outcome==="switched"?[]:[y(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},
-    e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function El(t,e){let n=new Pr(e.numbers),r={...e};r.receiving=al(t,r.receiving,r.member.report,n);let s=dl(t);s||(t.plan.hasServer&&(Zy(t,r,n),eg(t,r,n)),ng(t,r,
-    n));let o=s?n.reasonOf("phase"):rg(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function Zy(t,e,n){let{nextNumber:r}=n,
+    hook"}]}}function _o(t,e){let n=[e,...t.results??[]].slice(0,qy),r=e.outcome==="switched"?[]:[y(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},
+    e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function El(t,e){let n=new Pr(e.numbers),r={...e};r.receiving=al(t,r.receiving,r.member.report,n);let s=dl(t);s||(t.plan.hasServer&&(eg(t,r,n),tg(t,r,n)),rg(t,r,
+    n));let o=s?n.reasonOf("phase"):sg(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function eg(t,e,n){let{nextNumber:r}=n,
     {report:s}=e.member;e.pause=vo(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",Hc(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
     on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",gl(t,e.switchover,a));let d=Fc(t,e.member);if(d&&s){let u={member:d,
     own:s,switchover:Sl(e.switchover,s),isNodeLost:Ar(e.nodeLoss)},{failover:f,ballot:h,choice:g}=n.add("failover",pc(t,e.failover,u,n));e.failover=f,(h||g)&&(d={...d,
     ballot:h??d.ballot,choice:g})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0;e.member=$c(t,e.member,d,{pausedAt:o,isStopping:c},n),e.start=n.add(
     "start",il(t,e.start)??fl(t,e.start,d));let{report:p}=e.member;if(!p)return;e.announcement=n.add("announcement",Jd(t,e.announcement,p));let l=Zd(t,e.sentinelPromotion,
-    p,r);e.sentinelPromotion=n.add("sentinel-promotion",l)}function eg(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;n.hasOrdered("start-server")&&(e.durable=
+    p,r);e.sentinelPromotion=n.add("sentinel-promotion",l)}function tg(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;n.hasOrdered("start-server")&&(e.durable=
     {...e.durable,seenAsMaster:!1,fenced:!1});let i=o===!0||an(e.switchover);Object.assign(e,n.add("fence",mc(t,{fence:e.fence,durable:e.durable},!i)));let a=!i&&!e.
     durable.fenced,{lease:d,mustFence:c}=n.add("lease",Oc(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.durable={...e.durable,fenced:!0}),e.pause=n.add("pause",Wc(t,e.pause,
-    tg(e),r));let p=e.pause.mayBePaused;p!==e.durable.paused&&(e.durable={...e.durable,paused:p});let l=s?.isLeading&&!p?s.term.epoch:void 0,u={maintenance:e.maintenance,
+    ng(e),r));let p=e.pause.mayBePaused;p!==e.durable.paused&&(e.durable={...e.durable,paused:p});let l=s?.isLeading&&!p?s.term.epoch:void 0,u={maintenance:e.maintenance,
     durable:e.durable};Object.assign(e,n.add("maintenance",Ic(t,u,l))),e.hang=n.add("hang",wc(t,e.hang,e.durable.seenAsMaster,s?.server==="recovering")),!n.hasOrdered(
-    "save-incarnation")&&(e.incarnationId=n.add("incarnation-id",Mc(t,e.incarnationId)))}function tg({switchover:t,member:e,durable:n}){return an(t)?"switchover":e.
-    isDeposed?"deposed":n.fenced?"fenced":void 0}function ng(t,e,n){if(!A(t)){let d=m(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.
+    "save-incarnation")&&(e.incarnationId=n.add("incarnation-id",Mc(t,e.incarnationId)))}function ng({switchover:t,member:e,durable:n}){return an(t)?"switchover":e.
+    isDeposed?"deposed":n.fenced?"fenced":void 0}function rg(t,e,n){if(!A(t)){let d=m(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.
     sentinel.state==="running"?{...d,orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",rc(t,e.clientRedirect));let r={sentinel:e.sentinel,
     durable:e.durable},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?m(r,"the local Sentinel stays stopped, because the other side of the parti\
     tion may have a master"):ul(Xc(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,isNodeLost:Ar(e.nodeLoss)};
-    e.downAfter=n.add("down-after",ia(t,e.downAfter,a)),e.busyLoop=n.add("busy-loop",ec(t,e.busyLoop))}function rg(t,e,n){if(!t.plan.hasServer)return t.sentinel.state===
+    e.downAfter=n.add("down-after",ia(t,e.downAfter,a)),e.busyLoop=n.add("busy-loop",ec(t,e.busyLoop))}function sg(t,e,n){if(!t.plan.hasServer)return t.sentinel.state===
     "waiting"&&e.sentinel.startedAt===void 0&&A(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("star\
     t")!==xo)return n.reasonOf("start");if(!(!r&&!dn(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function dn({failover:t,switchover:e}){return!e.current&&
-    (t.sealedSince!==void 0||t.attempt!==void 0)}var sg=5e3;function Rl(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-sg,n??t.server.since),
-    o=me(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=T(t.plan.sentinels.length)}var og=250,Tr=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
+    (t.sealedSince!==void 0||t.attempt!==void 0)}var og=5e3;function Rl(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-og,n??t.server.since),
+    o=me(t)>=s?b(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=_(t,s);return i===t.plan.me&&a>=T(t.plan.sentinels.length)}var ig=250,Tr=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
     e.randomId(),this.observed={mayReceive:o,isSite:i,isFormerSite:a,record:d,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:St(n),attached:Oe(n,b(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
@@ -930,13 +931,13 @@ data:
     r.save(e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.
     watches.clear(),this.peers.clear(),r;for(let s of De(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
-    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+og),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,site:p}=s;this.peers.set(e,{record:{phase:o,
+    !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+ig),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,site:p}=s;this.peers.set(e,{record:{phase:o,
     id:i,load:a,promotedOffset:d,promotedIn:c,site:p},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ir=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var Rt=5e3,No=200,ig=3,At=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var Rt=5e3,No=200,ag=3,At=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isConnected(){return this.connection.connectedSince!==void 0}want(e,n,r){let s=this.polls.get(e);if(!s)return Number.POSITIVE_INFINITY;
-    let o=Math.max(n,this.isConnected?this.props.minPollIntervalMs??ig:this.reconnectDelay(r));if(!s.inFlight){let i=s.attemptAt+o;if(!Ve(i,n,r))return i;this.poll(
+    let o=Math.max(n,this.isConnected?this.props.minPollIntervalMs??ag:this.reconnectDelay(r));if(!s.inFlight){let i=s.attemptAt+o;if(!Ve(i,n,r))return i;this.poll(
     s,r,!0)}return s.dueAt=s.attemptAt+o,s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.polls.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,
     {seen:r,connectedOnly:s}=this.props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;
     let o=this.connection.connectedSince;if(n!==void 0&&e-Math.max(n,o??n)>=Rt&&(this.silentSince??=this.pendingSince(e),this.connection.abort()),r.pendingSince=this.
@@ -948,9 +949,9 @@ data:
     this.poll(e,this.props.now(),!1):this.conclude(e,n,s==="closed"&&this.props.isRemote?"silent":s)})}close(e){this.open.length===1?this.open.pop():this.open.splice(
     this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<
     Rt){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??
-    n:void 0;let a=ag(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.
-    changed():this.props.unchanged()}};function ag(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var cn=Number.NEGATIVE_INFINITY;function Al(){return{contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:cn}}function Ml(){return{
-    contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:cn,vote:void 0,replicas:void 0,replicasAt:cn}}function Ol({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var lg=15e3,_r=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
+    n:void 0;let a=dg(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.
+    changed():this.props.unchanged()}};function dg(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var cn=Number.NEGATIVE_INFINITY;function Al(){return{contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:cn}}function Ml(){return{
+    contact:"unknown",askedAt:cn,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:cn,vote:void 0,replicas:void 0,replicasAt:cn}}function Ol({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var pg=15e3,_r=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
     addSentinel(r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=
     this.addConfirmation()),this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
@@ -961,7 +962,7 @@ data:
     this.scheduleServers(e,n),this.scheduleSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.POSITIVE_INFINITY;
     for(let s of this.all)r=Math.min(r,s.tick(e));return r}scheduleServers({own:e,servers:n,confirmed:r},s){let o=Number.POSITIVE_INFINITY;for(let i of this.serverPollers)
     i===this.own?(e!==void 0&&(o=Math.min(o,i.want("info",i.isConnected?e:0,s))),r!==void 0&&i.isConnected&&(o=Math.min(o,this.confirm.want("confirm",r,s))),i.isConnected&&
-    (o=Math.min(o,i.want("clients",lg,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=
+    (o=Math.min(o,i.want("clients",pg,s)))):n!==void 0&&(o=Math.min(o,i.want("info",n,s)));return o}scheduleSentinels(e,n){let{hasSentinel:r}=this.props.plan;this.sentinelReconnectMs=
     e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.sentinelPollers){let i=o===this.nearest,a=i?Pl(e.nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&
     r&&!o.isConnected?0:a,c=i?Pl(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,n))),c!==void 0&&(s=Math.min(s,o.want("replicas",
     c,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}addServer(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=Al();this.
@@ -995,37 +996,37 @@ data:
     this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.
     wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):
     this.runOnce()}};var Fl=require("node:crypto"),Vr=require("node:fs"),$l=require("node:http"),Ul=require("node:path");var Tl=require("node:events"),Il=require("node:http");function xl(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var ug=128,Cr=5e3,fg=15e3,mg=8192,hg=/^(::ffff:)?127\.|^::1$/;async function _l(t){let e={maxHeaderSize:mg,connectionsCheckingInterval:2*Cr},n=(0,Il.createServer)(
-    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=yg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Mt(s,a)});return xl(n,ug,r=>r.timeout===0),
-    n.headersTimeout=Cr,n.requestTimeout=Cr,n.timeout=Cr,await(0,Tl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function yg({get:t,
-    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(fg),e[r.path]?.(r);if(s==="POST"&&n)return hg.
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var fg=128,Cr=5e3,mg=15e3,hg=8192,yg=/^(::ffff:)?127\.|^::1$/;async function _l(t){let e={maxHeaderSize:hg,connectionsCheckingInterval:2*Cr},n=(0,Il.createServer)(
+    e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=gg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Mt(s,a)});return xl(n,fg,r=>r.timeout===0),
+    n.headersTimeout=Cr,n.requestTimeout=Cr,n.timeout=Cr,await(0,Tl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function gg({get:t,
+    signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(mg),e[r.path]?.(r);if(s==="POST"&&n)return yg.
     test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
     let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Mt(t,{status:e,body:n,contentType:r}){
     t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
     `)}function Dr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Nl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function jr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Fr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var ln=/^[\w-]{1,64}$/,gg=/^[\w.:-]{1,253}$/,Sg=/^diverged-\w{1,32}\.rdb$/,vg=["loading","complete","failed"],wg=1e8,bg=2*8192+1024;async function Ot(t){let e=Buffer.
-    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>bg)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var ln=/^[\w-]{1,64}$/,Sg=/^[\w.:-]{1,253}$/,vg=/^diverged-\w{1,32}\.rdb$/,wg=["loading","complete","failed"],bg=1e8,Eg=2*8192+1024;async function Ot(t){let e=Buffer.
+    alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>Eg)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
     parse(n)}}function kl(t){let e=Pt(t),n={id:ce(e,"id",ln),nonce:ce(e,"nonce")},r=Ur(e,"order",["attach","record","promote","migration","site","allow-start","keep\
-    -dump"]);if(r==="site")return{...n,order:r,site:Dl(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:ce(e,"file",Sg)};
+    -dump"]);if(r==="site")return{...n,order:r,site:Dl(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:ce(e,"file",vg)};
     if(r==="record")return{...n,order:r,load:Cl(e.load)};if(r==="migration")return{...n,order:r,record:jl(e.record)};if(r==="promote")return{...n,order:r,offset:Fe(
-    e,"offset",0)};let s={host:ce(e,"host",gg),port:Fe(e,"port",1,65535)};return{...n,order:r,...s,source:ce(e,"source"),discard:e.discard===!0}}function Lo(t){let e=Pt(
+    e,"offset",0)};let s={host:ce(e,"host",Sg),port:Fe(e,"port",1,65535)};return{...n,order:r,...s,source:ce(e,"source"),discard:e.discard===!0}}function Lo(t){let e=Pt(
     t);return{phase:Ur(e,"phase",Or),...e.id!==void 0&&{id:ce(e,"id",ln)},...e.load!==void 0&&{load:Cl(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Fe(e,"\
     promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Fe(e,"promotedIn",0)},...e.migration!==void 0&&{migration:jl(e.migration)},...e.hasReceived===!0&&{hasReceived:!0},
     ...e.site!==void 0&&{site:Dl(e.site)}}}function Ll(t){return{...Lo(t),version:1,nonce:ce(Pt(t),"nonce",ln)}}function Cl(t){let e=Pt(t),n={source:ce(e,"source"),
-    state:Ur(e,"state",vg)};return e.problem===void 0?n:{...n,problem:ce(e,"problem")}}function Dl(t){let e=Pt(t);return{version:Fe(e,"version",1),role:Ur(e,"role",
-    bc),term:Fe(e,"term",1,wg),...e.pair!==void 0&&{pair:ce(e,"pair",ln)},...e.follows!==void 0&&{follows:ce(e,"follows",ln)},...e.syncedAt!==void 0&&{syncedAt:Fe(e,
+    state:Ur(e,"state",wg)};return e.problem===void 0?n:{...n,problem:ce(e,"problem")}}function Dl(t){let e=Pt(t);return{version:Fe(e,"version",1),role:Ur(e,"role",
+    bc),term:Fe(e,"term",1,bg),...e.pair!==void 0&&{pair:ce(e,"pair",ln)},...e.follows!==void 0&&{follows:ce(e,"follows",ln)},...e.syncedAt!==void 0&&{syncedAt:Fe(e,
     "syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function jl(t){let e=Pt(t);return{...e,version:Fe(e,"version",0)}}function Pt(t){if(typeof t=="object"&&t!==null)
     return t;throw new Error("expected a JSON object")}function ce(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missin\
     g or invalid`)}function Ur(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function Fe(t,e,n,r=Number.
-    MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Eg=3e3,Rg=1e3;function xt(t){let e=Hl(t);if((0,Vr.existsSync)(e))try{return Lo(JSON.parse((0,Vr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
+    MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Rg=3e3,Ag=1e3;function xt(t){let e=Hl(t);if((0,Vr.existsSync)(e))try{return Lo(JSON.parse((0,Vr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
      is unreadable (${n.message}). Copy it from another server.`)}}function Hl(t){return(0,Ul.join)(t,"incarnation.json")}var Hr=class{constructor(e,n){this.context=
     e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=xt(e.settings.dataDir)}context;enqueue;mayReceive;isSite;isFormerSite;stored;randomId(){
     return(0,Fl.randomBytes)(8).toString("hex")}save(e,n){let r=Hl(this.context.settings.dataDir),s=`${JSON.stringify(e)}
-    `;this.enqueue(()=>Be(r,s).then(()=>n(!0),o=>{this.context.log(y("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(N(r)===s),Rg)}))}fetch(e,n,r){
+    `;this.enqueue(()=>Be(r,s).then(()=>n(!0),o=>{this.context.log(y("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(N(r)===s),Ag)}))}fetch(e,n,r){
     this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?Et:`${Et}?a\
-    fter=${n}`,a=AbortSignal.timeout(Eg),d=await Fr((0,$l.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return Ll((await Ot(d)).value);
+    fter=${n}`,a=AbortSignal.timeout(Rg),d=await Fr((0,$l.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return Ll((await Ot(d)).value);
     d.resume()}};var dp=require("node:fs"),Fo=require("node:path");var Vl=require("node:timers/promises"),Co=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
     this.delayMs=Math.min(2*n,this.maxMs),await(0,Vl.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Bl(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Co(n,r);for(let c=1;;c++){try{return await t()}catch(p){if(performance.now()>
@@ -1040,18 +1041,18 @@ data:
     run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function Wl(t){let[e,n=""]=(N(t)??"").split(`
     `);return e?{token:e,version:n}:void 0}function Gl(t){let e=(0,le.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Xl=require("node:fs"),Wr=require("node:fs/promises"),un=require("node:path");var Yl=require("node:net");var ql={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function Kl(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
     let p=ue(t[a][d]);s.set(p,c).set(e[a][d],c),o.set(c,p)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(ue(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(ue(a))??a,like:(a,d)=>a!==void 0&&(0,Yl.isIP)(a)===0?o.get(d)??d:d}}function Ql(t,e,n,{canonical:r}=ql){let s=(0,un.join)(t,"sentinel"),{master:o,...i}=Bn(N((0,un.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Ag(o,
-    N(On(t)),n,r),...i,hadData:(0,Xl.existsSync)(we(t,"had-data"))}}function Ag(t,e,n,r){for(let o of(e??"").split(`
+    isFormer:a=>i.has(a),canonical:a=>s.get(ue(a))??a,like:(a,d)=>a!==void 0&&(0,Yl.isIP)(a)===0?o.get(d)??d:d}}function Ql(t,e,n,{canonical:r}=ql){let s=(0,un.join)(t,"sentinel"),{master:o,...i}=Bn(N((0,un.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Mg(o,
+    N(On(t)),n,r),...i,hadData:(0,Xl.existsSync)(we(t,"had-data"))}}function Mg(t,e,n,r){for(let o of(e??"").split(`
     `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function zl(t){let e=(0,un.join)(t,"sentinel");for(let n of await(0,Wr.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Wr.rm)((0,un.join)(e,n),{force:!0})}var L=require("node:fs/promises"),K=require("node:path");function Do(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Mg(t)}:void 0}
-    function Mg(t){let e=9;for(;t[e]===250;){let n=Jl(t,e+1),r=n&&Jl(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Wr.rm)((0,un.join)(e,n),{force:!0})}var L=require("node:fs/promises"),K=require("node:path");function Do(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Og(t)}:void 0}
+    function Og(t){let e=9;for(;t[e]===250;){let n=Jl(t,e+1),r=n&&Jl(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
     return`Valkey ${r.text}`;e=r.end}}function Jl(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
     192];return r===void 0?void 0:{text:"",end:e+1+r}}function Zl(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
-    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var Og=80;function Pg({engine:t,
-    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function ep(t,e,n){if(xg(e,n))return;
+    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var Pg=80;function xg({engine:t,
+    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function ep(t,e,n){if(Tg(e,n))return;
     let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read. Go back to ${r} or newer, or give this pod \
-    an empty volume so that it syncs from the master`}function xg({magic:t,version:e},n){return t==="REDIS"?e<=Pg(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
-    Og}var Tg=65536,Tt="dump.rdb",Ig=/^temp-.*\.(rdb|aof|manifest)$/,_g=255,Ng=9,Gr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
+    an empty volume so that it syncs from the master`}function Tg({magic:t,version:e},n){return t==="REDIS"?e<=xg(n):n.engine==="redis"||n.major<9?!1:n.major>9||e<=
+    Pg}var Ig=65536,Tt="dump.rdb",_g=/^temp-.*\.(rdb|aof|manifest)$/,Ng=255,kg=9,Gr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
     dir=(0,K.join)(e,"redis")}dataDir;persistent;snapshots;dir;async ensureWritable(){await jo(this.dir)}async inspect(e,n,r){let s=await this.removeLeftovers();return{
     ...await this.read(e,n,r),removed:s}}async read(e,n,r){if(this.snapshots)return this.inspectSnapshot(e,n);let s=(0,K.join)(this.dir,Qe),o=(await(0,L.readdir)(s).
     catch(()=>[])).sort(),i=await rp(s,o);if(!(this.persistent&&await sp(s,o)))return{data:{there:!1,position:Je},fingerprint:i};let d=await Hs(s,o).catch(()=>{}),c=await(0,L.readFile)(
@@ -1063,17 +1064,16 @@ data:
     force:!0}),await(0,L.rename)((0,K.join)(this.dir,e),n),await(0,L.rm)(we(this.dataDir,"outdated"),{force:!0}),n}async restoreSetAside(){let e=(0,K.join)(this.dir,
     this.snapshots?Tt:Qe),n=`${e}.damaged`;if(!await It(n))return;let r=await It(we(this.dataDir,"incomplete"));if(!(await It(e)&&!r))return await(0,L.rm)(e,{recursive:!0,
     force:!0}),await(0,L.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,K.join)(this.dir,Qe)])for(let r of await(0,L.readdir)(n).catch(()=>[])){
-    let s=!this.persistent&&n===this.dir&&r===Tt;if(!Ig.test(r)&&!s)continue;let o=(0,K.join)(n,r),{size:i}=await(0,L.stat)(o);await(0,L.rm)(o,{force:!0}),e.push(`${r}\
-    (${i})`)}return e}};async function jo(t){let e=(0,K.join)(t,".room");try{await(0,L.mkdir)(t,{recursive:!0,mode:448}),await(0,L.writeFile)(e,Buffer.alloc(Tg))}catch(n){
+    let s=!this.persistent&&n===this.dir&&r===Tt;if(!_g.test(r)&&!s)continue;let o=(0,K.join)(n,r),{size:i}=await(0,L.stat)(o);await(0,L.rm)(o,{force:!0}),e.push(`${r}\
+    (${i})`)}return e}};async function jo(t){let e=(0,K.join)(t,".room");try{await(0,L.mkdir)(t,{recursive:!0,mode:448}),await(0,L.writeFile)(e,Buffer.alloc(Ig))}catch(n){
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
      not full, and that the pod sets fsGroup`)}finally{await(0,L.rm)(e,{force:!0}).catch(()=>{})}}function tp(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function np(t,e,n,r){
     let{base:s,increments:o,manifest:i}=e;for(let c of s===void 0?o:[s,...o])if(!await It((0,K.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=s&&
-    await kg(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await Lg(t,s);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
-    status}; see the log of the redis container)`}}async function kg(t,e,n){let r=Do(await Gn((0,K.join)(t,e),0,512)),s=Zl(n);return r&&s?ep(e,r,s):void 0}async function Lg(t,e){
-    let n=(0,K.join)(t,e),{size:r}=await(0,L.stat)(n);if(r===0)return`${e} is empty`;if(!(Do(await Gn(n,0,512))!==void 0))return;let[o]=await Gn(n,Math.max(0,r-Ng),
-    1);return o===_g?void 0:`${e} is truncated`}async function rp(t,e){let n=[];for(let r of e){let s=await(0,L.stat)((0,K.join)(t,r)).catch(()=>{});s&&n.push(`${r}\
+    await Lg(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await Cg(t,s);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
+    status}; see the log of the redis container)`}}async function Lg(t,e,n){let r=Do(await Gn((0,K.join)(t,e),0,512)),s=Zl(n);return r&&s?ep(e,r,s):void 0}async function Cg(t,e){
+    let n=(0,K.join)(t,e),{size:r}=await(0,L.stat)(n);if(r===0)return`${e} is empty`;if(!(Do(await Gn(n,0,512))!==void 0))return;let[o]=await Gn(n,Math.max(0,r-kg),
+    1);return o===Ng?void 0:`${e} is truncated`}async function rp(t,e){let n=[];for(let r of e){let s=await(0,L.stat)((0,K.join)(t,r)).catch(()=>{});s&&n.push(`${r}\
     :${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function sp(t,e){for(let n of e){let r=await(0,L.stat)((0,K.join)(t,n)).catch(()=>{});if(r&&r.size>
-    0)return!0}return!1}async function It(t){return(0,L.access)(t).then(()=>!0,()=>!1)}var ip=require("node:path");var Yr=class{path;text;constructor(e){this.path=(0,ip.join)(e,"agent.json"),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
 immutable: true
 ---
 apiVersion: v1
@@ -1090,10 +1090,11 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-agent-bfe1a8b1
+  name: development-agent-f63f5461
 data:
   agent.cjs.part2: |
-    let n=JSON.stringify(e);n!==this.text&&(U(this.path,n),this.text=n)}};var Cg=5e3,ap="start",cp=128,Dg=[4,6,7,8,11].map(t=>cp+t),qr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
+    0)return!0}return!1}async function It(t){return(0,L.access)(t).then(()=>!0,()=>!1)}var ip=require("node:path");var Yr=class{path;text;constructor(e){this.path=(0,ip.join)(e,"agent.json"),this.text=N(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(U(this.path,n),this.text=n)}};var Dg=5e3,ap="start",cp=128,jg=[4,6,7,8,11].map(t=>cp+t),qr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
     settings:o,clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new Gr(o.dataDir,o.persistent,o.snapshots),this.redis=new pn(a,"redis",i.now(),c=>this.prepareServer(
     c),d),this.sentinel=new pn(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Yr(a),this.saved=this.
     stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Je};sentinelState;stateFile;saved;startedHere;poll(e){this.
@@ -1111,50 +1112,50 @@ data:
     this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:{status:i},d=xt(n.dataDir)?.id,{data:c,
     fingerprint:p,removed:l}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:p}}),l.length>0&&r(y("temp\
     -files-removed",{files:l.join(",")})),c.fault!==void 0&&r(y("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.
-    saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<cp||Dg.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,dp.existsSync)(Pn(this.
+    saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<cp||jg.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,dp.existsSync)(Pn(this.
     context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=await this.volume.restoreSetAside();e&&n!==
     void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.log(y("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={
     blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.
     retryUntilSuccess("sentinel",async()=>{await jo((0,Fo.join)(e,"sentinel")),await zl(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
-    await Bl(n,{delayMs:Cg,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return Ql(e.dataDir,e.masterName,n.servers,r)}};var jg=6e4,lp=5e3,Fg=1e3,$g=500,Ug=1e3,Kr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return Ve(this.dueAt,lp,e)&&(this.dueAt=e+(this.aheadMs===void 0?lp:jg),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Hg(r,s);let o=Math.abs(this.aheadMs??0)>=Ug;o!==this.isSkewed&&n(o?y("clock-skew\
+    await Bl(n,{delayMs:Dg,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return Ql(e.dataDir,e.masterName,n.servers,r)}};var Fg=6e4,lp=5e3,$g=1e3,Ug=500,Hg=1e3,Kr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return Ve(this.dueAt,lp,e)&&(this.dueAt=e+(this.aheadMs===void 0?lp:Fg),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Vg(r,s);let o=Math.abs(this.aheadMs??0)>=Hg;o!==this.isSkewed&&n(o?y("clock-skew\
     ed",{aheadMs:Math.round(this.aheadMs??0)}):y("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
     let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(He(a).get("server_time_usec"))/1e3,
-    c=i>=s&&i-s<=$g;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},Fg)})}};function Hg(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
-    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var pp=require("node:http");var Bg=250,Wg=1e4,Xr=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Wg,this.connect()}context;address;downAt;connect(){(0,pp.request)(
+    c=i>=s&&i-s<=Ug;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},$g)})}};function Vg(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
+    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var pp=require("node:http");var Wg=250,Gg=1e4,Xr=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Gg,this.connect()}context;address;downAt;connect(){(0,pp.request)(
     {...this.address,path:ca,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),Bg).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var up=require("node:path");var Gg=6e4,Yg=65536,Qr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new V(Gg);tick(e){return this.
+    ()=>this.connect(),Wg).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var up=require("node:path");var Yg=6e4,qg=65536,Qr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new V(Yg);tick(e){return this.
     schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=N((0,up.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
-    o=Number(r),i=o<=s-Yg;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(y("memory-limit-l\
-    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var _t=require("node:crypto"),fp=require("node:events"),Jr=require("node:net");var qg=200,Kg=1e3,Xg=4e3,Qg=16384,zg=256,Jg=/^[0-9a-f]{32}$/,zr=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;payload="";isLeading=!1;isClosed=!1;server;async listen(e){
-    this.server=(0,Jr.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=zg,await(0,fp.once)(this.server.listen({port:this.props.port,host:e}),"\
+    o=Number(r),i=o<=s-qg;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(y("memory-limit-l\
+    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var _t=require("node:crypto"),fp=require("node:events"),Jr=require("node:net");var Kg=200,Xg=1e3,Qg=4e3,zg=16384,Jg=256,Zg=/^[0-9a-f]{32}$/,zr=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;payload="";isLeading=!1;isClosed=!1;server;async listen(e){
+    this.server=(0,Jr.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=Jg,await(0,fp.once)(this.server.listen({port:this.props.port,host:e}),"\
     listening")}start(){for(let e of this.props.hosts.keys())this.dial(e);this.scheduleHeartbeat()}publish(e){this.payload=JSON.stringify(e),this.isLeading=e.isLeading;
     for(let n of this.sessions)n.send(this.payload)}close(){this.isClosed=!0,this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}scheduleHeartbeat(){
     let e=this.isLeading&&this.props.detectsNodeLoss?In:Ut;setTimeout(()=>{for(let n of this.sessions)n.heartbeat(e);this.isClosed||this.scheduleHeartbeat()},e).unref()}dial(e){
-    if(this.isClosed)return;let n=(0,Jr.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.destroy(),Kg).unref();
-    n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),qg).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new $o(e,r,n!==void 0,()=>this.
-    payload,a=>{if(a!==""&&(o=Zg(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(o.ordinal,i),r.onReport(
+    if(this.isClosed)return;let n=(0,Jr.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.destroy(),Xg).unref();
+    n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),Kg).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new $o(e,r,n!==void 0,()=>this.
+    payload,a=>{if(a!==""&&(o=eS(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(o.ordinal,i),r.onReport(
     o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},$o=class{constructor(e,n,r,s,o){
     this.socket=e;this.props=n;this.isDialer=r;this.currentPayload=s;this.onPayload=o;e.on("error",()=>{}),e.setEncoding("utf8").on("data",i=>{try{this.read(i)}catch{
     e.destroy()}}),e.write(`${this.nonce}
     `)}socket;props;isDialer;currentPayload;onPayload;nonce=(0,_t.randomBytes)(16).toString("hex");peerNonce;sent=0;received=0;buffer="";silentMs=0;send(e){if(this.
     peerNonce===void 0||!this.isDialer&&this.received===0)return;let n=this.sign(this.isDialer,this.sent++,e);this.socket.write(`${n.join(",")} ${e}
-    `)}heartbeat(e){this.silentMs+=e,this.silentMs>Xg?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
-    `);if(this.buffer=n.pop(),this.buffer.length>Qg)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(Jg.
+    `)}heartbeat(e){this.silentMs+=e,this.silentMs>Qg?this.socket.destroy():this.send("")}read(e){let n=(this.buffer+e).split(`
+    `);if(this.buffer=n.pop(),this.buffer.length>zg)throw new Error("the line is too long");for(let r of n)if(this.peerNonce!==void 0)this.readSigned(r);else if(Zg.
     test(r))this.peerNonce=r,this.send(this.currentPayload());else throw new Error("expected a nonce")}readSigned(e){let n=e.indexOf(" "),r=e.slice(n+1),s=e.slice(0,
     n).split(",",2).map(a=>Buffer.from(a)),o=this.sign(!this.isDialer,this.received,r).map(a=>Buffer.from(a));if(!s.some(a=>o.some(d=>a.length===d.length&&(0,_t.timingSafeEqual)(
     a,d))))throw new Error("the signature is invalid");this.silentMs=0,++this.received===1&&!this.isDialer&&this.send(this.currentPayload()),this.onPayload(r)}sign(e,n,r){
     let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-report/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.
-    props.passwords().map(i=>(0,_t.createHmac)("sha256",i).update(o).digest("base64url"))}};function Zg(t,e){let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,
-    d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||!e(r))throw new Error("the report is invalid");return n}var eS=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],tS=1e3,nS=1e4,Zr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    props.passwords().map(i=>(0,_t.createHmac)("sha256",i).update(o).digest("base64url"))}};function eS(t,e){let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,
+    d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||!e(r))throw new Error("the report is invalid");return n}var tS=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],nS=1e3,rS=1e4,Zr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new ne({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
-    tS:nS;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),
+    nS:rS;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),
     e+n)}};function mp(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:at(n,
-    s),endpointOf:o,now:()=>i.now()};return new Zr(a,eS,e)}function hp(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Zr(Me(t,n.local,"lease-events"),[Kt],o=>{
-    rS(o,r.servers,s)&&e()})}function rS(t,e,n){let[,r,s]=t;return r===Kt&&typeof s=="string"&&e.includes(n.canonical(s))}var yp=require("node:path");var es=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
-    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:at(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>sS(r.dataDir):void 0,onReady:d?
+    s),endpointOf:o,now:()=>i.now()};return new Zr(a,tS,e)}function hp(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Zr(Me(t,n.local,"lease-events"),[Kt],o=>{
+    sS(o,r.servers,s)&&e()})}function sS(t,e,n){let[,r,s]=t;return r===Kt&&typeof s=="string"&&e.includes(n.canonical(s))}var yp=require("node:path");var es=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
+    clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:at(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>oS(r.dataDir):void 0,onReady:d?
     ()=>this.setDebug():void 0},p=new mt(c,n);return this.links.set(e,p.link),p}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
     (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
     context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],p=!1;return{view:{commands:()=>p?
@@ -1171,15 +1172,15 @@ data:
     100}),this.cpu!==void 0&&this.cpu.percent<eo?"same":!0}};function Uo(t){let e=N((0,yp.join)(t,"sentinel","sentinel.conf"))??"";return Dn(/^tls-cert-file .*$/m.exec(
     e)?.[0]??"")}function gp(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function sS(t){let e=Uo(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var ts=class{constructor(e){this.context=e;this.servers=new Yn(e),this.sentinels=new es(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    `))?.[1]}function oS(t){let e=Uo(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var ts=class{constructor(e){this.context=e;this.servers=new Yn(e),this.sentinels=new es(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
     e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return{
     ...za(n,s,i?o:void 0),...i&&{clients:this.servers.clientsQuery()}}}confirmQuery(e){return Ja(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(
-    e,n)}};var oS=["failover-completed","promotion-announced"],ns=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
-    name:e,fields:n}){oS.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
+    e,n)}};var iS=["failover-completed","promotion-announced"],ns=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    name:e,fields:n}){iS.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
     e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Ho=require("node:crypto"),Rp=require("node:fs"),os=require("node:path"),Ap=require("node:timers/promises");function Sp(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
     rs that generated the manifests.`)}var rs=1;function vp(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function ss(t){
-    return Sp(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),rs)}var wp=require("node:http"),bp=require("node:stream/consumers");var iS=3e3;async function et({local:t,agentPort:e}){return(0,bp.text)(await Fr((0,wp.request)({host:t,port:e,path:"/status",timeout:iS})))}var Vo="switchover.json";async function Mp(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
+    return Sp(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),rs)}var wp=require("node:http"),bp=require("node:stream/consumers");var aS=3e3;async function et({local:t,agentPort:e}){return(0,bp.text)(await Fr((0,wp.request)({host:t,port:e,path:"/status",timeout:aS})))}var Vo="switchover.json";async function Mp(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
     n=0,r]=e.map(Number),s=(0,Ho.randomUUID)(),o=(0,os.join)(t.runDir,Vo);if(!Wo(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier swit\
     chover request is still pending"};let i=performance.now();for(;performance.now()-i<4e4;){await(0,Ap.setTimeout)(250);let d=(await et(t).then(ss,()=>{}))?.switchovers?.
     find(c=>c.id===s);if(d)return d;if(performance.now()-i>5e3&&N(o)?.includes(s))return B(o),{id:s,outcome:"refused",reason:"the agent did not read the request in \
@@ -1187,23 +1188,23 @@ data:
     try{B(n);let s=JSON.parse(r);return Number.isSafeInteger(s.unixMs)?{...Bo(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}function Bo(t){let{id:e,
     epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be a string, and 'epoch' an\
     d 'to' must be whole numbers")}function Wo(t,e){let n=(0,os.join)(t,Vo),r=`${n}.${(0,Ho.randomUUID)()}`;ee(r,JSON.stringify({...e,unixMs:Date.now()}));try{return(0,Rp.linkSync)(
-    r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{B(r)}}var Np=require("node:fs"),Yo=require("node:net"),kp=require("node:path");var xp=5e3,Pp=1e4,dS=3e4,cS=6e4;function Tp(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ip(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
+    r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{B(r)}}var Np=require("node:fs"),Yo=require("node:net"),kp=require("node:path");var xp=5e3,Pp=1e4,cS=3e4,lS=6e4;function Tp(){return{polledAt:Number.NEGATIVE_INFINITY}}function Ip(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
     announcesAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certifica\
     te"};let o={...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:
     t.sentinels[t.own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[y("certificate-in-use",{id:n})],why:"in\
      use"}:{memory:o,orders:i,log:a,why:"the server is loading the certificate"};if(c.id===void 0)return{memory:o,orders:i,log:a,why:"it is not known yet which cert\
-    ificate the local Sentinel uses"};let{killedAt:l}=e;if(l!==void 0&&s-l<cS)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let u=lS(t,t.own);
+    ificate the local Sentinel uses"};let{killedAt:l}=e;if(l!==void 0&&s-l<lS)return{memory:o,orders:i,log:a,why:"the local Sentinel is restarting"};let u=pS(t,t.own);
     if(u!==void 0)return{memory:{...o,turnSince:void 0},orders:i,log:a,why:u};let f=e.turnSince??r,h=c.id===n?Pp*(1+t.own):Pp,v=t.sentinels.every((E,w)=>w===t.own||
-    _p(E))?h:dS;if(r-f<v)return{memory:{...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certif\
+    _p(E))?h:cS;if(r-f<v)return{memory:{...o,turnSince:f},orders:i,log:a,why:"the local Sentinel restarts next"};let S=c.id===n?"announces-ip-addresses":"new-certif\
     icate";return{memory:{...o,turnSince:void 0,killedAt:s},orders:[{do:"end-sentinel"},...i],log:[y("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is \
-    restarting"}}function lS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!_p(a)&&!s(d));if(o&&r)return`waiting un\
+    restarting"}}function pS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!_p(a)&&!s(d));if(o&&r)return`waiting un\
     til ${o.address} replies and reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.
     address} to restart first`}function _p({healthy:t,untrusted:e}){return t||e===!0}var is=class{constructor(e,n=Ip){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=Tp();schedule=new V(xp);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
     n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,p={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
     sentinels:o,own:a,announcesAddresses:d},{memory:l,orders:u,log:f=[],why:h}=this.decide(p,this.memory);this.memory=l,this.why=h;for(let g of f)n.log(g);for(let g of u)
     this.execute(g)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var qo=1e3,as=864e5,pS=14*as,ds=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var qo=1e3,as=864e5,uS=14*as,ds=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
     this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new is(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
     why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/as*10)/10,...this.ignored!==void 0&&
     {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
@@ -1212,7 +1213,7 @@ data:
     current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
     let{value:o,fault:i}=ke(s.dir,Le(n,s));if(!o){i!==this.ignored&&r(y("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
     return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(y("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>pS||e-this.warnedAt<as)return;this.
+    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>uS||e-this.warnedAt<as)return;this.
     warnedAt=e;let s=Number((r/as).toFixed(1));this.context.log(y("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
     context,r=Object.entries(js(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(y("error",{},`the server rejected the new certificate: ${o.message}`))};
     this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,qo)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
@@ -1224,7 +1225,7 @@ data:
     Go(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=pe(
     r.reply).master,a=gp(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
     tls?.dir??"";return Object.values(H).map(n=>{let r=(0,Np.statSync)((0,kp.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function Go(t,e){
-    return new Promise(n=>t.ask(e,n,qo))}var uS=2e3,Lp=5e3,fS=100,mS=1e3,cs=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    return new Promise(n=>t.ask(e,n,qo))}var fS=2e3,Lp=5e3,mS=100,hS=1e3,cs=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
     passwords:p,sentinelPasswords:l,log:u}=e;this.clock=i,this.transport=new ts(e);let{servers:f,sentinels:h}=this.transport,g=new lr(s.dataDir);this.lifecycle=new qr(
     e,g,n,()=>this.driver.peers.isLocalConnected);let{redis:v,sentinel:S,volume:E}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.lifecycle.poll(w);let I=this.
     lifecycle.loadState(),{data:C,sentinelState:P}=this.lifecycle;this.recordFile=new gt(s.dataDir);let se={agentId:(0,Cp.randomBytes)(8).toString("hex"),epochRecord:this.
@@ -1247,31 +1248,31 @@ data:
     i=>s?.(i,e.peerPort).host??i),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.
     driver.reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&
     (this.gateway=new Xr(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
-    "*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new V(fS)};try{(0,fn.watch)(
+    "*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new V(mS)};try{(0,fn.watch)(
     e.runDir,{persistent:!1},()=>{this.fileCheck.makeDue(),this.changed()}).on("error",r)}catch(s){r(s)}}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=
     this.clock.now()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.
     pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;
     s!==this.rolePasswords&&this.memory.member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,
-    e.clientsDisconnected=this.transport.servers.disconnected,e.isProxied=n-this.proxyCheckedAt<uS,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;
+    e.clientsDisconnected=this.transport.servers.disconnected,e.isProxied=n-this.proxyCheckedAt<fS,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;
     let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite(
-    "save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),mS),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){
+    "save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),hS),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){
     this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.
     servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(M(n,e.now-Lp)?.role)}this.whenDecided()}get isChangingMaster(){let{observed:e,
     memory:n}=this,{failoverInProgress:r}=_(e,e.now-Lp);return r||n.switchover.current!==void 0||dn(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.
     poll(n);let s=(0,fn.existsSync)((0,Ko.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=Op(r,e.realNow)??e.switchover,e.promoteOrdered=
-    (0,fn.existsSync)((0,Ko.join)(r,"promote"))}};var Xo=require("node:path");var Nt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Xo.join)(e,"user-passwords"),this.stored=hS(N(this.path))}dir;users;path;stored;hashesOf(e){
+    (0,fn.existsSync)((0,Ko.join)(r,"promote"))}};var Xo=require("node:path");var Nt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Xo.join)(e,"user-passwords"),this.stored=yS(N(this.path))}dir;users;path;stored;hashesOf(e){
     return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=Z((0,Xo.join)(this.dir,r));if(s===void 0)return{user:r,
     changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=ve(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});
-    return n.some(({changed:r})=>r)&&(U(this.path,JSON.stringify(e)),this.stored=e),n}};function hS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Fp=require("node:crypto"),ls=require("node:fs"),mn=require("node:path");var Dp="cli-password.",yS=6e4;function $p(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    return n.some(({changed:r})=>r)&&(U(this.path,JSON.stringify(e)),this.stored=e),n}};function yS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Fp=require("node:crypto"),ls=require("node:fs"),mn=require("node:path");var Dp="cli-password.",gS=6e4;function $p(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"exporte\
-    r":"default"),s=gS(t,e,r);for(let{path:a,modifiedAt:d}of Up(t.runDir,new RegExp(`^${Dp}`)))Date.now()-d>yS&&B(a);let o=(0,mn.join)(t.runDir,`${Dp}${(0,Fp.randomUUID)()}`);
+    r":"default"),s=SS(t,e,r);for(let{path:a,modifiedAt:d}of Up(t.runDir,new RegExp(`^${Dp}`)))Date.now()-d>gS&&B(a);let o=(0,mn.join)(t.runDir,`${Dp}${(0,Fp.randomUUID)()}`);
     ee(o,`${s??""}
-    `);let i=[...SS(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function gS(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:dt(t);
+    `);let i=[...vS(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function SS(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:dt(t);
     if(s!==void 0&&o.includes(n)){let{value:c,fault:p}=Z((0,mn.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${p}.`);return c}
     let i=r?.default!=="closed";if(n==="default"&&i)return jp(t,e);let a=r&&Ct.find(c=>c===n);if(a)return ie(jp(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["e\
     xporter"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function jp({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
     "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=Q.load(n,Z(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function SS(t,e){let n=$n(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function vS(t,e){let n=$n(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
     s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=Up(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
     "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,mn.join)(o.path,H[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
     ey",i("key")]}function Up(t,e){return(0,ls.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,mn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ls.statSync)(n,{throwIfNoEntry:!1})?.
@@ -1283,11 +1284,11 @@ data:
     a single non-empty line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>Qo(s).length>0&&Qo(s).every(vS),r=Qo(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
+    void 0:n}hosts(e){let n=s=>Qo(s).length>0&&Qo(s).every(wS),r=Qo(this.checked(e,n,"host names or addresses, separated by spaces"));return r.length>99&&this.problems.
     push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Hp(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Qo(t){return t.split(" ").filter(e=>e!=="")}function vS(t){return(0,Bp.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Gp(t){return Wp(t,wS)}function wS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function Qo(t){return t.split(" ").filter(e=>e!=="")}function wS(t){return(0,Bp.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Gp(t){return Wp(t,bS)}function bS(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a StatefulSet pod name, which ends in the ordinal"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTINELS"),d=t.
     oneOf("PERSISTENT",["yes","snapshots","no"]),c=(p,l)=>{l.length===0||o<l.length||t.problems.push(`${p} must name a host for ordinal ${o}, got ${l.length} host(s\
     ): ${l.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...fi(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
@@ -1297,20 +1298,20 @@ data:
     sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"pairs of a name and a number, such as 'TILT-PERIOD 50\
     00 INFO-PERIOD 1000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",isSite:t.has("STANDBY")&&t.oneOf("STANDBY",["yes","no"])==="yes",isFormerSite:t.
     optional("STANDBY")==="no",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("MEMORY_MIB",1)*2**20,passwordFile:t.passwordFile(
-    "PASSWORD_FILE"),sentinelPassword:bS(t),exporter:ES(t),tls:RS(t),users:MS(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
-    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function bS(t){if(!t.has("SE\
-    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function ES(t){if(t.has("EXPORTER_PASSWORDS"))
-    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function RS(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
-    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:AS(t)}}function AS(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
-    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function MS(t){if(t.
+    "PASSWORD_FILE"),sentinelPassword:ES(t),exporter:RS(t),tls:AS(t),users:OS(t),usersDir:t.has("USERS_DIR")||t.has("DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.
+    path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),passwordsDir:t.path(t.has("KEPT_DIR")?"KEPT_DIR":"RUN_DIR")}}function ES(t){if(!t.has("SE\
+    NTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}function RS(t){if(t.has("EXPORTER_PASSWORDS"))
+    return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function AS(t){if(!t.has("TLS_DIR"))return;let e=t.oneOf("TLS_CLIENTS",["none","\
+    optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:MS(t)}}function MS(t){if(!t.has("TLS_TRANSITION"))return;let e=r=>({plain:t.port(`${r}_\
+    PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),sentinel:e("SENTINEL")}}function OS(t){if(t.
     has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"]),drillUser:t.optional("DRILL_USER")}}function O(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function $e(t,e,n){return{...O(t,e,n),type:"counter"}}function Zo(t,e){return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(
-    ([a,d,c=""])=>`${t}${r}${c}${OS(a)} ${d}`)]).join(`
+    ([a,d,c=""])=>`${t}${r}${c}${PS(a)} ${d}`)]).join(`
     `)}
-    `}function Ie(t){return t?1:0}function OS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${PS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function PS(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Yp=5e3,xS=1e4;function qp(t){let{observed:e,memory:n,counters:r,clock:s,certificate:o,now:i}=t,a=_(e,i-Yp);return Zo("redis_sentinel_agent_",[Xp(),...e.plan.
-    hasServer?IS(t):[],...TS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
+    `}function Ie(t){return t?1:0}function PS(t){let e=Object.entries(t).map(([n,r])=>`${n}="${xS(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function xS(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Yp=5e3,TS=1e4;function qp(t){let{observed:e,memory:n,counters:r,clock:s,certificate:o,now:i}=t,a=_(e,i-Yp);return Zo("redis_sentinel_agent_",[Xp(),...e.plan.
+    hasServer?_S(t):[],...IS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
     O("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",a.master===void 0?0:a.votes),O("config_epoch","The n\
-    ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Qp(NS(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
+    ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Qp(kS(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
     tchover.",fs(n.switchover.lastMs)),$e("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("last_fai\
     lover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},
     r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",fs(n.failover.lastCrashMs)),$e("s\
@@ -1321,44 +1322,44 @@ data:
     s_timestamp_seconds","Unix time at which the certificate in use expires.",o&&Date.parse(o.expires)/1e3),O("certificate_ignored","Whether the mounted certificate\
      is ignored because it is invalid.",o&&Ie(o.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function Kp(t,e){
     return Zo("redis_sentinel_agent_",[Xp(),...Qp([...t].map(zp(e)))])}function Xp(){return O("build_info","Always 1. The label holds the Node.js version of the age\
-    nt.",[[{node:process.version},1]])}function TS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
+    nt.",[[{node:process.version},1]])}function IS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
     e.",Or.map(e=>[{phase:e},Ie(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",Ie(t?.phase==="receiving"&&t.load?.state==="fai\
-    led"))]}function IS({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:s,memoryLimit:o,now:i}){let a=M(k(t),i-Yp);return[O("server_up","Whether the server\
+    led"))]}function _S({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:s,memoryLimit:o,now:i}){let a=M(k(t),i-Yp);return[O("server_up","Whether the server\
      of this pod replies.",Ie(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"master"},Ie(a?.role==="mas\
     ter")],[{role:"replica"},Ie(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first observed the server of this p\
     od as master.",fs(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",Ie(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
-    "The replication offset of the server.",a?.offset),..._S(t,a),$e("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
+    "The replication offset of the server.",a?.offset),...NS(t,a),$e("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
      a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/1e3),$e("server_c\
     lients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
     {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",Ie(e.durable.fenced)),O("server_clock_ahead_seco\
     nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",fs(s)),O("server_memory_limit_bytes","Memory limit of the server \
-    container.",o),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function _S({
+    container.",o),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function NS({
     plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),o=r.filter(({online:i,
-    lagMs:a})=>i&&a<=(t.maxLag||xS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",o.length),O("replica_lag_seconds","Ti\
+    lagMs:a})=>i&&a<=(t.maxLag||TS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",o.length),O("replica_lag_seconds","Ti\
     me since the last acknowledgement from each replica.",s(({lagMs:i})=>i/1e3)),O("replica_behind_bytes","Bytes of the replication stream that each replica has not\
      acknowledged.",s(i=>Math.max(0,n-i.offset)))]}function Qp(t){return[O("waiting","1 for each component of this pod that is waiting, with the reason as a label.",
-    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function NS({decision:t,
+    t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function kS({decision:t,
     waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(zp(n))}function zp(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},
-    Math.max(0,t-r)/1e3]}function fs(t){return t===void 0?void 0:t/1e3}var ms=5e3,ei=["redis","sentinel","master","replica"];function Jp(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return kS(t,e);
-    if(t==="sentinel")return nt(DS(e,r));let o=nt(CS(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
-    jS(e,n,r):FS(e,r)}function kS(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&LS(e))return;if(t!=="redis")return tt("the topology is receiving da\
-    ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:nt(`the server does not reply (${s})`)}function LS(t){let{contact:e,info:n}=t.servers.get(
-    t.plan.me)??{};return t.incarnation?.record?.site?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(od(n)||Qt(t))}function CS({plan:t,servers:e},n){if(!t.hasServer)
+    Math.max(0,t-r)/1e3]}function fs(t){return t===void 0?void 0:t/1e3}var ms=5e3,ei=["redis","sentinel","master","replica"];function Jp(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return LS(t,e);
+    if(t==="sentinel")return nt(jS(e,r));let o=nt(DS(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
+    FS(e,n,r):$S(e,r)}function LS(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&CS(e))return;if(t!=="redis")return tt("the topology is receiving da\
+    ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:nt(`the server does not reply (${s})`)}function CS(t){let{contact:e,info:n}=t.servers.get(
+    t.plan.me)??{};return t.incarnation?.record?.site?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(od(n)||Qt(t))}function DS({plan:t,servers:e},n){if(!t.hasServer)
     return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,
     infoAt:o}=r;if(n-o>ms)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full \
-    sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}function DS({
+    sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}function jS({
     plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel do\
     es not reply (${r?.contact??"unknown"})`:n-r.viewAt>ms?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel rep\
-    orts no master":void 0}function jS(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return tt("the server is a replica");if(e.durable.fenced)return tt(
+    orts no master":void 0}function FS(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return tt("the server is a replica");if(e.durable.fenced)return tt(
     "the master is isolated, and its writes are paused");if(an(e.switchover))return tt("a switchover is in progress");if(e.member.isDeposed)return tt("another maste\
     r is being elected");let s=_(t,n-ms),o=T(r.sentinels.length);if(s.answered<o)return nt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are req\
     uired`);if(s.master===void 0)return nt("the Sentinels report two masters");if(s.master!==r.me)return tt(`the Sentinels report ${s.master} as master`);if(!(s.votes>=
-    o))return nt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function FS(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.
+    o))return nt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function $S(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.
     role!=="replica")return tt("the server is the master");let s=_(t,e-ms).master;return s===r.master?void 0:nt(`the replica replicates from ${r.master}, but the Se\
-    ntinels report ${s} as master`)}function tt(t){return{reason:t,certain:!0}}function nt(t){return t===void 0?void 0:{reason:t,certain:!1}}var $S=3e4,US={reason:"the pod does not accept clients yet",certain:!1};function Zp(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
-    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>$S?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
+    ntinels report ${s} as master`)}function tt(t){return{reason:t,certain:!0}}function nt(t){return t===void 0?void 0:{reason:t,certain:!1}}var US=3e4,HS={reason:"the pod does not accept clients yet",certain:!1};function Zp(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
+    agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>US?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
     hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let p=Jp(d,c.observed,c.memory,t.now()),l=s.find(u=>u.of===(d==="sentinel"?d:"redis"));
-    return p??(l?.isOpen===!1?US:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},metrics(){
+    return p??(l?.isOpen===!1?HS:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},metrics(){
     let d=i(),c=r?.read();if(!d)return Kp(e.reasons,t.realNow());let{observed:p,memory:l,decision:u,counters:f,renewal:h}=d,g=h?.status;return qp({observed:p,memory:l,
     decision:u,counters:f,clock:t,certificate:g,clockAheadMs:d.clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,diskUsage:c,now:t.now()})},
     status(){let d=i();if(!d)return{version:rs,waiting:e.all()};let{observed:c,memory:p,decision:l}=d,{why:u,needs:f,waiting:h}=l??{},g=d.passwordRotations.map(v=>v.
@@ -1370,110 +1371,110 @@ data:
     ng";case"DOWN":return"down";default:return}}function tu(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var hs=class{waiting=new Set;get size(){
     return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}recheck(){
     for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var ys=require("node:crypto");function ti(t,e){return(0,ys.createHmac)("sha256",e).update(t).digest("hex")}function nu(t,e,n){return ti(`switchover ${t} ${e}`,n)}
-    function gs(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ys.timingSafeEqual)(n,r)}var HS=2e3;async function ru({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return VS(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,HS))}),jr(s.status)}async function VS(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
-    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await Ot(t);if(!BS(r,String(t.headers[Mr]),n))return{status:401,body:"The signature is invalid. Sign th\
+    function gs(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ys.timingSafeEqual)(n,r)}var VS=2e3;async function ru({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return BS(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
+    r.hold(d,a,VS))}),jr(s.status)}async function BS(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
+    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await Ot(t);if(!WS(r,String(t.headers[Mr]),n))return{status:401,body:"The signature is invalid. Sign th\
     e request body with the topology's password."};let o=kl(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...jr(i),status:409}:{...jr(i),status:i.
-    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function BS(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
-    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,ie(i,"replication")])).some(i=>gs(e,ti(t,i)))}async function su(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Ot(t);return WS(n,String(t.headers[Mr]),e)?Wo(e.settings.
+    phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function WS(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
+    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,ie(i,"replication")])).some(i=>gs(e,ti(t,i)))}async function su(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Ot(t);return GS(n,String(t.headers[Mr]),e)?Wo(e.settings.
     runDir,Bo(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The s\
     ignature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accept\
-    ed: ${n.message}.`}}}function WS(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
+    ed: ${n.message}.`}}}function GS(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
     [];return[ve(o),ve(i),...d].some(p=>gs(e,nu(n.topology,t,p)))}function ou({port:t,bind:e,endpoints:n,longPolls:r}){let s=i=>{ru(i,n.incarnation(),r).then(a=>Mt(i.response,a))},o=({request:i,response:a})=>{su(i,n.switchover()).
     then(d=>Mt(a,d))};return _l({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[Et]:s,[ml]:o},get:{[Et]:s,"/livez":()=>Dr(n.livez()),"/startedz":()=>Dr(
-    n.startedz()),"/readyz":i=>qS(i,n,r),"/metrics":()=>Nl(n.metrics()),"/status":()=>({status:200,body:vp(n.status()),contentType:"application/json"})}})}function qS({
+    n.startedz()),"/readyz":i=>KS(i,n,r),"/metrics":()=>Nl(n.metrics()),"/status":()=>({status:200,body:vp(n.status()),contentType:"application/json"})}})}function KS({
     query:t,request:e,response:n},r,s){let o=ei.find(l=>l===t.get("of"));if(!o)return{status:400,body:`'of' must be one of ${ei.join(", ")}, got '${t.get("of")??""}\
     '`};let i=()=>Dr(r.readyz(o)?.reason),a=eu(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let l=r.
     readyz(o),u=tu(a,l&&{...l,certain:l.certain||d});return u!==void 0&&Mt(n,{status:u,body:l?.reason??"ok"}),u!==void 0};if(c())return;let p=s.hold(c,()=>Mt(n,i()),
     d?4e3:250);e.socket.once("close",p)}var iu=require("node:fs/promises"),Ss=class{constructor(e){this.folder=e}folder;last;isMeasuring=!1;read(){return this.isMeasuring||this.measure(),this.last}async measure(){
     this.isMeasuring=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,iu.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isMeasuring=
     !1}};function au(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...mi(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Ta(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var du=require("node:fs"),ni=require("node:path");var KS=1e3;async function cu(t,e=!1){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=xt(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await XS(
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Ta(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var du=require("node:fs"),ni=require("node:path");var XS=1e3;async function cu(t,e=!1){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=xt(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await QS(
     t,e);let d=new gt(t.dataDir).read()===void 0,c=await et(t).then(g=>ss(g).isCandidate,()=>!1),p=xs(t);if(!p)throw new Error("The pod's agent has not resolved the\
      members' addresses yet, so nothing was done. See its log.");let l=t.passwordFile,u=l===void 0?Q.none():Q.load(r,Z(l));if(!u)throw new Error("The pod has no pas\
-    sword yet, so nothing was done. See the agent's log.");let f=QS(t,p);for(let g of jn(t,p).servers){let v=u.accepted===void 0?[u.used]:[u.used,u.accepted];for(let S of v){
-    let E=await ye({...f(g,o),...F(t,"agent",S)},["INFO","replication"],KS,de);if(E.kind==="reply"&&ot(String(E.reply))?.role==="master"&&!d&&!c)throw new Error(`${g}\
+    sword yet, so nothing was done. See the agent's log.");let f=zS(t,p);for(let g of jn(t,p).servers){let v=u.accepted===void 0?[u.used]:[u.used,u.accepted];for(let S of v){
+    let E=await ye({...f(g,o),...F(t,"agent",S)},["INFO","replication"],XS,de);if(E.kind==="reply"&&ot(String(E.reply))?.role==="master"&&!d&&!c)throw new Error(`${g}\
      is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`);if(E.kind!=="denied")break}}let h=(0,du.existsSync)((0,ni.join)(n,"red\
     is.waiting"));if(!a&&!h&&!c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agen\
-    t's log.");return ee((0,ni.join)(n,"promote"),""),y("promote",{pod:s},": requested. Follow the log of this pod's agent")}async function XS(t,e){let{incarnation:n}=JSON.
+    t's log.");return ee((0,ni.join)(n,"promote"),""),y("promote",{pod:s},": requested. Follow the log of this pod's agent")}async function QS(t,e){let{incarnation:n}=JSON.
     parse(await et(t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");let{head:r=t.ordinal}=n;if(!t.hasServer||
     t.ordinal!==r)throw new Error(`While the topology imports data, only server ${r} can be promoted. Run promote in the pod of server ${r}.`);if(n.attached)throw new Error(
     "A mover or a restore Job is still attached to this server. Run 'cdkrs cutover' for a migration, or wait for the restore Job. To detach either instead, remove '\
     migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===void 0?"":` (${s.problem})`;throw new Error(
-    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function QS(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,p)=>({
+    `The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function zS(t,e){let{tls:n,runDir:r,local:s}=t,o=(c,p)=>({
     host:c,port:p});if(!n)return o;let{value:i,fault:a}=ke(n.dir,Le(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was done.`);return Un(t,new pt({tls:n,runDir:r,local:s},
     i),e)??o}var pu=require("node:net");var lu=6381;async function uu(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=oi(t),d=(u,...f)=>ye({...u,tls:a},f,2500,de),c=async(u,f)=>ri(u,f,await d(
-    {host:u,port:f},"PING")),p=async u=>{let f={host:u,port:i,...F(t,"agent",JS(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=h.kind==="reply"?wn(h.reply):
+    {host:u,port:f},"PING")),p=async u=>{let f={host:u,port:i,...F(t,"agent",ZS(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=h.kind==="reply"?wn(h.reply):
     void 0;return g?{...ri(u,i,await d(g,"PING")),master:Vp(g)}:ri(u,i,h)},l=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(u=>c(u,s)),...t.gatewayPort===
     void 0?[]:n.map(u=>c(u,lu)),...r.map(p),...e.map(u=>u.split(":")).map(([u,f])=>c(`${u}${l}`,Number(f)))])}function ri(t,e,n){let r=(0,pu.isIP)(t)===0?t.replace(
-    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Sn(n)}}function JS({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:Sn(n)}}function ZS({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
     return Q.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function oi(t){if(!t.tls||!Ae(t))return;let{value:e,fault:n}=ke(t.tls.dir,Le(t,t.tls));if(!e)
     throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function fu(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var ZS=3e4,ev=32,tv=fu("agent",process.stderr);function re(t){tv({event:t.name,...t.fields,message:Si(t)})}var vs=class{constructor(e,n=re){this.now=e;this.emit=
+    `)}}var ev=3e4,tv=32,nv=fu("agent",process.stderr);function re(t){nv({event:t.name,...t.fields,message:Si(t)})}var vs=class{constructor(e,n=re){this.now=e;this.emit=
     n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
-    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<ZS)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
-    size>ev&&i!==void 0&&this.loggedAt.delete(i),this.emit(y(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var mu=require("node:crypto"),hu=require("node:path");async function yu(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
+    since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<ev)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
+    size>tv&&i!==void 0&&this.loggedAt.delete(i),this.emit(y(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var mu=require("node:crypto"),hu=require("node:path");async function yu(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
     ""?[]:dt(t),d=[n,...typeof r=="object"?[r.file]:[],...i.map(l=>(0,hu.join)(o,l))].map(l=>{let{value:u,fault:f}=Z(l);if(u===void 0)throw new Error(`A new pod cou\
-    ld not use ${l}: ${f}.`);return u}),c=["passwords","sentinel-passwords"].map(l=>Q.load(s,{},l)),p=new Nt(s,o,i);return{acceptedFor:await nv(t,i,e),isCurrent:d.includes(
-    e)||c.some(l=>l?.used===e),isRotating:c.some(l=>l?.accepted)||i.some(l=>p.hashesOf(l).length>1)}}async function nv(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
+    ld not use ${l}: ${f}.`);return u}),c=["passwords","sentinel-passwords"].map(l=>Q.load(s,{},l)),p=new Nt(s,o,i);return{acceptedFor:await rv(t,i,e),isCurrent:d.includes(
+    e)||c.some(l=>l?.used===e),isRotating:c.some(l=>l?.accepted)||i.some(l=>p.hashesOf(l).length>1)}}async function rv(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
     redisPort:i,sentinelPort:a}=t,d=oi(t),c=new Set;for(let p of[...s?[i]:[],...o?[a]:[]]){let l=async(f,h)=>{let g=await ye({host:r,port:p,tls:d},["AUTH",f,h],2500,
     de);if(g.kind==="reply")return!0;if(g.kind==="denied"&&g.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${p} could not be tested: ${Sn(
     g)}.`)},u=p===a&&await l("default",(0,mu.randomUUID)());for(let f of u?e:["default",...e])await l(f,n)&&c.add(f);t.users&&await l("agent",ie(n,"agent"))&&c.add(
-    "agent")}return[...c]}var gu=require("node:net");function Su(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var rv=5e3,sv=2e3,ov=1024,iv=/^\n{1,64}$/,
+    "agent")}return[...c]}var gu=require("node:net");function Su(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var sv=5e3,ov=2e3,iv=1024,av=/^\n{1,64}$/,
     ws=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,gu.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
-    s=>this.accept(s));r.maxConnections=sv,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
-    ()=>this.send(),rv).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
-    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>ov?e.destroy():e.write(`${this.lastSent}\
+    s=>this.accept(s));r.maxConnections=ov,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
+    ()=>this.send(),sv).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
+    listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>iv?e.destroy():e.write(`${this.lastSent}\
 
-    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>iv.test(n.toString("latin1"))||e.destroy()),this.listeners.
+    `)}}accept(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",n=>av.test(n.toString("latin1"))||e.destroy()),this.listeners.
     add(e),this.role()!==this.lastSent?this.send():e.write(`${this.lastSent}
     `)}};var vu=500;async function wu(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:ii(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function ii(t,e,n,r){
     if(e===void 0)return Q.none();for(;;){let s=Z(e),o=Q.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?Xd:`password: ${s.fault}`,s.missing?"waiting":
     "error"),await new Promise(i=>setTimeout(i,vu))}}async function bu(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=ke(n.dir,Le(
     t,n));if(o)return t.exporter!==void 0&&Ae(t)&&!ya(o,s)&&re(y("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the ser\
-    ver`)),new pt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,vu))}}var hn=require("node:net");var av={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},dv=22,cv=3e5,lv=4,pv=511,bs=class{constructor(e){this.props=e;this.limits=
-    {...av,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/lv)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    ver`)),new pt({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,vu))}}var hn=require("node:net");var dv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},cv=22,lv=3e5,pv=4,uv=511,bs=class{constructor(e){this.props=e;this.limits=
+    {...dv,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/pv)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,hn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:cv},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,hn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:lv},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",a=>{this.logError(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith(
-    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:pv,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(y("error",{},`${this.
+    "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:uv,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(y("error",{},`${this.
     props.of} listener: ${e}`)),this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.
     pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new ai(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
     closeIfStalled(),addBuffered:s=>{this.bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
-    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=uv(this.props.inside).finally(()=>{this.probing=void 0}),
-    this.probing}};function uv({host:t,plain:e}){return new Promise(n=>{let r=(0,hn.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
+    engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=fv(this.props.inside).finally(()=>{this.probing=void 0}),
+    this.probing}};function fv({host:t,plain:e}){return new Promise(n=>{let r=(0,hn.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
     !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ai=class{constructor(e,n,r,s){this.outer=e;this.inside=
     n;this.limits=r;this.events=s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
     "end",()=>{this.inner||this.destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
     this.isDestroyed||(this.isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.
-    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===dv?s:r,a=(0,hn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
+    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===cv?s:r,a=(0,hn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
     this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on(
     "data",d=>this.forward(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
     pause();let s=e.writableLength;if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
     (this.bufferedBytes-=s,this.events.addBuffered(-s),r.resume())})}onEngineClosed(){if(this.isDestroyed||this.isClosing)return;this.isClosing=!0;let{outer:e}=this;
     (e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isDestroyed)return;let r=setTimeout(()=>this.destroy(),this.limits.lingerMs);e.once(
-    "close",()=>clearTimeout(r)),e.destroySoon()})}};var fv="usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]";async function mv(t){let e=Gp(process.
-    env);if(t.length===0)return hv(e);if(t[0]==="connect"){let n=await uu(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
+    "close",()=>clearTimeout(r)),e.destroySoon()})}};var mv="usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]";async function hv(t){let e=Gp(process.
+    env);if(t.length===0)return yv(e);if(t[0]==="connect"){let n=await uu(e,t.slice(1));process.stdout.write(`${JSON.stringify(n)}
     `,()=>process.exit(0));return}if(t[0]==="switchover")return di(()=>Mp(e,t.slice(1)));if(t[0]==="cli-login")return di(async()=>$p(e,t.slice(1)));if(t[0]==="test-\
-    password")return di(()=>yu(e,(0,Eu.readFileSync)(0,"utf8")));if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${fv}, got '${t.
+    password")return di(()=>yu(e,(0,Eu.readFileSync)(0,"utf8")));if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${mv}, got '${t.
     join(" ")}'`);t[0]==="promote"?re(await cu(e,t.length>1)):process.stdout.write(await et(e))}async function di(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function hv(t){$d(t,re);let e=new ps,n=new vs(()=>e.realNow()),r=new hs,s,o={hasNames:!1},i=[],a=t.hasServer&&
+    console.error(e.message),process.exitCode=1}}async function yv(t){$d(t,re);let e=new ps,n=new vs(()=>e.realNow()),r=new hs,s,o={hasNames:!1},i=[],a=t.hasServer&&
     t.persistent?new Ss(t.dataDir):void 0,d=Zp(e,n,{start:o,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>s);await ou({port:t.agentPort,bind:t.bind,
     endpoints:d,longPolls:r});let c=new ws(()=>Su(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let p=()=>Ri({settings:t,waiting:G=>n.set("agent",G)}),l=t.
     tls&&await p();l&&Ai(t,l),o.hasNames=!0;let u=await ii(t,t.passwordFile,"passwords",n),f=await wu(t,u,n),h=await bu(t,n),g=l??await p();n.clear("agent");let v=jn(
     t,g),S=au(t,v),E=Kl(t,g,v,En(t.runDir)),w=Un(t,h,g),{usersDir:I,passwordsDir:C}=t,P=I===void 0?void 0:new Nt(C,I,dt(t)),se=new An(t,u,P);s=new cs({settings:t,plan:S,
     passwords:u,sentinelPasswords:f,tlsStore:h,endpointOf:w,memberNames:E,accounts:se,userPasswords:P,clock:e,log:re,changed:()=>s?.changed()},n,()=>{r.recheck(),c.
     update()}),re(y("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await s.start(),i.push(
-    ...yv(t,s));for(let G of i)G.start();let R=await Ii({settings:t},g);re(y("addresses-changed",{names:Object.keys(R).join(","),to:Object.values(R).join(",")})),process.
-    exit(0)}function yv(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:re,stalled:()=>e.stalled()},c=(p,l)=>{
+    ...gv(t,s));for(let G of i)G.start();let R=await Ii({settings:t},g);re(y("addresses-changed",{names:Object.keys(R).join(","),to:Object.values(R).join(",")})),process.
+    exit(0)}function gv(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:re,stalled:()=>e.stalled()},c=(p,l)=>{
     let u=$n(t,p);return u?[new bs({...d,of:p,port:l,inside:u,mayOpen:()=>e.mayAdmitClients(p)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Ru(t){
     let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);re(y("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",Ru);process.
-    on("unhandledRejection",Ru);mv(process.argv.slice(2)).catch(t=>{re(y("error",{},t.message)),process.exit(1)});
+    on("unhandledRejection",Ru);hv(process.argv.slice(2)).catch(t=>{re(y("error",{},t.message)),process.exit(1)});
 immutable: true
 ---
 apiVersion: v1

@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-b40e5abe
-      ConfigMap/observed-agent-bfe1a8b1
+      ConfigMap/observed-agent-1d4be736
+      ConfigMap/observed-agent-f63f5461
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-4a8295dc
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-b40e5abe
+                  name: observed-agent-1d4be736
               - configMap:
-                  name: observed-agent-bfe1a8b1
+                  name: observed-agent-f63f5461
         - name: auth
           secret:
             defaultMode: 288

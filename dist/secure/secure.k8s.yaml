@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-b40e5abe
-      ConfigMap/secure-agent-bfe1a8b1
+      ConfigMap/secure-agent-1d4be736
+      ConfigMap/secure-agent-f63f5461
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-4a8295dc
       ConfigMap/secure-verify-a8a3c942
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-b40e5abe
+                  name: secure-agent-1d4be736
               - configMap:
-                  name: secure-agent-bfe1a8b1
+                  name: secure-agent-f63f5461
         - name: auth
           secret:
             defaultMode: 288
