@@ -2,6 +2,7 @@ import { CHANGES } from './catalogue/changes.js';
 import { DISKS } from './catalogue/disks.js';
 import { DISTURBANCES } from './catalogue/disturbances.js';
 import { FILES } from './catalogue/files.js';
+import { tightenedForDurable } from './catalogue/guarantees.js';
 import { LARGE } from './catalogue/large.js';
 import { NAMES } from './catalogue/names.js';
 import { NEIGHBORS } from './catalogue/neighbors.js';
@@ -25,7 +26,7 @@ export const CATALOGUE: readonly CatalogueFault[] = [
   ...NEIGHBORS,
   ...DISTURBANCES,
   ...CHANGES,
-];
+].map((fault) => ({ ...fault, promises: (facts) => tightenedForDurable(fault.promises(facts), facts) }));
 
 export function faultNamed(name: string): CatalogueFault {
   const found = CATALOGUE.find((fault) => fault.name === name);

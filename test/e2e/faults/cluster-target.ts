@@ -202,11 +202,18 @@ export class ClusterTarget {
    * @throws if a line matches
    */
   async unsaid(part: Part, what: RegExp): Promise<void> {
+    const [line] = await this.logged(part, what);
+    if (line !== undefined) throw new Error(line);
+  }
+
+  /** Returns the matching lines that a container has logged in any pod since the trial started. */
+  async logged(part: Part, what: RegExp): Promise<string[]> {
+    const lines: string[] = [];
     for (const pod of names(this.pods)) {
       const log = await this.kubectl(['logs', pod, '-c', part, `--since-time=${this.since}`]);
-      const line = log.split('\n').find((line) => what.test(line));
-      if (line !== undefined) throw new Error(`${pod}, ${part}: ${line}`);
+      for (const line of log.split('\n')) if (what.test(line)) lines.push(`${pod}, ${part}: ${line}`);
     }
+    return lines;
   }
 
   /** Arranges for the master's agent to be killed this many seconds after its next switchover starts. */
@@ -229,7 +236,8 @@ export class ClusterTarget {
   async deafClient(key: string, times: number, seconds: number): Promise<void> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
-    const args = [this.master.metadata.name, '6379', passwordFile, authorityFile, key, String(times), String(seconds)];
+    const port = String(this.facts.masterPort);
+    const args = [this.master.metadata.name, port, passwordFile, authorityFile, key, String(times), String(seconds)];
     const options = { stdin: IN_CLIENT['deaf-client.cjs'], timeout: (seconds + 30) * 1000 };
     const answer = await kubectl.exec(client.name, 'load', ['node', '-', ...args], options);
     if (answer.trim() !== 'closed')
@@ -240,8 +248,9 @@ export class ClusterTarget {
   async crowd(clients: number, seconds: number): Promise<number> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
+    const port = String(this.facts.masterPort);
     const servers = names(this.pods).join(',');
-    const args = [servers, '6379', passwordFile, authorityFile, String(clients), String(seconds)];
+    const args = [servers, port, passwordFile, authorityFile, String(clients), String(seconds)];
     const options = { stdin: IN_CLIENT['crowd.cjs'], timeout: (seconds + 30) * 1000 };
     return Number(await kubectl.exec(client.name, 'load', ['node', '-', ...args], options));
   }

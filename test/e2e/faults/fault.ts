@@ -37,6 +37,8 @@ export interface Guarantees {
   readonly master?: 'stays';
   /** Set if clients that stay connected to the old master must be disconnected. */
   readonly clingingClients?: 'disconnected';
+  /** Set if not even a client that stays connected to the old master may read stale data. */
+  readonly staleReads?: 'never';
   /** The limit for becoming healthy after the fault has been healed, in seconds. */
   readonly healthy: number;
 }

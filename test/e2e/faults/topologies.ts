@@ -6,6 +6,7 @@ import { Profile } from '../../../src/constructs/topology/profile.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine, type EngineKind } from '../../../src/contract/engine/engine.js';
+import { REDIS_PORT, RELAY_MASTER_PORT } from '../../../src/contract/ports.js';
 import { EXTERNAL_HOST } from '../cluster/support/deployment.js';
 import type { KubeObject, StatefulSet } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
@@ -73,7 +74,7 @@ export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shap
     memory: Size.mebibytes(1024 * memory),
     ...securedProps,
     ...(shape.external && EXTERNAL_ACCESS),
-    failover: { detectNodeLoss: detectsNodeLoss && profile !== 'cache' && servers % 2 === 1 },
+    failover: detectsNodeLoss && profile !== 'cache' && servers % 2 === 1 ? { detectNodeLoss: true } : undefined,
     persistence:
       profile === 'cache'
         ? Persistence.none()
@@ -99,6 +100,7 @@ export function factsOf(manifest: RenderedTopology, profile: ProfileName): Facts
     profile,
     engine: manifest.setting('ENGINE') as EngineKind,
     image: manifest.image,
+    masterPort: profile === 'durable' ? RELAY_MASTER_PORT : REDIS_PORT,
     downAfter: manifest.downAfter,
     maxLag: minReplicas > 0 ? Number(manifest.setting('MAX_LAG')) * 1000 : 0,
     persistent: manifest.setting('PERSISTENT') === 'yes',

@@ -105,7 +105,7 @@ function startPinned(stage: Stage, { master }: ClusterTarget, slug: string, run:
   const address = Object.entries(stage.servers).find(([, host]) => host === master.metadata.name)?.[0];
   return Load.start(stage.clients.on(nodeOf(master)), `${slug}-pinned`, {
     run,
-    pinned: `${address}:6379`,
+    pinned: `${address}:${stage.facts.masterPort}`,
     pinnedName: master.metadata.name,
     writers: 1,
     first: PINNED,

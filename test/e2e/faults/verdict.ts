@@ -27,7 +27,8 @@ const RESUMPTION = 50;
 /** Returns a message for each violated guarantee. */
 export function brokenGuarantees(found: FaultEvaluation, promises: Guarantees, measure: Measure): string[] {
   const broken: string[] = [];
-  const { lost, lostConfirmed, twoMasters, healthyAfter, staleReads } = found;
+  const { lost, lostConfirmed, twoMasters, healthyAfter } = found;
+  const staleReads = [...found.staleReads, ...(promises.staleReads === 'never' ? found.pinnedStaleReads : [])];
   const { slack = 1 } = measure;
   if (found.acknowledged === 0) broken.push('no write was acknowledged: the run proves nothing');
   if (promises.lostConfirmed === 'none' && found.confirmed === 0) {

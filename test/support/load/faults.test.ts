@@ -65,6 +65,12 @@ describe('the verdict on a run', () => {
       { clingingClients: 'disconnected' },
       'never disconnected',
     ],
+    [
+      'a stale read from the old master',
+      { pinnedStaleReads: [{ reader: 100, invoked: 9, writer: 0, value: '1', expected: 2, ms: 5 }] },
+      { staleReads: 'never' },
+      '1 stale reads',
+    ],
     ['a topology that did not recover', { healthyAfter: undefined }, {}, 'not healthy again'],
     [
       'a topology that recovered too late',
@@ -113,6 +119,17 @@ describe('the fault catalogue', () => {
       for (const fault of CATALOGUE) expect(fault.promises(facts)?.lostConfirmed ?? 'none').toBe('none');
     },
   );
+
+  it('guarantees in the durable profile that no fault loses a write or causes a stale read', () => {
+    const facts = factsOf(topologyOf('durable', 'redis'), 'durable');
+    for (const fault of CATALOGUE) {
+      expect(fault.promises(facts)).toMatchObject({ lost: 'none', twoMasters: 'never', staleReads: 'never' });
+    }
+  });
+
+  it('tests the durable profile with its fast detection of lost nodes', () => {
+    expect(topologyOf('durable', 'redis').setting('DETECT_NODE_LOSS')).toBe('yes');
+  });
 
   it('guarantees in the strict profile that there is no split brain', () => {
     for (const fault of CATALOGUE) expect(fault.promises(strict)?.twoMasters).toBe('never');

@@ -72,7 +72,14 @@ function daemonSet(image: string): KubeObject {
         terminationGracePeriodSeconds: 0,
         tolerations: [{ operator: 'Exists' }],
         containers: [
-          { name: 'agent', image, command: ['sleep', '86400'], securityContext: { privileged: true, runAsUser: 0 } },
+          {
+            name: 'agent',
+            image,
+            command: ['sleep', '86400'],
+            // Without a request, a signal can be many seconds late on a busy node, and the fault then lasts too long.
+            resources: { requests: { cpu: '50m' } },
+            securityContext: { privileged: true, runAsUser: 0 },
+          },
         ],
       },
     },

@@ -71,3 +71,9 @@ export const twoAtOnce = (facts: Facts): Guarantees => ({ ...killed(facts), outa
 /** The guarantees when all pods stop. There are none without persistence. */
 export const fullOutage = (facts: Facts): Guarantees | undefined =>
   facts.persistent ? { ...kept, lost: 'in-flight', outage: 90_000, healthy: 120 } : undefined;
+
+/** Adds the guarantees that `durable` gives for every fault: no lost write, no split brain and no stale read. */
+export const tightenedForDurable = (promises: Guarantees | undefined, { profile }: Facts): Guarantees | undefined =>
+  promises && profile === 'durable'
+    ? { ...promises, lost: 'none', twoMasters: 'never', staleReads: 'never' }
+    : promises;

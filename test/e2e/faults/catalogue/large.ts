@@ -30,9 +30,8 @@ export const LARGE: readonly CatalogueFault[] = [
         const [evicted] = /evicted_clients:[1-9]\d*/.exec(stats) ?? [];
         if (evicted) throw new Error(`${pod.metadata.name}: ${evicted}`);
       }
-      const epoch = await target.inPod(target.replica, 'sentinel', 'ask-sentinel.sh', 'SENTINEL', 'MASTERS');
-      const [, epochs] = /config-epoch\s+(\d+)/.exec(epoch) ?? [];
-      if (Number(epochs) > 2) throw new Error(`${Number(epochs) - 1} failovers`);
+      const promotions = await target.logged('agent', /"event":"elected"/);
+      if (promotions.length !== 1) throw new Error(`Expected one failover, found [${promotions.join(', ')}]`);
     },
   },
   {

@@ -11,8 +11,12 @@ export const NODES: readonly CatalogueFault[] = [
     needs: 'nodes',
     // A pinned client would die with the master's node.
     pinned: false,
-    // The recovery time includes the node's boot.
-    promises: (facts) => ({ ...silent(facts), goal: facts.downAfter + 1500, healthy: 120 }),
+    // The recovery time includes the node's boot. Only `durable` detects a lost node before down-after by default.
+    promises: (facts) => ({
+      ...silent(facts),
+      goal: facts.profile === 'durable' ? 1500 : facts.downAfter + 1500,
+      healthy: 120,
+    }),
     async inject(target) {
       await target.node('crash', target.master);
       await target.replaced();
