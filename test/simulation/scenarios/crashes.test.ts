@@ -22,6 +22,34 @@ describe.each(PROFILES)('profile %s', (profile) => {
     }
   });
 
+  it('a replica that stalls during an election loses to a responsive one with the same data', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile }, { rewriteMs: 100 });
+      topology.run(3000);
+      // The master stops writing first, so that both replicas have the same offset.
+      topology.hang(0, 200);
+      topology.run(100);
+      topology.hang(1, 600);
+      topology.kill(0);
+      topology.until('a master', () => topology.master !== undefined);
+      expect(topology.world.servers.indexOf(topology.master as SimulatedServer), topology.lines.join('\n')).toBe(2);
+    }
+  });
+
+  it('deleting the pod of the master while the other agents hang loses no acknowledged write', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile });
+      for (const ordinal of [1, 2]) topology.starveAgent(ordinal, 30_000);
+      topology.run(3000);
+      topology.delete(0, 20_000);
+      topology.run(15_000);
+      // Only the Sentinels are left to promote a replica, which `strict` does not allow.
+      expect(topology.failovers, topology.lines.join('\n')).toBe(profile === 'strict' ? 0 : 1);
+      topology.becomesHealthy();
+      expect(topology.lost, topology.lines.join('\n')).toEqual({ acknowledged: 0, confirmed: 0 });
+    }
+  });
+
   it('a master whose node crashes is replaced soon after down-after', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });

@@ -16,6 +16,8 @@ import { freshInfo, isSilent } from './views.js';
 const TURN_MS = 300;
 /** How long the other agents wait for a coordinator that could choose, or for a chosen server that does nothing. */
 const STALLED_ELECTION_MS = 1500;
+/** A server that takes longer than this to promise may be overloaded. */
+const PROMPT_PROMISE_MS = 200;
 const VOTE_RETRY_MS = 300;
 /** How long the Sentinels' votes stay valid if the Sentinels may promote. It is the shortest `failoverTimeout`. */
 const VOTES_VALID_MS = 3000;
@@ -47,6 +49,8 @@ interface Election extends Pick<Attempt, 'reason' | 'since' | 'votedAt'> {
   readonly epoch: number;
   readonly preferred?: number;
   readonly oldMaster?: number;
+  /** The running servers that promised while the election was still waiting for slower ones. */
+  readonly prompt?: readonly number[];
 }
 
 export interface FailoverState {
@@ -86,14 +90,28 @@ export function decideFailover(
 ): Step<FailoverState> {
   const { member, own, switchover, isNodeLost } = input;
   const term = currentTerm(member);
-  if (!term)
-    return withoutMaster(observed, { ...before, sealedSince: before.sealedSince ?? observed.now }, input, round);
+  if (!term) {
+    const { sealedSince = observed.now } = before;
+    const isSlow = observed.now - sealedSince >= PROMPT_PROMISE_MS;
+    const election = isSlow ? withPromptServers(observed, before.election, input) : before.election;
+    return withoutMaster(observed, { ...before, sealedSince, election }, input, round);
+  }
   const isNew = before.sealedSince !== undefined || before.election !== undefined;
   const memory = isNew ? round.add('election', conclude(observed, before, term)) : before;
   const detection = detectFailure(observed, member, term, own, isNodeLost);
   const trigger = round.add('detection', detection) ?? switchover ?? manualTrigger(observed, term, own);
   if (trigger) return startElection(observed, memory, input, trigger, round.nextNumber);
   return idle({ failover: memory.attempt ? { ...memory, attempt: undefined } : memory }, detection.why);
+}
+
+function withPromptServers(
+  observed: ObservedState,
+  election: Election | undefined,
+  { member, own }: FailoverInput,
+): Election | undefined {
+  if (!election || election.prompt?.length) return election;
+  const running = promisesFor(member.ballot, [own, ...peerReports(observed)]).filter(({ position }) => position.stream);
+  return { ...election, prompt: running.map(({ ordinal }) => ordinal) };
 }
 
 function manualTrigger(observed: ObservedState, term: Term, own: AgentReport): Trigger | undefined {
@@ -147,7 +165,7 @@ function withoutMaster(
 
   const reports = [own, ...peerReports(observed)];
   const election = memory.election?.epoch === ballot.epoch && !choice ? memory.election : undefined;
-  const criteria = { own, preferred: election?.preferred, since: memory.sealedSince };
+  const criteria = { own, preferred: election?.preferred, prompt: election?.prompt, since: memory.sealedSince };
   const hasValidVotes = plan.strict || realNow - (election?.votedAt ?? realNow) < VOTES_VALID_MS;
   if (election && ballot.coordinator === observed.agentId && hasValidVotes) {
     const selection = selectMaster(observed, { ...criteria, promises: promisesFor(ballot, reports) });

@@ -20,6 +20,8 @@ export interface SelectionInput {
   readonly own: AgentReport;
   /** The server to choose among equally up-to-date ones. */
   readonly preferred?: number;
+  /** The servers that promised much sooner than the others. They win a tie, because a slow server is a poor master. */
+  readonly prompt?: readonly number[];
   /** The time since which the servers have been sealed. */
   readonly since: number;
 }
@@ -45,8 +47,8 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  */
 export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
   const { plan, now } = observed;
-  const { promises, own, preferred, since } = input;
-  const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, preferred));
+  const { promises, own, since } = input;
+  const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, input));
   const forced = observed.promoteOrdered && ranked.find(({ ordinal }) => ordinal === plan.ordinal);
   if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
 
@@ -176,7 +178,7 @@ function choiceOf({ ordinal, position }: Promised): Choice {
 }
 
 /** Returns a positive number if `one` is the better master. The lowest ordinal wins a tie, because a rolling update replaces it last. */
-function compare(one: Promised, other: Promised, preferred: number | undefined): number {
+function compare(one: Promised, other: Promised, { preferred, prompt }: SelectionInput): number {
   const by = (holds: (report: Promised) => boolean | undefined) => Number(holds(one) ?? 0) - Number(holds(other) ?? 0);
   return (
     compareData(one.position, other.position) ||
@@ -184,6 +186,7 @@ function compare(one: Promised, other: Promised, preferred: number | undefined):
     by(({ canServe }) => canServe) ||
     by(({ position }) => position.wasMaster) ||
     by(({ position }) => !position.mayHaveLostWrites) ||
+    by(({ ordinal }) => prompt?.includes(ordinal)) ||
     other.ordinal - one.ordinal
   );
 }
