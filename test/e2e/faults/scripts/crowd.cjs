@@ -46,7 +46,9 @@ function come() {
     clearInterval(timer);
     connected.delete(socket);
     if (master === host) master = undefined;
-    waiting.push(come);
+    // A relay closes its connections one by one, so the next master may already have been found.
+    if (master) come();
+    else waiting.push(come);
   });
 }
 
