@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-1d4be736
-      ConfigMap/application-agent-f63f5461
+      ConfigMap/application-agent-7d5c872e
+      ConfigMap/application-agent-cb9e8258
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-1d4be736
+                  name: application-agent-7d5c872e
               - configMap:
-                  name: application-agent-f63f5461
+                  name: application-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288

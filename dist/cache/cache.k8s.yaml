@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-1d4be736
-      ConfigMap/cache-agent-f63f5461
+      ConfigMap/cache-agent-7d5c872e
+      ConfigMap/cache-agent-cb9e8258
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-4a8295dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-1d4be736
+                  name: cache-agent-7d5c872e
               - configMap:
-                  name: cache-agent-f63f5461
+                  name: cache-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288

@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-1d4be736
-      ConfigMap/development-agent-f63f5461
+      ConfigMap/development-agent-7d5c872e
+      ConfigMap/development-agent-cb9e8258
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-4a8295dc
       ConfigMap/development-verify-a8a3c942
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-1d4be736
+                  name: development-agent-7d5c872e
               - configMap:
-                  name: development-agent-f63f5461
+                  name: development-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288

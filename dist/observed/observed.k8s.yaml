@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-1d4be736
-      ConfigMap/observed-agent-f63f5461
+      ConfigMap/observed-agent-7d5c872e
+      ConfigMap/observed-agent-cb9e8258
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-4a8295dc
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-1d4be736
+                  name: observed-agent-7d5c872e
               - configMap:
-                  name: observed-agent-f63f5461
+                  name: observed-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-1d4be736
-      ConfigMap/production-agent-f63f5461
+      ConfigMap/production-agent-7d5c872e
+      ConfigMap/production-agent-cb9e8258
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-4a8295dc
       ConfigMap/production-verify-a8a3c942
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-1d4be736
+                  name: production-agent-7d5c872e
               - configMap:
-                  name: production-agent-f63f5461
+                  name: production-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288

@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-1d4be736
-      ConfigMap/secure-agent-f63f5461
+      ConfigMap/secure-agent-7d5c872e
+      ConfigMap/secure-agent-cb9e8258
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-4a8295dc
       ConfigMap/secure-verify-a8a3c942
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-1d4be736
+                  name: secure-agent-7d5c872e
               - configMap:
-                  name: secure-agent-f63f5461
+                  name: secure-agent-cb9e8258
         - name: auth
           secret:
             defaultMode: 288
