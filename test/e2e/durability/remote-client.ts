@@ -47,6 +47,10 @@ export class RemoteClient {
     });
   }
 
+  close(): void {
+    this.process.end();
+  }
+
   private receive(line: string): void {
     if (line === 'ready') this.isReady = true;
     if (line.startsWith('= ')) {

@@ -13,7 +13,7 @@ import type { Stage } from '../faults/stage.js';
 import { prepared, targetOf } from '../faults/trial.js';
 import { ExternalNetwork } from './external-network.js';
 import type { TrialOutcome } from './record.js';
-import type { ClientPlan } from './remote-client.js';
+import { type ClientPlan, RemoteClient } from './remote-client.js';
 import { Workload } from './workload.js';
 
 type Programs = Readonly<Record<string, Counting>>;
@@ -30,7 +30,7 @@ export async function runTrial(
   queues: Programs,
 ): Promise<TrialOutcome> {
   const { deployment } = stage;
-  let workload: Workload | undefined;
+  let workload: Workload<RemoteClient> | undefined;
   const run = async () => {
     const target = await prepared(stage, fault);
     deployment.client = stage.clients.on(nodeOf(target.bystander));
@@ -43,8 +43,8 @@ export async function runTrial(
     const inside = { told: { ...login, sentinels }, within: await networkOf(deployment) };
     const outside = { told: { ...login, sentinels: external.sentinels }, within: external.command };
     workload = new Workload(
-      [...plans(commands, inside, ''), ...plans(commands, outside, ' outside')],
-      plans(queues, inside, ''),
+      [...clients(commands, inside, ''), ...clients(commands, outside, ' outside')],
+      clients(queues, inside, ''),
     );
     await workload.start();
     await sleep(MARGIN_MS);
@@ -70,13 +70,16 @@ export async function runTrial(
   }
 }
 
-function plans(programs: Programs, place: Pick<ClientPlan, 'told' | 'within'>, suffix: string): ClientPlan[] {
-  return Object.entries(programs).map(([name, program]) => ({
-    ...place,
-    name: name + suffix,
-    program,
-    resendsCommands: name === 'ioredis',
-  }));
+function clients(programs: Programs, place: Pick<ClientPlan, 'told' | 'within'>, suffix: string): RemoteClient[] {
+  return Object.entries(programs).map(
+    ([name, program]) =>
+      new RemoteClient({
+        ...place,
+        name: name + suffix,
+        program,
+        resendsCommands: name === 'ioredis',
+      }),
+  );
 }
 
 async function caOf({ deployment: { manifest, kubectl } }: Stage): Promise<string | undefined> {

@@ -1,7 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { Pending, sleep, until } from '../cluster/support/wait.js';
 import { checkLinearizability, type Linearizability, type Operation } from './history.js';
-import { type ClientPlan, RemoteClient } from './remote-client.js';
 
 const COMMAND_PAUSE_MS = 10;
 const JOB_PAUSE_MS = 50;
@@ -15,6 +14,26 @@ if found == ARGV[1] then redis.call('SET', KEYS[1], ARGV[2]) end
 return found`;
 /** The write makes this script fail on a replica, which could be behind. */
 const READ_BACK = "redis.call('SADD', KEYS[1], 'end') return redis.call('SMEMBERS', KEYS[1])";
+
+/** A client that executes one request at a time. */
+export interface WorkloadClient {
+  readonly plan: {
+    readonly name: string;
+    /** Whether the client sends a command again after a reconnect, so that it can take effect twice. @default false */
+    readonly resendsCommands?: boolean;
+    /** Whether the client never writes. No blocked write then keeps it from reading stale data. @default false */
+    readonly onlyReads?: boolean;
+  };
+  /** The time of each reply that was not an error, in milliseconds of `performance.now()`. */
+  readonly replyTimes: readonly number[];
+  readonly errors: readonly string[];
+  /** The latest errors, for a failure message. */
+  readonly lastOutput: string;
+  start(): Promise<void>;
+  /** Returns undefined after an error. The request may or may not have taken effect then. */
+  send(request: readonly string[]): Promise<{ readonly value: unknown } | undefined>;
+  close(): void;
+}
 
 export interface ClientResult {
   readonly client: string;
@@ -38,11 +57,9 @@ export interface WorkloadResult {
  * Drives unchanged clients. Each command client alternates between adding a unique member to a set and an operation on
  * a register. Each queue client enqueues jobs. All times come from this process, so the history needs no synchronised clocks.
  */
-export class Workload {
+export class Workload<Client extends WorkloadClient = WorkloadClient> {
   readonly history: Operation[] = [];
-  readonly commandClients: readonly RemoteClient[];
-  private readonly queueClients: readonly RemoteClient[];
-  private readonly acknowledged = new Map<RemoteClient, string[]>();
+  private readonly acknowledged = new Map<Client, string[]>();
   private readonly lastSeen = new Map<string, string>();
   private readonly prefix = `durability:${Date.now().toString(36)}`;
   private readonly loops: Promise<void>[] = [];
@@ -50,9 +67,15 @@ export class Workload {
   private lastId = 0;
   private measuredFrom = 0;
 
-  constructor(commands: readonly ClientPlan[], queues: readonly ClientPlan[] = []) {
-    this.commandClients = commands.map((plan) => new RemoteClient(plan));
-    this.queueClients = queues.map((plan) => new RemoteClient(plan));
+  constructor(
+    readonly commandClients: readonly Client[],
+    private readonly queueClients: readonly Client[] = [],
+    private readonly commandPauseMs = COMMAND_PAUSE_MS,
+  ) {}
+
+  /** The number of set members and jobs whose write has been acknowledged so far. */
+  get acknowledgedCount(): number {
+    return [...this.acknowledged.values()].reduce((sum, ids) => sum + ids.length, 0);
   }
 
   /** Returns when every client has had a successful request. */
@@ -72,8 +95,8 @@ export class Workload {
     this.isStopped = true;
     await within(RECOVERY_SECONDS, 'The last requests', Promise.all(this.loops));
     const outages = new Map(this.clients.map((client) => [client, longestGap(client.replyTimes, this.measuredFrom)]));
-    const members = await readBack(this.commandClients[0] as RemoteClient, ['EVAL', READ_BACK, '1', this.prefix]);
-    const resultOf = async (client: RemoteClient): Promise<ClientResult> => {
+    const members = await readBack(this.commandClients[0] as Client, ['EVAL', READ_BACK, '1', this.prefix]);
+    const resultOf = async (client: Client): Promise<ClientResult> => {
       const found = this.queueClients.includes(client) ? await readBack(client, ['drain']) : members;
       const acknowledged = this.acknowledged.get(client) ?? [];
       return {
@@ -90,10 +113,10 @@ export class Workload {
 
   close(): void {
     this.isStopped = true;
-    for (const client of this.clients) client.process.end();
+    for (const client of this.clients) client.close();
   }
 
-  private get clients(): RemoteClient[] {
+  private get clients(): Client[] {
     return [...this.commandClients, ...this.queueClients];
   }
 
@@ -106,22 +129,24 @@ export class Workload {
     await until('a successful request of every client', RECOVERY_SECONDS, poll, 50);
   }
 
-  private async run(client: RemoteClient): Promise<void> {
+  private async run(client: Client): Promise<void> {
     const acknowledged: string[] = [];
     this.acknowledged.set(client, acknowledged);
     const isQueue = this.queueClients.includes(client);
     while (!this.isStopped) {
       const id = this.nextId();
-      if (await client.send(isQueue ? ['enqueue', id] : ['SADD', this.prefix, id])) acknowledged.push(id);
-      await sleep(isQueue ? JOB_PAUSE_MS : COMMAND_PAUSE_MS);
+      const write = isQueue ? ['enqueue', id] : ['SADD', this.prefix, id];
+      if (!client.plan.onlyReads && (await client.send(write))) acknowledged.push(id);
+      await sleep(isQueue ? JOB_PAUSE_MS : this.commandPauseMs);
       if (!isQueue) await this.useRegister(client);
     }
   }
 
-  private async useRegister(client: RemoteClient): Promise<void> {
+  private async useRegister(client: Client): Promise<void> {
     const key = `${this.prefix}:${randomInt(REGISTERS)}`;
     // A write that takes effect twice is not linearizable on any server, so a client that resends only reads.
-    const kind = client.plan.resendsCommands ? 'read' : ((['read', 'write', 'cas'] as const)[randomInt(3)] ?? 'read');
+    const { resendsCommands, onlyReads } = client.plan;
+    const kind = resendsCommands || onlyReads ? 'read' : ((['read', 'write', 'cas'] as const)[randomInt(3)] ?? 'read');
     const [value, expected] = [this.nextId(), this.lastSeen.get(key) ?? ''];
     const commands = {
       read: ['GET', key],
@@ -150,7 +175,7 @@ function longestGap(times: readonly number[], since: number): number {
   return Math.round(gaps.reduce((longest, gap) => Math.max(longest, gap), 0));
 }
 
-async function readBack(client: RemoteClient, request: readonly string[]): Promise<Set<string>> {
+async function readBack(client: WorkloadClient, request: readonly string[]): Promise<Set<string>> {
   const reply = await within(RECOVERY_SECONDS, `The read-back by ${client.plan.name}`, client.send(request));
   if (!reply) throw new Error(`The read-back by ${client.plan.name} failed: ${client.lastOutput}`);
   return new Set(reply.value as string[]);

@@ -1,0 +1,154 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { signalAll } from '../../../src/cli/rehearse/processes.js';
+import type { Random } from '../../../src/simulator/model/random.js';
+import type { ContainerName, Traffic } from '../../support/rehearsal-network.js';
+import type { Machines } from './machines.js';
+
+/** The faults of a burst start within this time, and most last longer, so they overlap. */
+const BURST_START_MS = 2000;
+/** The longest faults outlast the Sentinels' `down-after`. */
+const DURATION_MS = [500, 8000] as const;
+const SWITCHOVER_TIMEOUT_MS = 10_000;
+
+export interface FaultTarget {
+  readonly machines: Machines;
+  readonly pod: string;
+  readonly others: readonly [string, string];
+  /** The master at the start of the burst. */
+  readonly master: string;
+  readonly durationMs: number;
+}
+
+/** Injects a fault, and resolves when it has ended. Resolves to false if its target was already down, or refused. */
+type Fault = (target: FaultTarget) => Promise<boolean>;
+
+export const FAULTS = {
+  'server killed': (target) => kill(target, 'redis'),
+  'agent killed': (target) => kill(target, 'agent'),
+  'Sentinel killed': (target) => kill(target, 'sentinel'),
+  'gateway killed': (target) => kill(target, 'gateway'),
+  'pod killed': (target) => stop(target, 'crashPod'),
+  'pod deleted': (target) => stop(target, 'deletePod'),
+  'server paused': (target) => pause(target, 'redis'),
+  'agent paused': (target) => pause(target, 'agent'),
+  'Sentinel paused': (target) => pause(target, 'sentinel'),
+  'pod paused': (target) => pause(target, 'redis', 'agent', 'sentinel', 'gateway'),
+  'pod isolated': (target) => drop(target, linksBetween(target.pod, target.others)),
+  'link between two pods cut': (target) => drop(target, linksBetween(target.pod, [target.others[0]])),
+  'replication delayed': delayReplication,
+  'power cut of one pod': (target) => cutPower(target, [target.pod]),
+  'power cut of two pods': (target) => cutPower(target, [target.pod, target.others[0]]),
+  'power cut of all pods': (target) => cutPower(target, [target.pod, ...target.others]),
+  'volume lost': loseVolume,
+  switchover,
+  'SENTINEL FAILOVER': sentinelFailover,
+} satisfies Record<string, Fault>;
+
+export type FaultName = keyof typeof FAULTS;
+
+export interface PlannedFault {
+  readonly name: FaultName;
+  /** The target's distance from the master in the ring of ordinals. 0 is the master. */
+  readonly offset: number;
+  readonly delayMs: number;
+  readonly durationMs: number;
+}
+
+/** Draws two to five faults, of which at most one is a lost volume. Half of them target the master. */
+export function planBurst(random: Random): PlannedFault[] {
+  let names = Object.keys(FAULTS) as FaultName[];
+  return Array.from({ length: 2 + random.below(4) }, () => {
+    const name = random.pick(names);
+    if (name === 'volume lost') names = names.filter((other) => other !== name);
+    return {
+      name,
+      offset: random.pick([0, 0, 1, 2]),
+      delayMs: random.below(BURST_START_MS),
+      durationMs: Math.round(random.scaled(...DURATION_MS)),
+    };
+  });
+}
+
+async function kill({ machines, pod, durationMs }: FaultTarget, name: ContainerName): Promise<boolean> {
+  const container = machines.rehearsal.container(pod, name);
+  const { processes } = container;
+  // An OOM kill hits the server or Sentinel and spares its launch script.
+  const servers = processes.filter(({ program }) => program.endsWith('-server'));
+  container.hold();
+  signalAll(servers.length > 0 ? servers : processes, 'SIGKILL');
+  await sleep(durationMs);
+  container.release();
+  return processes.length > 0;
+}
+
+async function pause({ machines, pod, durationMs }: FaultTarget, ...names: ContainerName[]): Promise<boolean> {
+  const running = () => names.flatMap((name) => machines.rehearsal.container(pod, name).processes);
+  const paused = running();
+  signalAll(paused, 'SIGSTOP');
+  await sleep(durationMs);
+  signalAll(running(), 'SIGCONT');
+  return paused.length > 0;
+}
+
+async function stop({ machines, pod, durationMs }: FaultTarget, method: 'crashPod' | 'deletePod'): Promise<boolean> {
+  if (machines.isDown(pod)) return false;
+  await machines.restartAfter(pod, async () => {
+    await machines.rehearsal[method](pod);
+    await sleep(durationMs);
+  });
+  return true;
+}
+
+/** Clients still reach both sides, so that they would notice a second master. */
+function linksBetween(pod: string, others: readonly string[]): Traffic[] {
+  return [{ from: others, to: pod }, ...others.map((to) => ({ from: [pod], to }))];
+}
+
+async function drop({ machines, durationMs }: FaultTarget, traffic: readonly Traffic[]): Promise<boolean> {
+  const heal = machines.network.drop(...traffic);
+  await sleep(durationMs);
+  heal();
+  return true;
+}
+
+/** Holds back the replication stream to one replica. TCP delivers it later, and all other connections keep working. */
+function delayReplication(target: FaultTarget): Promise<boolean> {
+  const { pod, others, master } = target;
+  const replica = pod === master ? others[0] : pod;
+  return drop(target, [{ from: [replica], container: 'redis', to: master, packets: 'reply data' }]);
+}
+
+async function cutPower({ machines, durationMs }: FaultTarget, pods: readonly string[]): Promise<boolean> {
+  const { rehearsal, network } = machines;
+  // A machine without power does not close its connections.
+  const outgoing = rehearsal.servers.map((to) => ({ from: pods, to }));
+  const reconnect = network.drop(...outgoing, ...pods.map((to) => ({ to })));
+  for (const pod of pods) rehearsal.freeze(pod);
+  const cuts = pods.map((pod) => rehearsal.crashPod(pod).then(() => machines.onDisk(pod, 'cut', 'restore')));
+  const outage = Promise.all([...cuts, sleep(durationMs)]).then(reconnect);
+  await Promise.all(pods.map((pod) => machines.restartAfter(pod, () => outage)));
+  return true;
+}
+
+async function loseVolume({ machines, pod, durationMs }: FaultTarget): Promise<boolean> {
+  await machines.restartAfter(pod, async () => {
+    await machines.rehearsal.crashPod(pod);
+    await Promise.all([machines.onDisk(pod, 'remove', 'create'), sleep(durationMs)]);
+  });
+  return true;
+}
+
+async function switchover({ machines: { rehearsal }, master }: FaultTarget): Promise<boolean> {
+  const { configEpoch } = await rehearsal.view.sentinelView(master);
+  const agent = rehearsal.container(master, 'agent');
+  if (configEpoch < 0 || !agent.running) return false;
+  const command = [process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'switchover', String(configEpoch)];
+  const logged = agent.output().length;
+  await agent.execute(command, SWITCHOVER_TIMEOUT_MS);
+  return !agent.output().includes('"outcome":"refused"', logged);
+}
+
+async function sentinelFailover({ machines: { rehearsal }, pod }: FaultTarget): Promise<boolean> {
+  const reply = rehearsal.view.sentinel(pod, 'SENTINEL', 'FAILOVER', rehearsal.endpoints.masterName);
+  return (await reply.catch(() => undefined)) === 'OK';
+}

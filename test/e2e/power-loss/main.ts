@@ -1,0 +1,67 @@
+// DISKS=PROGRAM node bench/run.mjs test/e2e/power-loss [--engine redis] [--seed 1] [--runs 6] [--faults 50] [--checkout .] [--keep]
+//   Rehearses a durable topology on disks that lose power, under random overlapping faults. Prints one line of JSON for each
+//   run, and exits with 1 if a run loses a write, is not linearizable, or does not recover. See docs/durability-evidence.md.
+//   --seed      The seed of the first run. It determines the faults, but not the timing of the processes.
+//   --faults    The minimum number of faults in each run.
+//   --checkout  The folder of the built checkout to test.
+//   --keep      Keeps the logs and the history of every run, instead of only those of failed runs.
+//   It needs root, nftables and Go. DISKS is a program with these commands:
+//     create FOLDER   Mounts a new file system on the folder.
+//     cut FOLDER      Discards all data that has not reached the disk, for example with EXT4_IOC_SHUTDOWN.
+//     restore FOLDER  Mounts the file system again.
+//     remove FOLDER   Unmounts and deletes the file system.
+import { loadavg } from 'node:os';
+import { parseArgs } from 'node:util';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Random } from '../../../src/simulator/model/random.js';
+import { synthesizeWith } from '../../support/checkout.js';
+import { canDropPackets } from '../../support/rehearsal-network.js';
+import { buildChecker } from '../durability/history.js';
+import { Machines } from './machines.js';
+import { FaultRun } from './run.js';
+
+export async function main(args: readonly string[]): Promise<number> {
+  const { values } = parseArgs({
+    args: [...args],
+    options: {
+      engine: { type: 'string', default: 'redis' },
+      seed: { type: 'string', default: '1' },
+      runs: { type: 'string', default: '6' },
+      faults: { type: 'string', default: '50' },
+      checkout: { type: 'string', default: '.' },
+      keep: { type: 'boolean', default: false },
+    },
+  });
+  const positive = (name: 'seed' | 'runs' | 'faults') => {
+    if (/^[1-9]\d*$/.test(values[name])) return Number(values[name]);
+    throw new Error(`--${name} must be a positive whole number, got '${values[name]}'.`);
+  };
+  const [firstSeed, runs, faults] = [positive('seed'), positive('runs'), positive('faults')];
+  const diskTool = process.env.DISKS;
+  if (!diskTool) throw new Error('DISKS is not set. Set it to a program as described in test/e2e/power-loss/main.ts.');
+  if (!canDropPackets()) throw new Error("'nft list tables' failed. Install nftables, and run this test as root.");
+  const objects = synthesizeWith(values.checkout, { profile: 'durable', engine: values.engine });
+  await buildChecker();
+
+  let failures = 0;
+  for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
+    const rehearsal = await Rehearsal.create(objects);
+    const machines = new Machines(rehearsal, diskTool);
+    let keep = values.keep;
+    try {
+      await machines.start();
+      await rehearsal.healthy();
+      const result = await new FaultRun(machines).run(new Random(seed), faults);
+      const passed = result.lost === 0 && result.linearizable === 'yes';
+      if (!passed) failures++;
+      keep ||= !passed;
+      const { engine, version, folder } = rehearsal;
+      const load = Math.round(loadavg()[0] ?? 0);
+      console.log(JSON.stringify({ engine, version, seed, passed, load, ...result, logs: keep ? folder : undefined }));
+    } finally {
+      await rehearsal.close({ keep });
+      machines.close();
+    }
+  }
+  return Number(failures > 0);
+}
