@@ -170,6 +170,7 @@ export class Agent implements DriverHost {
       log: (event) => this.log(event),
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
+      this.peerNetwork,
       sentinelEvents(context, () => peers.expireNearest()),
       usesLease(plan) && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
       ...this.passwordRotations,

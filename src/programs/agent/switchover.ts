@@ -2,7 +2,7 @@
 // `agent.cjs switchover`, which runs under `kubectl exec`, or from the signed HTTP request of a failover drill.
 
 import { randomUUID } from 'node:crypto';
-import { linkSync } from 'node:fs';
+import { existsSync, linkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAgentStatus } from '../../contract/agent-status.js';
@@ -57,7 +57,8 @@ export async function requestSwitchover(settings: AgentSettings, args: readonly 
  */
 export function takeSwitchoverRequest(runDir: string, realNow: number): ReceivedSwitchover | undefined {
   const path = join(runDir, REQUEST_FILE);
-  const text = readText(path);
+  // This check runs every second, and a failed read would create an exception each time.
+  const text = existsSync(path) ? readText(path) : undefined;
   if (text === undefined) return undefined;
   try {
     remove(path);

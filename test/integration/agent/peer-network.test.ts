@@ -34,6 +34,8 @@ async function agent(
   await network.listen(host);
   network.publish(first);
   network.start();
+  const mainLoop = setInterval(() => network.tick(performance.now()), 50);
+  onTestFinished(() => clearInterval(mainLoop));
   const receives = (epoch: number) => until(() => reports.at(-1)?.term.epoch === epoch, `a report of epoch ${epoch}`);
   return { host, network, reports, closed, receives };
 }

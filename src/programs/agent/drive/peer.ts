@@ -1,12 +1,12 @@
 import type { Contact } from '../decide/observed-state.js';
 import type { PeerConnection, PeerConnectionEvents, RequestEnd } from './peer-connection.js';
-import { isDue } from './periodic.js';
+import { nextDue } from './periodic.js';
 
 /** A connection is closed if a request has had no reply for this long. */
 const REQUEST_TIMEOUT_MS = 5000;
 /** The default interval between connection attempts. */
 export const RECONNECT_MS = 200;
-/** The default minimum interval between two identical queries to a server or Sentinel. */
+/** The minimum interval between two identical queries to a server or Sentinel. */
 const MIN_POLL_INTERVAL_MS = 3;
 
 /** The part of a peer's observed state that `PeerPoller` updates. */
@@ -50,11 +50,6 @@ export interface PeerPollerProps<Query> {
    * of life. A service mesh's proxy accepts and closes connections even if the peer is down or unreachable.
    */
   readonly isRemote?: boolean;
-  /**
-   * The minimum interval between two identical queries, in milliseconds.
-   * @default 3
-   */
-  readonly minPollIntervalMs?: number;
   /**
    * Returns the interval between connection attempts, in milliseconds.
    * @default 200
@@ -105,17 +100,14 @@ export class PeerPoller<Query> {
   want(kind: string, age: number, now: number): number {
     const entry = this.polls.get(kind);
     if (!entry) return Number.POSITIVE_INFINITY;
-    const interval = Math.max(
-      age,
-      this.isConnected ? (this.props.minPollIntervalMs ?? MIN_POLL_INTERVAL_MS) : this.reconnectDelay(now),
-    );
+    const minInterval = this.isConnected ? MIN_POLL_INTERVAL_MS : this.reconnectDelay(now);
+    const due = () => Math.max(nextDue(entry.attemptAt, age), entry.attemptAt + minInterval);
     if (!entry.inFlight) {
-      const due = entry.attemptAt + interval;
-      if (!isDue(due, age, now)) return due;
+      if (now < due()) return due();
       this.poll(entry, now, true);
     }
     // Record the due time, because a reply that reports no change does not trigger another call.
-    entry.dueAt = entry.attemptAt + interval;
+    entry.dueAt = due();
     return entry.dueAt > now ? entry.dueAt : Number.POSITIVE_INFINITY;
   }
 

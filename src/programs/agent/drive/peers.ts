@@ -7,7 +7,7 @@ import {
   type MutableSentinelState,
   type MutableServerState,
 } from './peer-state.js';
-import { LOCAL_MIN_POLL_INTERVAL_MS, LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
+import { LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
 import type { ConfirmationResult, Transport } from './transport.js';
 
 /** How often the agent polls the number of clients that the local server has disconnected for exceeding a limit. */
@@ -166,7 +166,6 @@ export class PeerPollers<Query> {
       isRemote: !isOwn,
       ...(isOwn && {
         connectedOnly: true,
-        minPollIntervalMs: LOCAL_MIN_POLL_INTERVAL_MS,
         reconnectDelay: (at) => this.localDelay(at),
         onLost: () => {
           // The server may have exited, so poll it at once.

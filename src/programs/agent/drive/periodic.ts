@@ -1,17 +1,11 @@
 /**
- * Batches periodic work. Each wake-up of an idle agent costs about 0.5 ms of CPU time. Tasks that are due soon
- * therefore run together with those that are due now, so all tasks that run once per second end up sharing one wake-up.
+ * Batches periodic work. Each wake-up of an idle agent costs about 0.5 ms of CPU time. Periodic tasks therefore run
+ * on the whole seconds of the agent's clock, or on a fraction of a second, and share their wake-ups.
  */
 
-/**
- * How much earlier than scheduled a periodic task may run, to share a wake-up with other tasks. The value equals the
- * interval at which an agent polls its local master.
- */
-const MAX_EARLY_MS = 250;
-/**
- * The largest fraction of its period by which a task may run early. This limit keeps tasks with a short period from
- * running much more often than requested.
- */
+/** Tasks with a shorter period run only while the agent is busy anyway, and are not aligned. */
+const MIN_ALIGNED_PERIOD_MS = 250;
+/** The largest fraction of its period by which a task runs early to become aligned. */
 const MAX_EARLY_FRACTION = 1 / 4;
 
 /**
@@ -20,14 +14,17 @@ const MAX_EARLY_FRACTION = 1 / 4;
  *
  * The value equals the interval at which the agent polls its local master, so it causes no extra wake-ups.
  */
-export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
+export const MAX_SLEEP_WHILE_PENDING_MS = 250;
 
 /** The fallback interval for checking the pod's in-memory volume. The kernel normally reports changes at once. */
 export const FILE_CHECK_INTERVAL_MS = 1000;
 
-/** Whether a periodic task is due, or close enough to its `due` time to run early. */
-export function isDue(due: number, period: number, now: number): boolean {
-  return due - now <= Math.min(MAX_EARLY_MS, period * MAX_EARLY_FRACTION);
+/** Returns the time at which a task that last ran at `doneAt` is due. That is at most one period later. */
+export function nextDue(doneAt: number, period: number): number {
+  const latest = doneAt + period;
+  if (period < MIN_ALIGNED_PERIOD_MS) return latest;
+  const step = Math.min(period, 1000);
+  return Math.max(Math.floor(latest / step) * step, latest - period * MAX_EARLY_FRACTION);
 }
 
 export class Periodic {
@@ -37,12 +34,12 @@ export class Periodic {
   constructor(private readonly period: number) {}
 
   get due(): number {
-    return this.doneAt + this.period;
+    return nextDue(this.doneAt, this.period);
   }
 
   /** Returns whether the task should run now, and if so starts the next period. */
   startIfDue(now: number): boolean {
-    if (!isDue(this.due, this.period, now)) return false;
+    if (now < this.due) return false;
     this.doneAt = now;
     return true;
   }

@@ -1,11 +1,6 @@
 import type { EngineProcess } from '../decide/observed-state.js';
 
 /**
- * The minimum interval between polls of the local server. The agent polls the other servers right after the local one,
- * and this interval lets their replies arrive before the next round of polls.
- */
-export const LOCAL_MIN_POLL_INTERVAL_MS = 10;
-/**
  * The interval between attempts to connect to the local Sentinel. It is short because attempts are cheap, and a
  * starting pod waits for this connection.
  */

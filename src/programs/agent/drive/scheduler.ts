@@ -1,7 +1,7 @@
 import type { Decision } from '../decide/agent.js';
 import type { PollNeeds } from '../decide/orders.js';
 import { isSteadyState } from '../decide/steady-state.js';
-import { FILE_CHECK_INTERVAL_MS, isDue, MAX_SLEEP_WHILE_PENDING_MS } from './periodic.js';
+import { MAX_SLEEP_WHILE_PENDING_MS } from './periodic.js';
 
 /**
  * Determines when the agent next wakes up, and when it next runs its decision functions. An idle agent only polls. It
@@ -33,7 +33,7 @@ export class Scheduler {
 
   /** Whether the agent, on waking up, only needs to send polls and can skip the decision functions. */
   onlyPolls(now: number, awaitsLocalReply: boolean): boolean {
-    return this.steady && !awaitsLocalReply && !isDue(this.decideAt, FILE_CHECK_INTERVAL_MS, now);
+    return this.steady && !awaitsLocalReply && now < this.decideAt;
   }
 
   /** Returns the time of the next wake-up. `pollAt` is when the next poll is due. */

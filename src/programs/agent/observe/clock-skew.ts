@@ -1,7 +1,7 @@
 import { parseInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MemberAddress } from '../decide/observed-state.js';
-import { isDue } from '../drive/periodic.js';
+import { nextDue } from '../drive/periodic.js';
 import { event } from '../events.js';
 import type { ServerConnections } from './servers.js';
 
@@ -37,8 +37,8 @@ export class ClockSkewMonitor {
 
   /** Compares the clocks if a check is due, and returns the time of the next check. */
   tick(now: number): number {
-    if (isDue(this.dueAt, FIRST_CHECK_INTERVAL_MS, now)) {
-      this.dueAt = now + (this.aheadMs === undefined ? FIRST_CHECK_INTERVAL_MS : SKEW_CHECK_INTERVAL_MS);
+    if (now >= this.dueAt) {
+      this.dueAt = nextDue(now, this.aheadMs === undefined ? FIRST_CHECK_INTERVAL_MS : SKEW_CHECK_INTERVAL_MS);
       void this.compare();
     }
     return this.dueAt;

@@ -9,6 +9,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { AgentReport } from '../decide/observed-state.js';
 import { HEARTBEAT_MS, MASTER_HEARTBEAT_MS } from '../decide/reports.js';
+import { Periodic } from '../drive/periodic.js';
 
 const RECONNECT_MS = 200;
 /** A lost SYN is sent again only after a second, so waiting longer is no faster than a new attempt. */
@@ -38,8 +39,9 @@ export interface PeerNetworkProps {
 export class PeerNetwork {
   private readonly sessions = new Set<PeerSession>();
   private readonly byOrdinal = new Map<number, PeerSession>();
+  private readonly heartbeats = new Periodic(HEARTBEAT_MS);
+  private masterHeartbeats?: NodeJS.Timeout;
   private payload = '';
-  private isLeading = false;
   private isClosed = false;
   private server?: Server;
 
@@ -54,27 +56,34 @@ export class PeerNetwork {
 
   start(): void {
     for (const ordinal of this.props.hosts.keys()) this.dial(ordinal);
-    this.scheduleHeartbeat();
+  }
+
+  /** Sends the heartbeats if they are due, in a wake-up of the main loop. Returns when to call this method again. */
+  tick(now: number): number {
+    if (this.heartbeats.startIfDue(now) && !this.masterHeartbeats) this.heartbeat(HEARTBEAT_MS);
+    return this.heartbeats.due;
   }
 
   publish(report: AgentReport): void {
     this.payload = JSON.stringify(report);
-    this.isLeading = report.isLeading;
+    if (report.isLeading && this.props.detectsNodeLoss) {
+      this.masterHeartbeats ??= setInterval(() => this.heartbeat(MASTER_HEARTBEAT_MS), MASTER_HEARTBEAT_MS).unref();
+    } else {
+      clearInterval(this.masterHeartbeats);
+      this.masterHeartbeats = undefined;
+    }
     for (const session of this.sessions) session.send(this.payload);
   }
 
   close(): void {
     this.isClosed = true;
+    clearInterval(this.masterHeartbeats);
     this.server?.close();
     for (const { socket } of this.sessions) socket.destroy();
   }
 
-  private scheduleHeartbeat(): void {
-    const intervalMs = this.isLeading && this.props.detectsNodeLoss ? MASTER_HEARTBEAT_MS : HEARTBEAT_MS;
-    setTimeout(() => {
-      for (const session of this.sessions) session.heartbeat(intervalMs);
-      if (!this.isClosed) this.scheduleHeartbeat();
-    }, intervalMs).unref();
+  private heartbeat(intervalMs: number): void {
+    for (const session of this.sessions) session.heartbeat(intervalMs);
   }
 
   private dial(ordinal: number): void {

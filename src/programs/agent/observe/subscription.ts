@@ -3,6 +3,7 @@ import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
 import type { MemberAddress } from '../decide/observed-state.js';
+import { nextDue } from '../drive/periodic.js';
 import type { MemberNames } from '../tls/member-names.js';
 import { Link, type LinkProps } from './link.js';
 import { serverLink } from './servers.js';
@@ -42,14 +43,15 @@ export class Subscription {
   /** Reconnects or sends a PING if either is due. Returns when to call this method again. */
   tick(now: number): number {
     const interval = this.link.connectedSince === undefined ? RECONNECT_MS : PING_INTERVAL_MS;
-    if (now < this.attemptAt + interval) return this.attemptAt + interval;
+    const due = nextDue(this.attemptAt, interval);
+    if (now < due) return due;
     if (this.pinging) this.link.abort();
     this.attemptAt = now;
     this.pinging = true;
     this.link.ask(['PING'], () => {
       this.pinging = false;
     });
-    return now + interval;
+    return nextDue(now, interval);
   }
 }
 

@@ -1,38 +1,31 @@
 import { describe, expect, it } from 'vitest';
-import { isDue, Periodic } from '../../../../src/programs/agent/drive/periodic.js';
+import { nextDue, Periodic } from '../../../../src/programs/agent/drive/periodic.js';
 
 describe('a periodic task', () => {
   it.each([
-    ['with a period of 1 s is due up to 250 ms early', 1000, 750, 749],
-    ['with a longer period is also due at most 250 ms early', 10_000, 9750, 9749],
-    ['with a shorter period is due up to a quarter of the period early', 100, 75, 74],
-  ])('%s', (_, period, first, before) => {
-    expect(isDue(period, period, first)).toBe(true);
-    expect(isDue(period, period, before)).toBe(false);
-  });
-
-  it('with period 0 is never due early', () => {
-    expect(isDue(3, 0, 2)).toBe(false);
-    expect(isDue(3, 0, 3)).toBe(true);
+    ['stays on the whole second although it ran late', 1000, 5003, 6000],
+    ['moves towards the whole second by at most a quarter of its period', 1000, 5600, 6350],
+    ['with a long period reaches the whole second at once', 10_000, 5600, 15_000],
+    ['with a period of 250 ms runs on the quarters of a second', 250, 5260, 5500],
+    ['with a short period is not aligned', 100, 5010, 5110],
+  ])('%s', (_, period, doneAt, due) => {
+    expect(nextDue(doneAt, period)).toBe(due);
   });
 });
 
 describe('periodic timers', () => {
-  it('share the wake-ups of the polls of a master', () => {
-    const starts = [130, 460, 610, 910];
-    const slow = starts.map((start) => ({ start, rhythm: new Periodic(1000), done: 0 }));
-    const queries = new Periodic(250);
-    let now = 0;
-    let wakeUps = 0;
-    while (now < 20_000) {
-      wakeUps++;
-      queries.startIfDue(now);
-      for (const one of slow) if (now >= one.start && one.rhythm.startIfDue(now)) one.done++;
-      const dues = slow.map(({ start, rhythm: periodic }) => Math.max(start, periodic.due));
-      now = Math.min(queries.due, ...dues.filter((due) => due > now));
+  it('share one wake-up per second, whenever they started', () => {
+    const tasks = [130, 460, 610, 910].map((start) => {
+      const task = new Periodic(1000);
+      task.startIfDue(start);
+      return task;
+    });
+    const wakeUps: number[] = [];
+    for (let now = 1000; now <= 8000; now = Math.min(...tasks.map(({ due }) => due))) {
+      wakeUps.push(now);
+      for (const task of tasks) task.startIfDue(now);
     }
-    expect(wakeUps).toBeLessThanOrEqual(20 * 4 + starts.length);
-    for (const { done } of slow) expect(done).toBeGreaterThanOrEqual(19);
+    expect(wakeUps.filter((at) => at > 4000)).toEqual([5000, 6000, 7000, 8000]);
   });
 
   it('can be made due immediately', () => {
@@ -41,6 +34,6 @@ describe('periodic timers', () => {
     expect(periodic.startIfDue(500)).toBe(false);
     periodic.makeDue();
     expect(periodic.startIfDue(500)).toBe(true);
-    expect(periodic.due).toBe(1500);
+    expect(periodic.due).toBe(1250);
   });
 });

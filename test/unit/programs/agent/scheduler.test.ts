@@ -17,11 +17,11 @@ describe('the scheduling of an agent', () => {
     expect(paced({ ...QUIET, again: 200 }).isSteadyState).toBe(false);
   });
 
-  it('only polls on a wake-up, until decisions are nearly due', () => {
+  it('only polls on a wake-up, until decisions are due', () => {
     expect(paced().onlyPolls(500, false)).toBe(true);
-    expect(paced().onlyPolls(750, false)).toBe(false);
+    expect(paced().onlyPolls(1000, false)).toBe(false);
     // Other periodic work is due earlier, at 600 ms.
-    expect(paced(QUIET, 600).onlyPolls(500, false)).toBe(false);
+    expect(paced(QUIET, 600).onlyPolls(600, false)).toBe(false);
   });
 
   it('decides on every wake-up if it is not idle or the local server does not reply', () => {
