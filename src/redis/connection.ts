@@ -94,8 +94,7 @@ export class Connection {
       this.settleClosed = resolve;
     });
     this.parser = new Parser((reply, push) => this.receive(reply, push), options.limits ?? LIMITS);
-    this.socket = dial(endpoint);
-    this.socket.on('data', (chunk: Buffer) => this.take(chunk));
+    this.socket = dial(endpoint, (chunk) => this.take(chunk));
     this.socket.on('error', (error) => this.end(outcomeOfError(error, this.waitedMs())));
     this.socket.on('close', () => this.end({ kind: 'refused', message: 'the connection was closed' }));
     this.authenticate();

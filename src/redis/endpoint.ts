@@ -42,8 +42,19 @@ export function needsNoPassword(error: string): boolean {
 /** How long a connection is idle before TCP keepalive probes start. The probes detect a peer that has disappeared. */
 const KEEP_ALIVE_MS = 10_000;
 
-export function dial({ host, port, tls }: Endpoint): Socket {
-  const options = { host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
+const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
+
+/**
+ * Opens a TCP or TLS connection.
+ * @param onData receives the data instead of the `data` event, which costs more CPU. A chunk is valid only during the call.
+ */
+export function dial({ host, port, tls }: Endpoint, onData?: (chunk: Buffer) => void): Socket {
+  const callback = (length: number) => {
+    onData?.(READ_BUFFER.subarray(0, length));
+    return true;
+  };
+  const onread = onData && { buffer: READ_BUFFER, callback };
+  const options = { host, port, onread, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
   return tls ? connectTls({ ...options, ...tls }) : connectTcp(options);
 }
 

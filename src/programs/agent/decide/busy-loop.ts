@@ -5,12 +5,16 @@ import type { Step } from './orders.js';
 
 /** The longest interval between CPU samples. */
 const MAX_SAMPLE_INTERVAL_MS = 8000;
+/** A busy loop begins when a pod returns, so samples become rare after this many normal ones with all pods present. */
+const CALM_SAMPLES = 20;
 /** A Sentinel may be in a busy loop if it uses at least this percentage of one CPU core. About 2% is normal. */
 export const BUSY_LOOP_CPU_PERCENT = 25;
 
 export interface BusyLoopMemory {
   /** Whether the Sentinel's previous CPU sample was high enough to suggest a busy loop. */
   readonly isBusy?: boolean;
+  /** The number of normal samples since the last high one, and since another server's agent was last missing. */
+  readonly normalSamples?: number;
   readonly everyMs: number;
   readonly seenAt: number;
 }
@@ -28,27 +32,30 @@ export interface BusyLoopMemory {
  *
  * | CPU usage | Action |
  * |---|---|
- * | Below 25% | Sample again in 1 s |
+ * | Below 25% | Sample again in 1 s, or in 8 s once no server's pod has been missing for 20 samples |
  * | At least 25% in one sample | Wait for the next sample |
  * | At least 25% in consecutive samples | Reconnect the Sentinel, and double the sampling interval, up to 8 s |
  */
-export function decideBusyLoop(observed: ObservedState, memory: BusyLoopMemory): Step<BusyLoopMemory> {
-  const cpu = observed.sentinelCpu;
-  const needs = { cpu: memory.everyMs };
-  if (!observed.plan.hasSentinel || observed.sentinel.state !== 'running')
+export function decideBusyLoop(observed: ObservedState, before: BusyLoopMemory): Step<BusyLoopMemory> {
+  const { sentinelCpu: cpu, plan, agents } = observed;
+  const isPodMissing = agents.size + Number(plan.hasServer) < plan.servers.length;
+  const memory = isPodMissing ? { ...before, normalSamples: 0 } : before;
+  const { normalSamples = 0 } = memory;
+  const needs = { cpu: normalSamples < CALM_SAMPLES ? memory.everyMs : MAX_SAMPLE_INTERVAL_MS };
+  if (!plan.hasSentinel || observed.sentinel.state !== 'running')
     return { memory, orders: [], needs: {}, why: 'no Sentinel is running' };
   if (!cpu || cpu.at <= memory.seenAt) return { memory, orders: [], needs, why: 'no new CPU sample' };
   if (cpu.percent < BUSY_LOOP_CPU_PERCENT) {
     return {
-      memory: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at },
+      memory: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at, normalSamples: normalSamples + 1 },
       orders: [],
-      needs: { cpu: CPU_SAMPLE_INTERVAL_MS },
+      needs,
       why: 'CPU usage is normal',
     };
   }
   if (!memory.isBusy) {
     return {
-      memory: { ...memory, isBusy: true, seenAt: cpu.at },
+      memory: { everyMs: memory.everyMs, isBusy: true, seenAt: cpu.at },
       orders: [],
       needs,
       why: 'CPU usage is high; the Sentinel may be in a busy loop',

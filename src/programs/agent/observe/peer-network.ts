@@ -19,6 +19,8 @@ const SILENCE_TIMEOUT_MS = 4000;
 /** A report has about 1 KiB. */
 const MAX_LINE_LENGTH = 16_384;
 const MAX_CONNECTIONS = 256;
+/** The number of heartbeats that are signed at once. Most of the CPU time of a single signature is spent on cache misses. */
+const HEARTBEAT_BATCH = 16;
 const NONCE = /^[0-9a-f]{32}$/;
 
 export interface PeerNetworkProps {
@@ -137,6 +139,8 @@ class PeerSession {
   private buffer = '';
   /** The time without a valid line. It is counted in heartbeats, so that this agent's own stalls do not add to it. */
   private silentMs = 0;
+  /** The signatures of the next heartbeats in each direction. */
+  private readonly batches = new Map<boolean, { first: number; passwords: string; signatures: string[][] }>();
 
   constructor(
     readonly socket: Socket,
@@ -200,6 +204,18 @@ class PeerSession {
   }
 
   private sign(isFromDialer: boolean, number: number, payload: string): string[] {
+    if (payload !== '') return this.hmacs(isFromDialer, number, payload);
+    const passwords = this.props.passwords().join('\n');
+    let batch = this.batches.get(isFromDialer);
+    if (batch?.passwords !== passwords || number >= batch.first + HEARTBEAT_BATCH) {
+      const signatures = Array.from({ length: HEARTBEAT_BATCH }, (_, at) => this.hmacs(isFromDialer, number + at, ''));
+      batch = { first: number, passwords, signatures };
+      this.batches.set(isFromDialer, batch);
+    }
+    return batch.signatures[number - batch.first] as string[];
+  }
+
+  private hmacs(isFromDialer: boolean, number: number, payload: string): string[] {
     const nonces = this.isDialer ? `${this.nonce} ${this.peerNonce}` : `${this.peerNonce} ${this.nonce}`;
     const text = `agent-report/1 ${this.props.topology} ${nonces} ${isFromDialer} ${number} ${payload}`;
     return this.props.passwords().map((password) => createHmac('sha256', password).update(text).digest('base64url'));

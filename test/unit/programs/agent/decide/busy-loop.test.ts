@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type BusyLoopMemory, decideBusyLoop } from '../../../../../src/programs/agent/decide/busy-loop.js';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { formatEvent } from '../../../../../src/programs/agent/events.js';
+import { report } from '../../../../support/agent/protocol.js';
 import { Scene, type SceneProps } from './scene.js';
 
 /**
@@ -52,6 +53,21 @@ describe('a Sentinel', () => {
 
   it('that is busy in a single sample, as at startup, is not reconnected', () => {
     expect(looksAt((second) => (second % 5 === 0 ? 90 : 2), 20)).toEqual([]);
+  });
+
+  it('is sampled rarely while it is calm, and every second again once a pod is missing', () => {
+    const observed = new Scene().observed();
+    const withAgents = (...ordinals: number[]) => ({
+      ...observed,
+      agents: new Map(ordinals.map((ordinal) => [ordinal, { report: report(ordinal), receivedAt: observed.now }])),
+    });
+    let memory = newMemory().busyLoop;
+    for (let at = 0; at < 20; at++) {
+      memory = decideBusyLoop({ ...withAgents(1, 2), sentinelCpu: { at, percent: 2 } }, memory).memory;
+    }
+    expect(decideBusyLoop(withAgents(1, 2), memory).needs).toEqual({ cpu: 8000 });
+    memory = decideBusyLoop(withAgents(1), memory).memory;
+    expect(decideBusyLoop(withAgents(1, 2), memory).needs).toEqual({ cpu: 1000 });
   });
 
   it('is ignored if it is not running or not in this pod', () => {
