@@ -1,7 +1,7 @@
 import { event } from '../events.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
-import { addressOf, isWritable } from './reports.js';
+import { addressOf, isWritable, peerReports } from './reports.js';
 import { freshView, majority, runningInfo } from './views.js';
 
 /** How long a new master waits for its replicas before clients are sent to it. Until they connect, it rejects writes. */
@@ -24,7 +24,7 @@ export interface AnnouncementMemory {
  *
  * | Condition | Action |
  * |---|---|
- * | This server has just been promoted | Announce it once enough replicas have connected, or after 50 ms |
+ * | This server has just been promoted | Announce it once enough replicas have joined its term, or after 50 ms |
  * | A Sentinel reports an older epoch | Announce the master every 500 ms |
  */
 export function decideAnnouncement(
@@ -41,9 +41,10 @@ export function decideAnnouncement(
   const memory = before.epoch === epoch ? before : { epoch, since: now };
   const { since = now, announcedAt } = memory;
   if (isLeading && announcedAt === undefined) {
-    const connected = runningInfo(observed)?.replicas.filter(({ online }) => online).length ?? 0;
-    if (connected < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
-      return { ...idle(memory, 'waiting for the replicas to connect', { own: 0 }), again: 5 };
+    // A replica that has joined the term connects while the Sentinels inform the clients.
+    const joined = peerReports(observed).filter((peer) => peer.term.epoch === epoch).length;
+    if (joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
+      return { ...idle(memory, 'waiting for the replicas to join'), again: since + REPLICAS_WAIT_MS - now };
     }
   } else {
     const askedSince = (announcedAt ?? since) + ANNOUNCE_INTERVAL_MS;

@@ -22,6 +22,8 @@ const VOTE_RETRY_MS = 300;
 /** How long the Sentinels' votes stay valid if the Sentinels may promote. It is the shortest `failoverTimeout`. */
 const VOTES_VALID_MS = 3000;
 const ELECTION_NEEDS: PollNeeds = { servers: 200, sentinels: 500 };
+/** Most elections end within this time. Until then, only the coordinator polls, so that the others reply sooner. */
+const BYSTANDER_MS = 100;
 
 export interface FailoverMemory {
   /** The time since which the agent has had a ballot without a master. */
@@ -149,7 +151,8 @@ function withoutMaster(
   const { ballot, choice } = member;
   const start = (trigger: Trigger) => startElection(observed, memory, input, trigger, round.nextNumber);
   const wait = (why: string) => idle({ failover: { ...memory, attempt: undefined } }, why);
-  round.add('election', { ...idle(undefined, `epoch ${ballot.epoch} has no master`, ELECTION_NEEDS), again: 100 });
+  const needs = memory.election || observed.now - memory.sealedSince >= BYSTANDER_MS ? ELECTION_NEEDS : {};
+  round.add('election', { ...idle(undefined, `epoch ${ballot.epoch} has no master`, needs), again: 100 });
   if (ballot.epoch === 0) {
     const isFirst = plan.ordinal === 0 || observed.promoteOrdered;
     return isFirst
@@ -221,7 +224,7 @@ function startElection(
   const obstacle = whyNotYet(observed, member, own, trigger, attempt.since);
   if (obstacle) {
     attempt = { ...attempt, votes: undefined };
-    return pending(obstacle, ELECTION_NEEDS);
+    return pending(obstacle, trigger.isOwn || now - attempt.since >= BYSTANDER_MS ? ELECTION_NEEDS : {});
   }
   if (isWritable(observed) && after >= FIRST_EPOCH && attempt.votes?.outcome !== 'won') {
     const step = collectVotes(observed, attempt, nextNumber);

@@ -207,7 +207,9 @@ function decideDemotion(
   const isAnnounced = epoch >= term.epoch && votes >= majority(plan.sentinels.length);
   const waited = now - replaced.at;
   if (!isAnnounced && waited < ANNOUNCEMENT_WAIT_MS && !replaced.hasRedirected) {
-    return { ...idle({ staysMaster: true, replaced }, 'waiting for the announcement', { sentinels: 0 }), again: 10 };
+    // The nearest Sentinel's event wakes the agent. Until then, fast polls would only slow the Sentinels down.
+    const needs = { sentinels: epoch >= term.epoch ? 0 : 20 };
+    return { ...idle({ staysMaster: true, replaced }, 'waiting for the announcement', needs), again: 20 };
   }
   const staysMaster = observed.isProxied === true && waited < PROXY_DISCOVERY_MS;
   const step = idle({ staysMaster, replaced: { ...replaced, hasRedirected: true } }, 'redirecting the clients');
