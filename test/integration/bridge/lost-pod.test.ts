@@ -46,6 +46,21 @@ it.for(PROFILES)('a %s standby replicates and can be promoted without any one po
   expect(await keyCounts(rehearsal)).toEqual([6, 6, 6]);
 });
 
+it.for(PROFILES)('a %s standby replicates and can be promoted while server 0 is down', TIMEOUT, async ([, props]) => {
+  const [east, west] = await startSites(props);
+  const { rehearsal } = west;
+  await rehearsal.crashPod('cache-0');
+  await east.onMaster('SET', 'second', 'value');
+  for (const pod of ['cache-1', 'cache-2']) {
+    await expect.poll(() => rehearsal.view.redis(pod, 'GET', 'second'), SOON).toBe('value');
+  }
+  await west.until('following');
+  await east.crash();
+  await west.send({ command: 'force-promote' });
+  const master = await rehearsal.masterOtherThan('cache-0');
+  await expect.poll(() => rehearsal.view.redis(master, 'GETSET', 'second', 'new'), SOON).toBe('value');
+});
+
 it.for(PROFILES)('a forced promotion of a restarted %s site keeps its newest data', TIMEOUT, async ([, props]) => {
   const [east, west] = await startSites(props);
   const { rehearsal } = east;

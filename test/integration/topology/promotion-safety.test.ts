@@ -7,21 +7,27 @@ import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';
 
-it('turns SENTINEL FAILOVER into a switchover that loses no write, and denies REPLICAOF', async () => {
-  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.DURABLE });
-  const writer = rehearsal.writer({ perSecond: 0, writers: 4, timeoutMs: 10_000 });
-  await acknowledged(rehearsal, writer, 200);
-  await expect(rehearsal.view.redis('cache-1', 'REPLICAOF', 'NO', 'ONE')).rejects.toThrow('NOPERM');
-  // A Sentinel refuses until its next INFO poll has shown it a promotable replica.
-  const isAccepted = async () =>
-    (await rehearsal.view.sentinel('cache-2', 'SENTINEL', 'FAILOVER', 'mymaster')) === 'OK';
-  await rehearsal.until(isAccepted, 'the Sentinel refuses the failover');
-  const next = await rehearsal.masterOtherThan(master);
-  expect(await rehearsal.healthy()).toBe(next);
-  await acknowledged(rehearsal, writer, 200);
-  expect(await writer.report()).toMatchObject({ lost: 0 });
-  expect(masterTerms(writer.acks)).toEqual([master, next]);
-});
+it.for([
+  ['strict', Profile.STRICT],
+  ['durable', Profile.DURABLE],
+] as const)(
+  '%s turns SENTINEL FAILOVER into a switchover that loses no write, and denies REPLICAOF',
+  async ([, profile]) => {
+    const { rehearsal, master } = await healthyRehearsal({ profile });
+    const writer = rehearsal.writer({ confirm: profile === Profile.STRICT, timeoutMs: 10_000 });
+    await acknowledged(rehearsal, writer, 200);
+    await expect(rehearsal.view.redis('cache-1', 'REPLICAOF', 'NO', 'ONE')).rejects.toThrow('NOPERM');
+    // A Sentinel refuses until its next INFO poll has shown it a promotable replica.
+    const isAccepted = async () =>
+      (await rehearsal.view.sentinel('cache-2', 'SENTINEL', 'FAILOVER', 'mymaster')) === 'OK';
+    await rehearsal.until(isAccepted, 'the Sentinel refuses the failover');
+    const next = await rehearsal.masterOtherThan(master);
+    expect(await rehearsal.healthy()).toBe(next);
+    await acknowledged(rehearsal, writer, 200);
+    expect(await writer.report()).toMatchObject({ lost: 0 });
+    expect(masterTerms(writer.acks)).toEqual([master, next]);
+  },
+);
 
 it('does not promote a lagging replica when the master crashes during the replacement of the other', {
   tags: 'slow',
