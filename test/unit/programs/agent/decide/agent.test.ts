@@ -19,8 +19,7 @@ function idle(me: string, props = {}) {
 describe('an idle, healthy topology', () => {
   it.each([
     // The local INFO and the Sentinels are polled once a second. A strict master also sends WAIT four times a second.
-    // Requests that are due within 0.25 s are sent along with it, so they run every 0.75 s.
-    { me: 's0', strict: true, asked: { info: 80, view: 240, confirmed: 240, replicas: 0 } },
+    { me: 's0', strict: true, asked: { info: 60, view: 180, confirmed: 240, replicas: 0 } },
     { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, replicas: 0 } },
     { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },
     { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, replicas: 0 } },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type BusyLoopMemory, decideBusyLoop } from '../../../../../src/programs/agent/decide/busy-loop.js';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { formatEvent } from '../../../../../src/programs/agent/events.js';
-import { report } from '../../../../support/agent/protocol.js';
+import { recordOf, reportOf } from '../../../../support/agent/protocol.js';
 import { Scene, type SceneProps } from './scene.js';
 
 /**
@@ -59,7 +59,9 @@ describe('a Sentinel', () => {
     const observed = new Scene().observed();
     const withAgents = (...ordinals: number[]) => ({
       ...observed,
-      agents: new Map(ordinals.map((ordinal) => [ordinal, { report: report(ordinal), receivedAt: observed.now }])),
+      agents: new Map(
+        ordinals.map((ordinal) => [ordinal, { report: reportOf(ordinal, recordOf(5, 0)), receivedAt: observed.now }]),
+      ),
     });
     let memory = newMemory().busyLoop;
     for (let at = 0; at < 20; at++) {
