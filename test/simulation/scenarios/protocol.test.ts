@@ -85,10 +85,11 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
       topology.isolate(master, 30_000);
       topology.killPod(3 - master, 500);
       topology.pod(3 - master).loseVolume();
-      topology.run(1000);
-      const { confirmed } = topology.world.ledger;
-      topology.run(28_000);
-      expect(topology.world.ledger.confirmed).toBe(confirmed);
+      // The reply to an earlier write may still arrive once server 0 is reachable again.
+      const lostAt = topology.now;
+      topology.run(29_000);
+      const confirmed = topology.world.ledger.entries.filter(({ confirmedAt }) => confirmedAt !== undefined);
+      expect(confirmed.filter(({ acceptedAt = 0 }) => acceptedAt > lostAt)).toHaveLength(0);
     }));
 
   it('compares a running replica with a restarted one if the node of the master is lost', () =>

@@ -10,7 +10,7 @@ import { addressOf, isWritable, nameServers, peerReports, recentReport, recentRe
 import type { Round } from './round.js';
 import { type Promised, type Selection, selectMaster } from './selection.js';
 import { requestVotes, type VoteRequest } from './sentinel-votes.js';
-import { freshInfo, isSilent } from './views.js';
+import { freshInfo, isSilent, reportedMaster } from './views.js';
 
 /** Each agent waits this much longer than the one before it, so that usually only one starts an election. */
 const TURN_MS = 300;
@@ -313,6 +313,7 @@ function whyNotYet(
   // Only a Sentinel can promote or reconfigure a replica whose agent is down.
   const isFailover = reason === 'server-exited' || reason === 'master-down';
   if (needsMajority || !isFailover || now - since >= plan.downAfter + plan.failoverTimeout) return undefined;
+  if (mayHaveNewerMaster(observed, own.ballot.epoch, since)) return 'the Sentinels have already promoted a server';
   const unattended = missing.filter((ordinal) => {
     const seen = observed.servers.get(plan.servers[ordinal] as string);
     if (ordinal === master || !seen || isSilent(seen, now)) return false;
@@ -322,6 +323,14 @@ function whyNotYet(
   return unattended.length > 0
     ? `leaving the failover to the Sentinels, because ${nameServers(unattended)} has no agent`
     : undefined;
+}
+
+/** Whether the Sentinels report a master of a later epoch that may be working. The agent is about to adopt such a master. */
+function mayHaveNewerMaster(observed: ObservedState, epoch: number, since: number): boolean {
+  const reported = reportedMaster(observed, since);
+  const seen = observed.servers.get(reported.master ?? '');
+  if (reported.epoch <= epoch || !seen || isSilent(seen, observed.now)) return false;
+  return seen.askedAt < since || (seen.contact === 'answered' && seen.info?.role === 'master');
 }
 
 /** Returns the sizes that the reachable pods are configured with, except those for which too few pods are reachable. */
