@@ -1,5 +1,8 @@
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
+import { storeSwitchoverRequest } from '../../../src/programs/agent/switchover.js';
 import type { Random } from '../../../src/simulator/model/random.js';
 import type { ContainerName, Traffic } from '../../support/rehearsal-network.js';
 import type { Machines } from './machines.js';
@@ -8,7 +11,8 @@ import type { Machines } from './machines.js';
 const BURST_START_MS = 2000;
 /** The longest faults outlast the Sentinels' `down-after`. */
 const DURATION_MS = [500, 8000] as const;
-const SWITCHOVER_TIMEOUT_MS = 10_000;
+/** The time that an agent gets to begin a switchover. */
+const SWITCHOVER_START_MS = 1000;
 
 export interface FaultTarget {
   readonly machines: Machines;
@@ -63,7 +67,8 @@ export function planBurst(random: Random): PlannedFault[] {
     return {
       name,
       offset: random.pick([0, 0, 1, 2]),
-      delayMs: random.below(BURST_START_MS),
+      // A switchover comes early, because it is refused once another fault has begun.
+      delayMs: random.below(name === 'switchover' ? BURST_START_MS / 10 : BURST_START_MS),
       durationMs: Math.round(random.scaled(...DURATION_MS)),
     };
   });
@@ -142,10 +147,10 @@ async function switchover({ machines: { rehearsal }, master }: FaultTarget): Pro
   const { configEpoch } = await rehearsal.view.sentinelView(master);
   const agent = rehearsal.container(master, 'agent');
   if (configEpoch < 0 || !agent.running) return false;
-  const command = [process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'switchover', String(configEpoch)];
   const logged = agent.output().length;
-  await agent.execute(command, SWITCHOVER_TIMEOUT_MS);
-  return !agent.output().includes('"outcome":"refused"', logged);
+  storeSwitchoverRequest(join(rehearsal.folder, master, 'volumes/run'), { id: randomUUID(), epoch: configEpoch });
+  await sleep(SWITCHOVER_START_MS);
+  return agent.output().includes('switchover-started', logged);
 }
 
 async function sentinelFailover({ machines: { rehearsal }, pod }: FaultTarget): Promise<boolean> {
