@@ -151,7 +151,7 @@ function withoutMaster(
   const { ballot, choice } = member;
   const start = (trigger: Trigger) => startElection(observed, memory, input, trigger, round.nextNumber);
   const wait = (why: string) => idle({ failover: { ...memory, attempt: undefined } }, why);
-  const needs = memory.election || observed.now - memory.sealedSince >= BYSTANDER_MS ? ELECTION_NEEDS : {};
+  const needs = electionNeeds(observed.now - memory.sealedSince, memory.election !== undefined);
   round.add('election', { ...idle(undefined, `epoch ${ballot.epoch} has no master`, needs), again: 100 });
   if (ballot.epoch === 0) {
     const isFirst = plan.ordinal === 0 || observed.promoteOrdered;
@@ -186,6 +186,10 @@ function withoutMaster(
   if ('waitsFor' in outlook && !choice && !isIgnored) return wait(outlook.waitsFor);
   const isOwn = (election !== undefined && !hasValidVotes) || (observed.promoteOrdered && !choice && !election);
   return start({ reason: election?.reason ?? 'election-stalled', isOwn, afterMs: isOwn ? 0 : STALLED_ELECTION_MS });
+}
+
+function electionNeeds(elapsedMs: number, isCoordinator = false): PollNeeds {
+  return isCoordinator || elapsedMs >= BYSTANDER_MS ? ELECTION_NEEDS : {};
 }
 
 function choose(
@@ -224,7 +228,7 @@ function startElection(
   const obstacle = whyNotYet(observed, member, own, trigger, attempt.since);
   if (obstacle) {
     attempt = { ...attempt, votes: undefined };
-    return pending(obstacle, trigger.isOwn || now - attempt.since >= BYSTANDER_MS ? ELECTION_NEEDS : {});
+    return pending(obstacle, electionNeeds(now - attempt.since, trigger.isOwn));
   }
   if (isWritable(observed) && after >= FIRST_EPOCH && attempt.votes?.outcome !== 'won') {
     const step = collectVotes(observed, attempt, nextNumber);
