@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-7d5c872e
-      ConfigMap/application-agent-cb9e8258
+      ConfigMap/application-agent-fae329c3
+      ConfigMap/application-agent-608b275e
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-7d5c872e
+                  name: application-agent-fae329c3
               - configMap:
-                  name: application-agent-cb9e8258
+                  name: application-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288

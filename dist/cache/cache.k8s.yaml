@@ -660,14 +660,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-7d5c872e
-      ConfigMap/cache-agent-cb9e8258
+      ConfigMap/cache-agent-fae329c3
+      ConfigMap/cache-agent-608b275e
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
-      ConfigMap/cache-verify-4a8295dc
-      ConfigMap/cache-verify-a8a3c942
+      ConfigMap/cache-verify-364191e5
+      ConfigMap/cache-verify-7cdfe6dc
       Job.batch/cache-auth-47876162
-      Job.batch/cache-verify-a5b0406b
+      Job.batch/cache-verify-a5d0ab81
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-7d5c872e
+                  name: cache-agent-fae329c3
               - configMap:
-                  name: cache-agent-cb9e8258
+                  name: cache-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-a5b0406b
+  name: cache-verify-a5d0ab81
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1385,9 +1385,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-4a8295dc
+                  name: cache-verify-364191e5
               - configMap:
-                  name: cache-verify-a8a3c942
+                  name: cache-verify-7cdfe6dc
         - name: password
           secret:
             defaultMode: 288

@@ -547,12 +547,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-7d5c872e
-      ConfigMap/development-agent-cb9e8258
+      ConfigMap/development-agent-fae329c3
+      ConfigMap/development-agent-608b275e
       ConfigMap/development-config-e5d625f7
-      ConfigMap/development-verify-4a8295dc
-      ConfigMap/development-verify-a8a3c942
-      Job.batch/development-verify-79ed8872
+      ConfigMap/development-verify-364191e5
+      ConfigMap/development-verify-7cdfe6dc
+      Job.batch/development-verify-35442d70
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-7d5c872e
+                  name: development-agent-fae329c3
               - configMap:
-                  name: development-agent-cb9e8258
+                  name: development-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288
@@ -1167,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-79ed8872
+  name: development-verify-35442d70
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1255,9 +1255,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-4a8295dc
+                  name: development-verify-364191e5
               - configMap:
-                  name: development-verify-a8a3c942
+                  name: development-verify-7cdfe6dc
         - name: password
           secret:
             defaultMode: 288

@@ -602,13 +602,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-7d5c872e
-      ConfigMap/observed-agent-cb9e8258
+      ConfigMap/observed-agent-fae329c3
+      ConfigMap/observed-agent-608b275e
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-4a8295dc
-      ConfigMap/observed-verify-a8a3c942
-      Job.batch/observed-verify-6a6db555
+      ConfigMap/observed-verify-364191e5
+      ConfigMap/observed-verify-7cdfe6dc
+      Job.batch/observed-verify-b1420103
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-7d5c872e
+                  name: observed-agent-fae329c3
               - configMap:
-                  name: observed-agent-cb9e8258
+                  name: observed-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288
@@ -3894,7 +3894,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-6a6db555
+  name: observed-verify-b1420103
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -3986,9 +3986,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-4a8295dc
+                  name: observed-verify-364191e5
               - configMap:
-                  name: observed-verify-a8a3c942
+                  name: observed-verify-7cdfe6dc
         - name: password
           secret:
             defaultMode: 288

@@ -560,12 +560,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-7d5c872e
-      ConfigMap/production-agent-cb9e8258
+      ConfigMap/production-agent-fae329c3
+      ConfigMap/production-agent-608b275e
       ConfigMap/production-config-4b2d20fc
-      ConfigMap/production-verify-4a8295dc
-      ConfigMap/production-verify-a8a3c942
-      Job.batch/production-verify-6463aa1a
+      ConfigMap/production-verify-364191e5
+      ConfigMap/production-verify-7cdfe6dc
+      Job.batch/production-verify-ac3c0e7a
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-7d5c872e
+                  name: production-agent-fae329c3
               - configMap:
-                  name: production-agent-cb9e8258
+                  name: production-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288
@@ -1187,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-6463aa1a
+  name: production-verify-ac3c0e7a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1275,9 +1275,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-4a8295dc
+                  name: production-verify-364191e5
               - configMap:
-                  name: production-verify-a8a3c942
+                  name: production-verify-7cdfe6dc
         - name: password
           secret:
             defaultMode: 288

@@ -580,12 +580,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-7d5c872e
-      ConfigMap/secure-agent-cb9e8258
+      ConfigMap/secure-agent-fae329c3
+      ConfigMap/secure-agent-608b275e
       ConfigMap/secure-config-b79c4504
-      ConfigMap/secure-verify-4a8295dc
-      ConfigMap/secure-verify-a8a3c942
-      Job.batch/secure-verify-46d4455d
+      ConfigMap/secure-verify-364191e5
+      ConfigMap/secure-verify-7cdfe6dc
+      Job.batch/secure-verify-4ce1670c
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-7d5c872e
+                  name: secure-agent-fae329c3
               - configMap:
-                  name: secure-agent-cb9e8258
+                  name: secure-agent-608b275e
         - name: auth
           secret:
             defaultMode: 288
@@ -1322,7 +1322,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-46d4455d
+  name: secure-verify-4ce1670c
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1421,9 +1421,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-4a8295dc
+                  name: secure-verify-364191e5
               - configMap:
-                  name: secure-verify-a8a3c942
+                  name: secure-verify-7cdfe6dc
         - name: password
           secret:
             defaultMode: 288
