@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-fae329c3
-      ConfigMap/cache-agent-608b275e
+      ConfigMap/cache-agent-2f022c46
+      ConfigMap/cache-agent-da017b7d
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-364191e5
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-fae329c3
+                  name: cache-agent-2f022c46
               - configMap:
-                  name: cache-agent-608b275e
+                  name: cache-agent-da017b7d
         - name: auth
           secret:
             defaultMode: 288

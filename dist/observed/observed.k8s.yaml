@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-fae329c3
-      ConfigMap/observed-agent-608b275e
+      ConfigMap/observed-agent-2f022c46
+      ConfigMap/observed-agent-da017b7d
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-364191e5
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-fae329c3
+                  name: observed-agent-2f022c46
               - configMap:
-                  name: observed-agent-608b275e
+                  name: observed-agent-da017b7d
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-fae329c3
-      ConfigMap/production-agent-608b275e
+      ConfigMap/production-agent-2f022c46
+      ConfigMap/production-agent-da017b7d
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-364191e5
       ConfigMap/production-verify-7cdfe6dc
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-fae329c3
+                  name: production-agent-2f022c46
               - configMap:
-                  name: production-agent-608b275e
+                  name: production-agent-da017b7d
         - name: auth
           secret:
             defaultMode: 288

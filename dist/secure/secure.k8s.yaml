@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-fae329c3
-      ConfigMap/secure-agent-608b275e
+      ConfigMap/secure-agent-2f022c46
+      ConfigMap/secure-agent-da017b7d
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-364191e5
       ConfigMap/secure-verify-7cdfe6dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-fae329c3
+                  name: secure-agent-2f022c46
               - configMap:
-                  name: secure-agent-608b275e
+                  name: secure-agent-da017b7d
         - name: auth
           secret:
             defaultMode: 288
