@@ -59,7 +59,7 @@ export const CLIENTS: readonly DiffRule[] = [
       topology.profile === 'strict' && !topology.setting('GATEWAY_PORT') ? topology.setting('MIN_REPLICAS') : undefined,
     describe: ifBoth(
       (to, from) =>
-        `A write that must not be lost now needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first`,
+        `A write that must not be lost now needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first. The guarantee is weaker during the rollout (see docs/guarantees.md)`,
     ),
   },
   {

@@ -81,7 +81,9 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   }
   const [from, to] = [before.servers, after.servers];
   const others = Array.from({ length: Math.abs(to - from) }, (_, i) => `${after.name}-${Math.min(to, from) + i}`);
-  if (to > from) return `${listed(others)} start at once, and copy the data`;
+  const isStrict = after.profile === 'strict';
+  if (to > from)
+    return `${listed(others)} start ${isStrict ? 'as soon as all pods are scheduled' : 'at once'}, and copy the data`;
   const majority = Math.floor(from / 2) + 1;
   if (to < majority && !after.workload('sentinel')) {
     return {
@@ -90,7 +92,11 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
       advice: `Scale down to ${majority % 2 === 1 ? majority : majority + 1} servers first, and wait until every pod is replaced`,
     };
   }
-  return `${listed(others)} stop. If the master is among them, a switchover happens first. Their Services and volumes stay until you delete them`;
+  const outage =
+    Number(before.setting('MIN_REPLICAS')) > to - 2
+      ? ' Until the master is updated, writes fail while a replica restarts.'
+      : '';
+  return `${listed(others)} stop. If the master is among them, a switchover happens first.${outage} Their Services and volumes stay until you delete them`;
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */

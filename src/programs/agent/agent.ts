@@ -21,7 +21,7 @@ import { awaitsElection } from './decide/agent.js';
 import { mayAdmitClients } from './decide/client-admission.js';
 import type { DurableMemory, Memory } from './decide/memory.js';
 import type { AgentReport, ObservedState } from './decide/observed-state.js';
-import { freshInfo, reportedMaster } from './decide/views.js';
+import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { FILE_CHECK_INTERVAL_MS, Periodic } from './drive/periodic.js';
 import { type AgentEvent, event } from './events.js';
@@ -167,6 +167,9 @@ export class Agent implements DriverHost {
       killSentinel,
       downAfter: () => (this.memory.downAfter.isConfirmed ? this.memory.downAfter.ms : undefined),
       restoreDownAfter: () => this.driver.reapply('down-after'),
+      wasWritable: () => {
+        if (runningInfo(this.observed)?.role === 'replica') this.driver.observed.divergedRun = this.observed.server.run;
+      },
       log: (event) => this.log(event),
     });
     const tasks: (PeriodicTask | undefined | false)[] = [

@@ -28,7 +28,7 @@ import { announcedAddresses } from './tls/tls-store.js';
 import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
 const USAGE =
-  'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]';
+  'usage: agent.cjs [promote [--incomplete | --empty] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]';
 
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
@@ -42,10 +42,10 @@ async function main(words: readonly string[]): Promise<void> {
   if (words[0] === 'switchover') return printResult(() => requestSwitchover(settings, words.slice(1)));
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
   if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
-  if (!['promote', 'promote --incomplete', 'status'].includes(words.join(' '))) {
+  if (!['promote', 'promote --incomplete', 'promote --empty', 'status'].includes(words.join(' '))) {
     throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   }
-  if (words[0] === 'promote') log(await promote(settings, words.length > 1));
+  if (words[0] === 'promote') log(await promote(settings, words[1]));
   else process.stdout.write(await status(settings));
 }
 

@@ -8,11 +8,14 @@ import { RecordFile } from './act/record-file.js';
 import { loginOf } from './auth/accounts.js';
 import { Passwords, readSecret } from './auth/passwords.js';
 import type { AgentSettings } from './config/agent-settings.js';
+import type { Memory } from './decide/memory.js';
+import { hasData } from './decide/position.js';
 import { type AgentEvent, event } from './events.js';
 import { writePrivate } from './files.js';
 import { readIncarnation } from './incarnation.js';
 import { type MemberAddresses, readSavedAddresses } from './observe/dns.js';
 import { AGENT_LIMITS } from './observe/link.js';
+import { DataDirectory } from './observe/volume.js';
 import { status } from './report/status.js';
 import { readCertificate } from './tls/certificate.js';
 import { announcedAddresses, certificateRequirements, type EndpointResolver, TlsStore } from './tls/tls-store.js';
@@ -27,14 +30,15 @@ const REQUEST_TIMEOUT_MS = 1000;
  * - The last master does not return, and a strict topology cannot determine which server has every confirmed write.
  *
  * If the topology is importing data, the subcommand instead ends the import and makes the topology writable.
- * @param acceptsIncomplete whether to end an import even if it has failed or has not finished
+ * @param consent `--incomplete` ends an import even if it has failed or has not finished. `--empty` promotes a server
+ *   without data.
  * @throws Error if nothing was done. The message gives the reason.
  */
-export async function promote(settings: AgentSettings, acceptsIncomplete = false): Promise<AgentEvent> {
+export async function promote(settings: AgentSettings, consent?: string): Promise<AgentEvent> {
   const { runDir, passwordsDir, podName, redisPort } = settings;
   const record = readIncarnation(settings.dataDir);
   const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
-  if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
+  if (isReceiving) await checkReceiving(settings, consent === '--incomplete');
   // On a new volume, the request only ends the wait for the other agents, which is useful even if a master exists.
   const isRecovering = new RecordFile(settings.dataDir).read() === undefined;
   // A sealed master still reports its role, although it accepts no writes.
@@ -73,8 +77,25 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
       "Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.",
     );
   }
+  if (!isReceiving && consent !== '--empty') await checkHasData(settings);
   writePrivate(join(runDir, 'promote'), '');
   return event('promote', { pod: podName }, ": requested. Follow the log of this pod's agent");
+}
+
+/** Throws if the request would promote an empty server, as a repeated request on a new volume would. */
+async function checkHasData(settings: AgentSettings): Promise<void> {
+  const { memory } = JSON.parse(await status(settings).catch(() => '{}')) as { memory?: Memory };
+  const { report } = memory?.member ?? {};
+  if (report?.server === 'recovering') return;
+  const volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots);
+  // A server has a position only during an election.
+  const isEmpty = report?.position
+    ? report.position.epoch === 0
+    : settings.persistent && !hasData(await volume.read('', undefined));
+  if (!isEmpty) return;
+  throw new Error(
+    "Nothing was done, because this server has no usable data. Promote a server that has data. If none has, run 'promote --empty', which erases the data of every server that returns later.",
+  );
 }
 
 /**

@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { promote } from './support/agent.js';
+import { promote, untilLogged } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -31,4 +31,19 @@ it('does not start the first server empty if it lost its volume in a full outage
   rehearsal.start();
   expect(await rehearsal.healthy()).not.toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});
+
+it('refuses to promote an empty server without --empty', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  await fill(rehearsal, master);
+  await crashAll(rehearsal);
+  for (const pod of ['cache-0', 'cache-1']) rehearsal.loseVolume(pod);
+  rehearsal.start();
+  await untilLogged(rehearsal, 'Data has been lost', ['cache-0']);
+  expect(await promote(rehearsal, 'cache-0')).toMatchObject({
+    code: 1,
+    output: expect.stringContaining('no usable data'),
+  });
+  expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 0 });
+  expect(await rehearsal.healthy()).toBe('cache-0');
 });

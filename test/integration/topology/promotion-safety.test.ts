@@ -55,3 +55,14 @@ it('restarts a running replica whose record is damaged, and keeps the master', {
   expect(await rehearsal.healthy()).toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
+
+it('replaces the data of a replica that a client has made writable', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  await fill(rehearsal, master);
+  await rehearsal.view.redis('cache-1', 'CONFIG', 'SET', 'replica-read-only', 'no');
+  await untilLogged(rehearsal, 'reason=replica-was-writable', ['cache-1'], 20_000);
+  await expect
+    .poll(async () => Number((await rehearsal.view.info(master, 'stats')).sync_full), { timeout: 30_000 })
+    .toBeGreaterThan(2);
+  expect(await rehearsal.healthy()).toBe(master);
+});

@@ -131,7 +131,7 @@ function serverStateAlerts(
       isPerPod: true,
       summary: 'is a replica without a link to its master',
       description:
-        'A replica has no link to its master, so it serves stale data or none, and cannot be promoted. A full sync of a large dataset takes time. Check whether the sync keeps restarting.',
+        'A replica has no link to its master, so it serves stale data or none, and confirms no writes. A full sync of a large dataset takes time. Check whether the sync keeps restarting.',
     },
     {
       name: 'BacklogTooSmall',

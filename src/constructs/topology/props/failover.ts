@@ -38,7 +38,8 @@ export interface FailoverOptions {
    */
   readonly downAfter?: Duration;
   /**
-   * The timeout of one failover attempt. A failed election is retried after twice this time.
+   * The timeout of a failover that the Sentinels perform without the agents, as they can in `default` and `cache`. They
+   * retry after twice this time.
    * @default Duration.seconds(10)
    */
   readonly failoverTimeout?: Duration;
@@ -49,13 +50,14 @@ export interface FailoverOptions {
    */
   readonly tiltPeriod?: Duration;
   /**
-   * The number of replicas that sync with the new master at the same time after a failover.
+   * The number of replicas that sync with the new master at the same time, if the Sentinels fail over without the agents.
+   * After an election by the agents, all replicas follow at once.
    * @default 1
    */
   readonly parallelSyncs?: number;
   /**
-   * Fails over after one second instead of after `downAfter` if the master's node is lost. With this option, the master
-   * accepts writes only while its agent renews a lease, so it briefly rejects writes if the agent stalls for 0.7 s.
+   * Fails over after one second instead of after `downAfter` if the master's node is lost. Except in `durable`, the master
+   * then accepts writes only while its agent renews a lease, so it briefly rejects writes if the agent stalls for 0.7 s.
    * Requires a Sentinel in each server's pod and `minReplicasToWrite` of at least 1.
    * @default false - `true` with the durable profile
    */
@@ -130,7 +132,9 @@ interface Bound {
   readonly why: string;
 }
 
-export function* nodeLossRules(settings: FailoverSettings & MemberSettings & SafetySettings): Generator<Violation> {
+export function* nodeLossRules(
+  settings: FailoverSettings & ProfileSettings & MemberSettings & SafetySettings,
+): Generator<Violation> {
   if (!settings.detectNodeLoss) return;
   const path = ['failover', 'detectNodeLoss'];
   if (settings.minReplicasToWrite === 0) {
@@ -139,7 +143,7 @@ export function* nodeLossRules(settings: FailoverSettings & MemberSettings & Saf
       message:
         "'detectNodeLoss' must be false while 'minReplicasToWrite' is 0. Remove it, or set 'writeSafety: { minReplicasToWrite: 1 }'. Otherwise, an isolated master would keep accepting writes.",
     };
-  } else if (settings.hasSeparateSentinels) {
+  } else if (settings.hasSeparateSentinels && !settings.profile.values.holdsReplies) {
     yield {
       path,
       message:

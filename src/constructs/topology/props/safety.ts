@@ -9,6 +9,7 @@ import type { FailoverSettings } from './failover.js';
 import { type MemberSettings, majorityOfReplicas } from './members.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
+import type { RedisSettings } from './redis.js';
 import type { TlsSettings } from './tls.js';
 
 /** The conditions under which the master accepts writes. */
@@ -98,7 +99,7 @@ export function* writeSafetyRules(
 
 /** Rejects settings that would break the guarantee of the strict or durable profile. */
 export function* strictRules(
-  settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & FailoverSettings,
+  settings: SafetySettings & MemberSettings & ProfileSettings & PersistenceSettings & FailoverSettings & RedisSettings,
 ): Generator<Violation> {
   const { name, fence } = settings.profile.values;
   if (!fence) return;
@@ -123,6 +124,12 @@ export function* strictRules(
     yield {
       path: ['persistence', 'appendOnly', 'fsync'],
       message: `'fsync' must be 'always' in the ${name} profile, got '${settings.fsync}'. Remove it, or choose the default profile. Otherwise, a power failure would lose the last second of confirmed writes.`,
+    };
+  }
+  if (/yes|true/i.test(String(settings.redisConfig['no-appendfsync-on-rewrite']))) {
+    yield {
+      path: ['redisConfig', 'no-appendfsync-on-rewrite'],
+      message: `'no-appendfsync-on-rewrite' must be 'no' in the ${name} profile. Remove it, or choose the default profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
     };
   }
   const needed = majorityOfReplicas(servers);

@@ -37,6 +37,8 @@ export interface SettingsGuardHost {
   downAfter(): number | undefined;
   /** Makes the agent set that value again. */
   restoreDownAfter(): void;
+  /** Called after `replica-read-only` has been restored. */
+  wasWritable(): void;
   log(event: AgentEvent): void;
 }
 
@@ -86,7 +88,10 @@ export class SettingsGuard {
     if (!this.expectedServer || link?.connectedSince === undefined) return;
     const outcome = await send(link, ['CONFIG', 'GET', ...this.expectedServer.keys()]);
     if (outcome.kind !== 'reply') return;
-    await this.restore(link, ['CONFIG', 'SET'], changedSettings(this.expectedServer, fieldsOf(outcome.reply)));
+    const changed = changedSettings(this.expectedServer, fieldsOf(outcome.reply));
+    await this.restore(link, ['CONFIG', 'SET'], changed);
+    const readOnly = changed.find(({ setting }) => setting === 'replica-read-only');
+    if (readOnly && this.changes.get(readOnly.setting)?.isRestored) this.host.wasWritable();
   }
 
   private async checkSentinel(): Promise<void> {

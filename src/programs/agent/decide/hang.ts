@@ -46,6 +46,7 @@ export interface HangMemory {
  * |---|---|
  * | The volume's record is lost, so the server's position is unknown | Kill the server |
  * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
+ * | A client has made the replica writable, and its master is up | Kill the server, so that a full sync replaces its data |
  * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
  * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
  * | The server is not running, refuses connections, or replies | None |
@@ -90,8 +91,9 @@ export function decideHang(
 
 /** Returns the reason to kill a server that still replies, if there is one. */
 function whyUseless(observed: ObservedState, seenAsMaster: boolean): string | undefined {
-  const { plan, now, busySince } = observed;
+  const { plan, now, server, busySince, divergedRun } = observed;
   if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
+  if (divergedRun && divergedRun === server.run && runningInfo(observed)?.linkUp) return 'replica-was-writable';
   if (busySince === undefined || !plan.strict || !seenAsMaster) return undefined;
   if (!isBusyWithScript(observed)) return 'script-timeout';
   // A script delays CLIENT PAUSE, so a busy master cannot be fenced.

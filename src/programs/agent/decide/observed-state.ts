@@ -275,6 +275,8 @@ export interface ObservedState {
   readonly isProxied?: boolean;
   /** Whether the pod's relay has exited or hangs, so that the pod serves no clients. Only `durable` has a relay. */
   readonly isGatewayDown?: boolean;
+  /** The server process that a client has made a writable replica. Its offset does not reflect that client's writes. */
+  readonly divergedRun?: string;
   /** Whether an operator has run `promote` for this server, and so accepts a possible loss of data. */
   readonly promoteOrdered: boolean;
   /** The local Sentinel's CPU usage since the previous sample, in percent of one core, and when it was measured. */

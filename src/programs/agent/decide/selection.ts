@@ -37,13 +37,13 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * |---|---|
  * | An operator ran `promote` | Choose that server |
  * | A running server has not promised yet, although its agent is reachable | Wait up to 2 s |
- * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to `whenAbandonedAfter`, because only that server has the unconfirmed writes |
+ * | Not `durable`: all servers have restarted, and the last master has not promised | Wait up to 2 min, because only that server has the unconfirmed writes |
  * | A server provably has every confirmed write | Choose the most up-to-date such server |
  * | `strict` and `durable` | Wait |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait up to 3 s |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
- * | No server has data, and `whenEmpty` is `start` | Choose an empty server after `whenEmptyAfter` |
+ * | `cache`: no server has data | Choose an empty server after 30 s |
  */
 export function selectMaster(observed: ObservedState, input: SelectionInput): Selection {
   const { plan, now } = observed;
@@ -149,7 +149,7 @@ function whyNotBest(
   if (plan.whenEmpty !== 'start') {
     const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
     return {
-      waitsFor: `no reachable server has data.${cause} If all servers have lost their data, run promote (see the runbook)`,
+      waitsFor: `no reachable server has data.${cause} If all servers have lost their data, run promote --empty (see the runbook)`,
     };
   }
   if (now - since >= plan.whenEmptyAfter) return undefined;

@@ -19,6 +19,12 @@ export const STRICT: readonly Refusal[] = [
     message: /must be 'always' in the strict profile, got 'everysec'/,
   },
   {
+    fault: 'no fsync during a rewrite',
+    props: { profile: Profile.DURABLE, redisConfig: { 'no-appendfsync-on-rewrite': 'yes' } },
+    path: ['redisConfig', 'no-appendfsync-on-rewrite'],
+    message: /must be 'no' in the durable profile/,
+  },
+  {
     fault: 'writes without a replica',
     props: { profile: Profile.STRICT, writeSafety: { minReplicasToWrite: 0 } },
     path: ['writeSafety', 'minReplicasToWrite'],
