@@ -210,10 +210,10 @@ describe('durable with a gateway that is down', () => {
     }));
 });
 
-describe('durable after a full outage in which the file of the master has been shortened', () => {
+describe('durable with a restarted master whose file has been shortened', () => {
   function shortenFile(topology: SimulatedTopology, keptShare: number, awayMs: readonly number[]): void {
     topology.run(15_000);
-    for (const [ordinal, ms] of awayMs.entries()) topology.killPod(ordinal, ms);
+    for (const [ordinal, ms] of awayMs.entries()) if (ms > 0) topology.killPod(ordinal, ms);
     const { branch, count } = topology.server(0).dataset;
     const shortened = { branch, count: Math.floor(keptShare * count) };
     topology.pod(0).volume.aof = { written: shortened, synced: shortened, base: 0 };
@@ -222,6 +222,9 @@ describe('durable after a full outage in which the file of the master has been s
 
   it('waits for the third server if the second has a later mark', () =>
     survives('durable', (topology) => shortenFile(topology, 0.3, [1000, 1000, 20_000])));
+
+  it('waits for the third server if the second is still running', () =>
+    survives('durable', (topology) => shortenFile(topology, 0, [1000, 0, 20_000])));
 
   it('prefers a replica if the file has no mark left', () =>
     survives('durable', (topology) => shortenFile(topology, 0, [1000, 1000, 1000])));

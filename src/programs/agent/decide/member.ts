@@ -117,7 +117,8 @@ export function decideMember(
 
   let position = role.kind === 'sealed' ? sealedPosition(observed, member, roleMemory, role) : undefined;
   const scan = position?.stream && round.add('scan', decideScan(observed, member, before.scan, roleMemory, round));
-  if (position && scan?.isDone) position = { ...position, file: storedPosition(record, -1, storedData(observed)).file };
+  if (position && scan?.isDone)
+    position = { ...position, hasReadFile: true, file: storedPosition(record, -1, storedData(observed)).file };
 
   const adopted = round.add('adoption', adoptSentinelFailover(observed, member));
   const next = observed.isSavingRecord ? undefined : (adopted ?? nextRecord(observed, member, role, position));
@@ -238,7 +239,7 @@ function decideScan(
   if (scan && scan.sealedAt === sealedAt) {
     return idle({ ...scan, isDone: scan.isDone || observed.results.get(scan.number) === 'done' }, 'reading the AOF');
   }
-  const isNeeded = peers.some(({ position }) => position?.file && !position.wasMaster);
+  const isNeeded = peers.some(({ position }) => (position?.wasMaster ? !position.stream : position?.file));
   if (!isNeeded || !observed.plan.syncsWrites || !runningInfo(observed)?.isOnDisk) return idle(undefined, 'not needed');
   const number = round.nextNumber();
   return { ...idle({ number, sealedAt }, 'reading the AOF'), orders: [{ do: 'read-position', number }] };

@@ -34,7 +34,7 @@ export interface PauseMemory {
  * | Condition | Action |
  * |---|---|
  * | The server is master, and is fenced, sealed or in a switchover | Pause writes. Every 500 ms, renew the pause and close the Sentinels' blocked connections |
- * | Otherwise | End the pause, because it would also block replication |
+ * | Otherwise | End the agent's own pause, because it would also block replication |
  */
 export function decidePause(
   observed: ObservedState,

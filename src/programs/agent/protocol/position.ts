@@ -22,6 +22,8 @@ export interface Position {
   readonly stream?: { readonly id: string; readonly offset: number };
   /** The end of the AOF. Undefined if the file has no mark, or has not been read. */
   readonly file?: FilePosition;
+  /** Whether a running server's AOF has been read. That takes time, and is needed only if another server has restarted. */
+  readonly hasReadFile?: boolean;
   /** Whether the data comes from a file that may lack writes that the server had confirmed from memory. */
   readonly mayHaveLostWrites?: boolean;
 }
@@ -31,7 +33,7 @@ export function covers(holder: Position, other: Position): boolean {
   if (holder.stream && holder.stream.id === other.stream?.id) return holder.stream.offset >= other.stream.offset;
   if (other.maxEpoch === 0) return true;
   if (holder.epoch !== other.maxEpoch) return holder.epoch > other.maxEpoch;
-  if (holder.wasMaster && !holder.mayHaveLostWrites) return !lacksMarkOf(holder, other);
+  if (holder.wasMaster && !holder.mayHaveLostWrites) return !mayLackMarkOf(holder, other);
   // A master and a replica can encode one command differently, so their files' sizes prove nothing.
   if (holder.wasMaster || other.wasMaster || other.mayHaveLostWrites) return false;
   if (holder.file?.epoch !== holder.epoch || !other.file) return false;
@@ -39,12 +41,14 @@ export function covers(holder: Position, other: Position): boolean {
 }
 
 /**
- * Whether a restarted master's file lacks a mark that a replica has received from that master. The file may then have been
- * shortened. Such replicas are comparable with each other, so either they or the remaining servers can elect a master.
+ * Whether a restarted master's file may lack a mark that a replica has received from that master, as a shortened file
+ * does. Such replicas are comparable with each other, so either they or the remaining servers can elect a master.
  */
-function lacksMarkOf({ epoch, stream, file }: Position, replica: Position): boolean {
-  if (stream || replica.file?.epoch !== epoch || replica.mayHaveLostWrites) return false;
-  return file?.epoch !== epoch || file.offset < replica.file.offset;
+function mayLackMarkOf({ epoch, stream, file }: Position, replica: Position): boolean {
+  if (stream || replica.mayHaveLostWrites) return false;
+  const lastMark = file?.epoch === epoch ? file.offset : -1;
+  if (replica.stream && !replica.hasReadFile) return lastMark < replica.stream.offset;
+  return replica.file?.epoch === epoch && lastMark < replica.file.offset;
 }
 
 /** Whether a server that is at the position `now` still has the data that it reported as `reported`. */
