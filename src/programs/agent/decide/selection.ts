@@ -186,7 +186,8 @@ function compare(one: Promised, other: Promised, { preferred, prompt }: Selectio
     by(({ canServe }) => canServe) ||
     by(({ position }) => position.wasMaster) ||
     by(({ position }) => !position.mayHaveLostWrites) ||
-    by(({ ordinal }) => prompt?.includes(ordinal)) ||
+    // A new topology always starts with server 0.
+    by(({ ordinal, term }) => term.epoch > 0 && prompt?.includes(ordinal)) ||
     other.ordinal - one.ordinal
   );
 }
