@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-2f022c46
-      ConfigMap/application-agent-da017b7d
+      ConfigMap/application-agent-17115cde
+      ConfigMap/application-agent-8149d67b
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-2f022c46
+                  name: application-agent-17115cde
               - configMap:
-                  name: application-agent-da017b7d
+                  name: application-agent-8149d67b
         - name: auth
           secret:
             defaultMode: 288

@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-2f022c46
-      ConfigMap/observed-agent-da017b7d
+      ConfigMap/observed-agent-17115cde
+      ConfigMap/observed-agent-8149d67b
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-364191e5
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-2f022c46
+                  name: observed-agent-17115cde
               - configMap:
-                  name: observed-agent-da017b7d
+                  name: observed-agent-8149d67b
         - name: auth
           secret:
             defaultMode: 288
@@ -1779,6 +1779,7 @@ spec:
               The topology has no master, so all writes fail.
 
               1. Run `cdkrs status observed`. Usually, a majority of the servers or Sentinels is down. Repair their nodes.
+                 `strict` and `durable` also need a majority of the agents to reach each other on port 8381, and all pods for the first start.
               2. If the agents are waiting for your decision, see Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has no master
           expr: (sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
@@ -1889,9 +1890,9 @@ spec:
             severity: warning
         - alert: RedisSentinelReplicaOutOfSync
           annotations:
-            description: A replica has no link to its master, so it serves stale data or none, and cannot be promoted. A full sync of a large dataset takes time. Check whether the sync keeps restarting.
+            description: A replica has no link to its master, so it serves stale data or none, and confirms no writes. A full sync of a large dataset takes time. Check whether the sync keeps restarting.
             runbook: |-
-              A replica has been disconnected from the master for five minutes, and cannot be promoted. Check its `redis` container's
+              A replica has been disconnected from the master for five minutes, and confirms no writes. Check its `redis` container's
               log:
 
               - If a full sync is running, wait.
@@ -1937,6 +1938,7 @@ spec:
             runbook: |-
               A client changed a setting that the profile's guarantees depend on. The agent restores
               such settings within 10 seconds. Until then, the guarantees may not hold.
+              A replica that was made writable is also restarted, so that a full sync replaces its data.
 
               1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
               2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.

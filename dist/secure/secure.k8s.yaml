@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-2f022c46
-      ConfigMap/secure-agent-da017b7d
+      ConfigMap/secure-agent-17115cde
+      ConfigMap/secure-agent-8149d67b
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-364191e5
       ConfigMap/secure-verify-7cdfe6dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-2f022c46
+                  name: secure-agent-17115cde
               - configMap:
-                  name: secure-agent-da017b7d
+                  name: secure-agent-8149d67b
         - name: auth
           secret:
             defaultMode: 288
