@@ -208,6 +208,6 @@ it('the status subcommand prints /status, and fails if the agent is down', async
   await until(() => subCommand(pod, 'status').status === 1, 'it is noticed that the agent is gone');
   expect(subCommand(pod, 'status').stderr).toMatch(/"event":"error".*ECONNREFUSED/);
   expect(subCommand(pod, 'stat').stderr).toMatch(
-    /usage: agent\.cjs \[promote \[--incomplete\] \| status \| connect .*\], got 'stat'/,
+    /usage: agent\.cjs \[promote \[--incomplete \| --empty\] \| status \| connect .*\], got 'stat'/,
   );
 });
