@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-17115cde
-      ConfigMap/application-agent-8149d67b
+      ConfigMap/application-agent-bffa97d8
+      ConfigMap/application-agent-eb77d619
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-17115cde
+                  name: application-agent-bffa97d8
               - configMap:
-                  name: application-agent-8149d67b
+                  name: application-agent-eb77d619
         - name: auth
           secret:
             defaultMode: 288

@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-17115cde
-      ConfigMap/cache-agent-8149d67b
+      ConfigMap/cache-agent-bffa97d8
+      ConfigMap/cache-agent-eb77d619
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-364191e5
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-17115cde
+                  name: cache-agent-bffa97d8
               - configMap:
-                  name: cache-agent-8149d67b
+                  name: cache-agent-eb77d619
         - name: auth
           secret:
             defaultMode: 288

@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-17115cde
-      ConfigMap/development-agent-8149d67b
+      ConfigMap/development-agent-bffa97d8
+      ConfigMap/development-agent-eb77d619
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-364191e5
       ConfigMap/development-verify-7cdfe6dc
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-17115cde
+                  name: development-agent-bffa97d8
               - configMap:
-                  name: development-agent-8149d67b
+                  name: development-agent-eb77d619
         - name: auth
           secret:
             defaultMode: 288

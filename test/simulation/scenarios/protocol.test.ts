@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COMMANDS, REPLICATION } from '../../../src/simulator/model/network.js';
+import { COMMANDS, REPLICATION, REPORTS } from '../../../src/simulator/model/network.js';
 import { drawSetting, type ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
@@ -229,3 +229,14 @@ describe('durable with a restarted master whose file has been shortened', () => 
   it('prefers a replica if the file has no mark left', () =>
     survives('durable', (topology) => shortenFile(topology, 0, [1000, 1000, 1000])));
 });
+
+it('does not take the promise of a new master, whose later reports are delayed, for a crash', () =>
+  survives('strict', (topology) => {
+    topology.world.checks.plannedSwitchover(0);
+    topology.pod(0).run.switchover = { id: 'request', epoch: 1, to: 1, madeAt: topology.now };
+    const deadline = topology.now + 2000;
+    while (topology.logged('candidate-chosen to=cache-1') === 0 && topology.now < deadline) topology.run(0.05);
+    topology.world.network.stall(1, 0, REPORTS, 800);
+    topology.run(5000);
+    expect([topology.master?.ordinal, topology.logged('server-exited')]).toEqual([1, 0]);
+  }));

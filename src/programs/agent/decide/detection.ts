@@ -2,7 +2,7 @@
 // write.
 
 import type { Member } from '../protocol/rules.js';
-import type { Term } from '../protocol/state.js';
+import { NO_COORDINATOR, type Term } from '../protocol/state.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { addressOf, HEARTBEAT_MS, isWritable, ordinalOf, recentReport } from './reports.js';
@@ -59,8 +59,7 @@ export function detectFailure(
   const { plan, now } = observed;
   const isOwn = term.master === member.ordinal;
   const master = isOwn ? own : recentReport(observed, term.master, 1.2 * HEARTBEAT_MS);
-  const isCurrent = master !== undefined && (master.ballot.epoch === term.epoch || master.server === 'recovering');
-  if (isCurrent && !master.isLeading && !master.isPreparing) {
+  if (master && hasLeftTerm(master, term)) {
     return idle({ reason: 'server-exited', isOwn }, "the master's process has exited");
   }
   if (term.isWritable !== isWritable(observed)) {
@@ -87,6 +86,14 @@ export function detectFailure(
     );
   }
   return idle({ reason: 'master-down' }, 'a quorum of the Sentinels considers the master down', needs);
+}
+
+/** Whether a report shows that the master of `term` has exited. A report from before the term began shows nothing. */
+function hasLeftTerm(master: AgentReport, { epoch }: Term): boolean {
+  if (master.server === 'recovering') return true;
+  // A ballot without a coordinator comes from a replaced record, which may have forgotten the term.
+  const hasBegun = master.term.epoch === epoch || master.ballot.coordinator === NO_COORDINATOR;
+  return master.ballot.epoch === epoch && hasBegun && !master.isLeading && !master.isPreparing;
 }
 
 const MASTER_IS_UP = idle(undefined, 'the master is up');
