@@ -129,7 +129,7 @@ export function* strictRules(
   if (/yes|true/i.test(String(settings.redisConfig['no-appendfsync-on-rewrite']))) {
     yield {
       path: ['redisConfig', 'no-appendfsync-on-rewrite'],
-      message: `'no-appendfsync-on-rewrite' must be 'no' in the ${name} profile. Remove it, or choose the default profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
+      message: `'redisConfig' must not enable 'no-appendfsync-on-rewrite' in the ${name} profile. Remove it, or choose the default profile. Otherwise, a power failure during a rewrite would lose confirmed writes.`,
     };
   }
   const needed = majorityOfReplicas(servers);

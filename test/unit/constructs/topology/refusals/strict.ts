@@ -22,7 +22,7 @@ export const STRICT: readonly Refusal[] = [
     fault: 'no fsync during a rewrite',
     props: { profile: Profile.DURABLE, redisConfig: { 'no-appendfsync-on-rewrite': 'yes' } },
     path: ['redisConfig', 'no-appendfsync-on-rewrite'],
-    message: /must be 'no' in the durable profile/,
+    message: /must not enable 'no-appendfsync-on-rewrite' in the durable profile/,
   },
   {
     fault: 'writes without a replica',
