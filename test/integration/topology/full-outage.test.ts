@@ -40,10 +40,8 @@ it('refuses to promote an empty server without --empty', async () => {
   for (const pod of ['cache-0', 'cache-1']) rehearsal.loseVolume(pod);
   rehearsal.start();
   await untilLogged(rehearsal, 'Data has been lost', ['cache-0']);
-  expect(await promote(rehearsal, 'cache-0')).toMatchObject({
-    code: 1,
-    output: expect.stringContaining('no usable data'),
-  });
+  expect(await promote(rehearsal, 'cache-0')).toMatchObject({ code: 1 });
+  await untilLogged(rehearsal, 'this server has no usable data', ['cache-0'], 5000);
   expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 0 });
   expect(await rehearsal.healthy()).toBe('cache-0');
 });
