@@ -22,11 +22,11 @@ export async function pruneInCluster({ name, kubectl: place }: Target, isDryRun:
     ({ kind, metadata }) => /^(StatefulSet|Deployment)$/.test(kind) && metadata.labels?.[TOPOLOGY] === name,
   ) as Workload[];
   currentObjects(name, workloads);
-  // Until an update is complete, Kubernetes recreates a lost pod from the previous template.
-  const updating = workloads.find((workload) => !isRolledOut(workload));
+  // Until every pod is updated and ready, Kubernetes can recreate a lost pod from the previous template.
+  const updating = workloads.find((workload) => !isRolledOut(workload, 'ready'));
   if (updating) {
     throw new Error(
-      `${updating.kind} ${updating.metadata.name} is being updated or has unavailable pods, so nothing was deleted. Run prune again when its rollout is complete. A recreated pod may still need an old ConfigMap.`,
+      `${updating.kind} ${updating.metadata.name} is being updated or has pods that are not ready, so nothing was deleted. Run prune again when its rollout is complete. A recreated pod may still need an old ConfigMap.`,
     );
   }
   const active = users.filter((object) => !isFinished(object));

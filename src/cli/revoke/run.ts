@@ -81,7 +81,7 @@ async function testPods(topology: string, password: string, kubectl: Kubectl): P
     pods.length > 0 &&
     pods.length === sets.reduce((sum, { replicas }) => sum + replicas, 0) &&
     pods.every((pod) => isReady(pod) && !pod.metadata.deletionTimestamp) &&
-    listed.every((object) => object.kind !== 'StatefulSet' || isRolledOut(object as Workload));
+    listed.every((object) => object.kind !== 'StatefulSet' || isRolledOut(object as Workload, 'available'));
   if (!isAvailable) throw new Error('Not all pods are up to date and available yet.');
   const tested = await Promise.all(
     pods.map(async ({ metadata }) => ({

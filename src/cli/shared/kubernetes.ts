@@ -35,10 +35,13 @@ export function podSpecsIn(value: unknown): PodSpec[] {
   return Object.values(value).flatMap(podSpecsIn);
 }
 
-/** Whether all pods of a StatefulSet or Deployment have its current template, and are available. */
-export function isRolledOut({ metadata, spec, status }: Workload): boolean {
-  const { observedGeneration, replicas, updatedReplicas, availableReplicas } = (status ?? {}) as StatefulSetStatus;
-  const counts = [replicas, updatedReplicas, availableReplicas];
+/**
+ * Whether all pods of a StatefulSet or Deployment have its current template, and are in this state. A ready pod becomes
+ * available after `minReadySeconds`. For a StatefulSet, `kubectl rollout status` and Flux wait only for ready pods.
+ */
+export function isRolledOut({ metadata, spec, status }: Workload, state: 'ready' | 'available'): boolean {
+  const { observedGeneration, replicas, updatedReplicas, ...others } = (status ?? {}) as StatefulSetStatus;
+  const counts = [replicas, updatedReplicas, others[`${state}Replicas`]];
   return observedGeneration === metadata.generation && counts.every((count = 0) => count === spec.replicas);
 }
 

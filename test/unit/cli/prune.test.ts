@@ -4,7 +4,8 @@ import { kubectlName, leftoverFindings, leftoversIn } from '../../../src/cli/sta
 import { objectsOf } from './diff/topologies.js';
 import { FakeKubectl } from './support/fake-kubectl.js';
 
-const ROLLED_OUT = { replicas: 3, updatedReplicas: 3, availableReplicas: 3 };
+/** `kubectl rollout status` and Flux report this rollout as complete, before the last pod's `minReadySeconds` pass. */
+const ROLLED_OUT = { replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 2 };
 const FINISHED = { conditions: [{ type: 'Complete', status: 'True' }] };
 const applied = (text: string): KubeObject[] =>
   objectsOf(`verification: true\n${text}`).map((one) => ({
@@ -53,6 +54,7 @@ test('prune keeps a mounted ConfigMap, a running Job, and the current program of
 
 test.each([
   ['is being updated', current.map((one) => ({ ...one, status: { ...ROLLED_OUT, updatedReplicas: 1 } }))],
+  ['not ready', current.map((one) => ({ ...one, status: { ...ROLLED_OUT, readyReplicas: 2 } }))],
   ['does not list', current.map((one) => ({ ...one, metadata: { ...one.metadata, annotations: {} } }))],
   ['There is no topology', []],
 ])("prune deletes nothing and fails with '%s'", async (message, objects) => {
