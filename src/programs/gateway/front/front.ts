@@ -39,6 +39,8 @@ export interface FrontOptions {
 export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
 
 const GREETING_TIMEOUT_MS = 10_000;
+/** Sentinel's default `tcp-backlog`. */
+const MIN_BACKLOG = 511;
 /**
  * The TCP keepalive time for client connections, equal to Sentinel's `tcp-keepalive`. The proxy must detect dead
  * clients itself, because Sentinel's keepalive packets only reach the proxy.
@@ -91,8 +93,9 @@ export class Front {
   }
 
   async listen(): Promise<void> {
-    const { port, host } = this.options;
-    await once(this.server.listen({ port, host }), 'listening');
+    const { port, host, maxConnections } = this.options;
+    // After a failover, all clients ask for the master at once.
+    await once(this.server.listen({ port, host, backlog: Math.max(maxConnections, MIN_BACKLOG) }), 'listening');
     // A failed accept(), for example with EMFILE, must not stop the program.
     this.server.on('error', () => this.dropped.error++);
   }

@@ -93,7 +93,8 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   const listeners = (['master', 'read'] as const).map((port) => {
     const listener = createServer(options, (client) => accept(client, port));
     listener.maxConnections = MAX_CONNECTIONS;
-    return listener.listen({ host, port: ports[port] });
+    // All clients reconnect at once after a failover, and Node.js accepts only one in each turn of its event loop.
+    return listener.listen({ host, port: ports[port], backlog: MAX_CONNECTIONS });
   });
   await Promise.all(listeners.map((listener) => once(listener, 'listening')));
   return {
