@@ -286,7 +286,6 @@ function viewOf(
       port: REDIS_PORT,
       state,
       offset: ack,
-      lagMs: 0,
     })),
     fsynced,
   };

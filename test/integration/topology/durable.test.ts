@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { Redis } from 'ioredis';
 import { expect, it, onTestFinished } from 'vitest';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
 import { rootCauses } from '../../../src/cli/status/root-causes.js';
 import { connectionFindings } from '../../../src/cli/status/routing-findings.js';
-import { GATEWAY_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
+import { GATEWAY_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';
 import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
@@ -88,6 +89,28 @@ it('moves the master away from a hung gateway, past a replica whose gateway has 
   rehearsal.container(broken, 'gateway').start();
   await acknowledged(rehearsal, writer, 10);
   expect(await writer.report()).toMatchObject({ lost: 0 });
+});
+
+it('runs a slow script once, although ioredis resends commands after a disconnection', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  const { addressOf, password } = rehearsal.endpoints;
+  let closed = 0;
+  const open = async () => {
+    const client = new Redis({ host: addressOf(master), port: RELAY_MASTER_PORT, password });
+    onTestFinished(() => client.disconnect());
+    await client.ping();
+    return client.on('close', () => closed++);
+  };
+  const [runner, reader] = [await open(), await open()];
+  // The reader gets BUSY errors, as it does without a relay.
+  const reads = setInterval(() => reader.get('runs').catch(() => {}), 50);
+  onTestFinished(() => clearInterval(reads));
+  const script = `local function now() local time = redis.call('TIME') return time[1] + time[2] / 1e6 end
+    local stop = now() + 1.3
+    while now() < stop do end
+    return redis.call('INCR', 'runs')`;
+  expect([await runner.eval(script, 0), await reader.get('runs'), closed]).toEqual([1, '1', 0]);
+  expect(await rehearsal.healthy()).toBe(master);
 });
 
 it('has status report a hung gateway once', { tags: 'long' }, async () => {

@@ -15,7 +15,7 @@ export interface ReplicationView {
   /** The replication ID from before the promotion, and how many bytes of that stream the server had. */
   readonly previous?: { readonly replicationId: string; readonly offset: number };
   readonly linkUp: boolean;
-  readonly replicas: readonly ListedReplica[];
+  readonly replicas: readonly Omit<ListedReplica, 'lagMs'>[];
 }
 
 /** A server's state after a wait. All fields describe the same moment. */

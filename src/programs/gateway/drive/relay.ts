@@ -1,7 +1,15 @@
 import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
 import { describe, type Failure } from '../../../redis/outcome.js';
 import { inherits, nextWait } from './confirming-peers.js';
-import type { NewClient, RelayHost, RelayLink, RelaySession, ReplicationView, WaitCommand } from './host.js';
+import type {
+  NewClient,
+  RelayHost,
+  RelayLink,
+  RelaySession,
+  ReplicationView,
+  WaitCommand,
+  WaitResult,
+} from './host.js';
 
 /** How long replies wait for a busy or paused server. An agent stops a script long before that. */
 const MAX_STALL_MS = 30_000;
@@ -11,6 +19,7 @@ const RETRY_MS = 10;
 const NEW_MASTER_POLL_MS = 25;
 /** How long requests stay suspended after a drain, so that the agent has time to pause the master. */
 const SUSPEND_MS = 1000;
+const TERM_ENDED = "the server's role or replication ID has changed";
 
 /** The replies and new clients that arrived between two requests for the server's offset. */
 interface Batch {
@@ -19,6 +28,15 @@ interface Batch {
   readonly clients: NewClient[];
   /** The master's offset at some moment after it sent all of `replies`. */
   offset?: number;
+}
+
+/** A command that the relay has added to the replication stream, behind everything on which a batch's replies depend. */
+interface Marker {
+  /** The marker also covers all earlier batches. */
+  readonly batch: Batch;
+  /** The master's offset just before the marker. Infinite until it has been read. */
+  offset: number;
+  isPublished: boolean;
 }
 
 /** The replies of a former master, which wait for proof that the new master has their data. */
@@ -31,8 +49,8 @@ interface Orphans {
 /**
  * Decides when the clients of a `durable` topology get their replies. It does no I/O, so it also runs in the simulator.
  *
- * A reply is released only by a confirmation that began after the reply arrived. One confirmation runs at a time, and
- * serves all clients. Timers decide only when to give up.
+ * A reply is released only once a majority has confirmed a marker that was sent after the reply arrived. One
+ * confirmation runs at a time, and serves all clients. Timers decide only when to give up.
  *
  * A term is a period in which the server keeps its role and replication ID. Each session belongs to one term, so a
  * reply from before a restart or a full sync is never confirmed afterwards. When a term ends, its held replies are
@@ -49,9 +67,13 @@ export class Relay {
   /** Identifies the running confirmation. The results of any other are ignored. */
   private confirmation?: object;
   private link?: RelayLink;
-  /** Reads the offset while `link` is blocked, because a reply without an offset cannot survive a crash. */
-  private offsetLink?: RelayLink;
-  private isReadingOffset = false;
+  /**
+   * Sends markers while `link` is blocked, because a reply without a marker cannot survive a crash. The links then swap
+   * roles. The replicas have processed the marker by that time, so its confirmation takes one round trip instead of two.
+   */
+  private spareLink?: RelayLink;
+  /** The last marker that `spareLink` has sent, unless it has failed. */
+  private nextMarker?: Marker;
   private isScheduled = false;
   private isWatching = false;
   private readonly askedPeers = new Set<string>();
@@ -107,7 +129,7 @@ export class Relay {
     this.host.defer(() => {
       this.isScheduled = false;
       try {
-        if (this.confirmation) this.readOffset();
+        if (this.confirmation) this.markAhead();
         else if (this.batches.length > 0) this.confirm();
         else if (this.drains.length > 0) this.finishDrain();
       } catch (error) {
@@ -127,49 +149,75 @@ export class Relay {
 
   private confirm(): void {
     const link = this.openLink();
-    const { access, host } = this;
-    const covered = this.batches.length;
-    const last = this.batches[covered - 1] as Batch;
-    const confirmation = {};
-    this.confirmation = confirmation;
-    this.openBatch = undefined;
-    const ifSameTerm =
-      <View extends ReplicationView>(next: (view: View) => void) =>
-      (result: View | Failure) => {
-        if (this.confirmation !== confirmation) return;
-        if ('kind' in result) this.retryOrFail(result);
-        else if (!this.term || isSameTerm(this.term, result)) next(result);
-        else this.endTerm('role-changed', "the server's role or replication ID has changed");
-      };
+    const { nextMarker, spareLink } = this;
+    this.nextMarker = undefined;
     if (this.term?.role !== 'master') {
-      link.info(ifSameTerm((view) => this.checkRole(view, covered)));
-      return;
-    }
+      const covered = this.batches.length;
+      this.confirmation = {};
+      this.openBatch = undefined;
+      link.info(this.ifSameTerm(this.confirmation, (view) => this.checkRole(view, covered)));
+    } else if (nextMarker && spareLink?.isClosed === false) {
+      [this.link, this.spareLink] = [spareLink, link];
+      this.waitForMajority(spareLink, nextMarker);
+    } else this.waitForMajority(link, this.mark(link, this.term));
+  }
 
-    let offset = Infinity;
+  private markAhead(): void {
+    const { term, openBatch, nextMarker } = this;
+    if (term?.role !== 'master' || !openBatch?.replies.length || nextMarker?.isPublished === false) return;
+    if (this.spareLink?.isClosed !== false) this.spareLink = this.host.connect();
+    this.nextMarker = this.mark(this.spareLink, term);
+  }
+
+  private mark(link: RelayLink, term: ReplicationView): Marker {
+    const marker = { batch: this.batches.at(-1) as Batch, offset: Infinity, isPublished: false };
+    this.openBatch = undefined;
+    const discard = (failure: Failure) => {
+      if (this.nextMarker === marker) this.nextMarker = undefined;
+      if (this.confirmation === marker) this.retryOrFail(failure);
+    };
+    link.info((view) => {
+      if ('kind' in view) discard(view);
+      else if (isSameTerm(term, view)) {
+        marker.offset = view.offset;
+        marker.batch.offset ??= view.offset;
+      } else if (this.term === term) this.endTerm('role-changed', TERM_ENDED);
+    });
+    link.publish((failure) => {
+      marker.isPublished = !failure;
+      if (failure) discard(failure);
+      else if (this.openBatch) this.schedule();
+    });
+    return marker;
+  }
+
+  private waitForMajority(link: RelayLink, marker: Marker): void {
+    const { access, host } = this;
     const wait = (command: WaitCommand, replicas: number, leftMs: number) => {
       const since = host.now();
-      link.wait(
-        command,
-        replicas,
-        ifSameTerm((result) => {
-          const next = nextWait(result, access, offset);
-          // The time for which the server stalled does not count against the replicas.
-          const waitedMs = Math.min(host.now() - since, STALL_MS);
-          if (!next) this.release(result, covered);
-          else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
-          else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
-        }),
-      );
+      const done = (result: WaitResult) => {
+        const next = nextWait(result, access, marker.offset);
+        // The time for which the server stalled does not count against the replicas.
+        const waitedMs = Math.min(host.now() - since, STALL_MS);
+        if (!next) this.release(result, this.batches.indexOf(marker.batch) + 1);
+        else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
+        else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
+      };
+      link.wait(command, replicas, this.ifSameTerm(marker, done));
     };
-    link.info(
-      ifSameTerm((view) => {
-        offset = view.offset;
-        last.offset ??= offset;
-      }),
-    );
-    link.publish((failure) => failure && this.confirmation === confirmation && this.retryOrFail(failure));
+    this.confirmation = marker;
     wait('WAIT', access.required, access.timeoutMs);
+    this.markAhead();
+  }
+
+  /** Wraps a callback so that it runs only if its confirmation is still running, and the term has not ended. */
+  private ifSameTerm<View extends ReplicationView>(confirmation: object, next: (view: View) => void) {
+    return (result: View | Failure) => {
+      if (this.confirmation !== confirmation) return;
+      if ('kind' in result) this.retryOrFail(result);
+      else if (!this.term || isSameTerm(this.term, result)) next(result);
+      else this.endTerm('role-changed', TERM_ENDED);
+    };
   }
 
   private checkRole(view: ReplicationView, covered: number): void {
@@ -182,21 +230,6 @@ export class Relay {
   private confirmAgain(): void {
     this.confirmation = undefined;
     this.schedule();
-  }
-
-  private readOffset(): void {
-    const { term, openBatch } = this;
-    if (this.isReadingOffset || term?.role !== 'master' || !openBatch?.replies.length) return;
-    if (this.offsetLink?.isClosed !== false) this.offsetLink = this.host.connect();
-    this.openBatch = undefined;
-    this.isReadingOffset = true;
-    this.offsetLink.info((view) => {
-      if (!('kind' in view) && isSameTerm(term, view)) openBatch.offset ??= view.offset;
-    });
-    this.offsetLink.publish(() => {
-      this.isReadingOffset = false;
-      this.schedule();
-    });
   }
 
   private release(view: ReplicationView, covered: number): void {
@@ -269,7 +302,8 @@ export class Relay {
     this.sessions.clear();
     this.term = undefined;
     this.link?.close();
-    this.offsetLink?.close();
+    this.spareLink?.close();
+    this.nextMarker = undefined;
     this.confirmAgain();
     if (!term || waiting.size === 0) return;
 

@@ -47,6 +47,14 @@ export class BudgetedReader {
     this.socket.once('close', () => this.reserve(0));
   }
 
+  /** Writes a chunk that was read here, and frees its bytes once the kernel has accepted them. */
+  passOn(chunk: Buffer, receiver: Socket): void {
+    receiver.write(chunk);
+    // Most writes complete at once. A callback for each of them would cost CPU time.
+    if (receiver.writableLength === 0) this.free(chunk.length);
+    else receiver.write('', () => this.free(chunk.length));
+  }
+
   /** Returns bytes to the budget. */
   free(bytes: number): void {
     // The callbacks of pending writes still run after a closed session has freed all its bytes.

@@ -5,7 +5,6 @@ import type { RelayAccess } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import { ask, Connection } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { parseInfo, replicasIn } from '../../../redis/info.js';
 import { type Failure, isList, type Outcome } from '../../../redis/outcome.js';
 import {
   RELAY_WAIT_MS,
@@ -18,11 +17,16 @@ import {
 /** How often a link sends a command, so that the server's `timeout` setting does not close it. */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 const INFO = ['INFO', 'replication'];
+const STREAM_FIELDS =
+  /^master_replid:(\w+).*?^master_replid2:(\w+).*?^master_repl_offset:(\d+).*?^second_repl_offset:(\S+)/ms;
+const REPLICA_FIELDS = /^slave\d+:ip=(.*),port=(\d+),state=(\w+),offset=(\d+)/gm;
 
 /** One of the relay's own connections to the pod's server. */
 export class ServerLink implements RelayLink {
   private readonly connection: Connection;
   private hasWaitAof = true;
+  /** Whether the archiver or the mover is attached. Either can satisfy `WAIT` before a peer has processed the writes. */
+  private hasTools = true;
 
   constructor(endpoint: Endpoint) {
     const setName = ['CLIENT', 'SETNAME', 'relay-confirm'];
@@ -53,8 +57,12 @@ export class ServerLink implements RelayLink {
 
   wait(command: WaitCommand, replicas: number, done: (result: WaitResult | Failure) => void): void {
     const { connection } = this;
+    const limits = [String(replicas), String(RELAY_WAIT_MS)];
+    const waiting = connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), ...limits]);
+    // WAITAOF is usually the next step. Sending it now saves a round trip, and its reply decides nothing.
+    if (command === 'WAIT' && this.hasWaitAof && !this.hasTools) void connection.send(['WAITAOF', '1', ...limits]);
     void Promise.all([
-      connection.send([command, ...(command === 'WAITAOF' ? ['1'] : []), String(replicas), String(RELAY_WAIT_MS)]),
+      waiting,
       // This WAITAOF does not block, so it describes the same replicas as INFO.
       this.hasWaitAof ? connection.send(['WAITAOF', '0', '0', '0']) : undefined,
       connection.send(INFO),
@@ -66,7 +74,10 @@ export class ServerLink implements RelayLink {
     if (!counts || !this.hasWaitAof) return viewOf(info);
     if (counts.kind !== 'reply') return counts;
     const [local, replicas] = isList(counts.reply) ? counts.reply : [];
-    return { ...viewOf(info), fsynced: { locally: local === 1, replicas: Number(replicas) } };
+    const view = viewOf(info);
+    if ('kind' in view) return view;
+    this.hasTools = view.replicas.some(({ port }) => port === 0);
+    return { ...view, fsynced: { locally: local === 1, replicas: Number(replicas) } };
   }
 }
 
@@ -90,18 +101,24 @@ export function relayEndpoint(server: Address, access: RelayAccess, isPeer = fal
   return { ...endpoint, tls: { cert: read('tls.crt'), key: read('tls.key'), ...trust } };
 }
 
+/** Parses only the needed fields. With the general parser, INFO takes about 7% of the relay's CPU time. */
 function viewOf(outcome: Outcome): ReplicationView | Failure {
   if (outcome.kind !== 'reply') return outcome;
-  const info = parseInfo(String(outcome.reply));
-  const replicationId = info.get('master_replid');
+  const info = String(outcome.reply);
+  const [, replicationId, previousId = '', offset, secondOffset] = STREAM_FIELDS.exec(info) ?? [];
   if (!replicationId) return { kind: 'error', message: 'INFO has no replication section' };
   return {
-    role: info.get('role') === 'slave' ? 'replica' : 'master',
+    role: info.includes('\nrole:slave') ? 'replica' : 'master',
     replicationId,
-    offset: Number(info.get('master_repl_offset')),
+    offset: Number(offset),
     // `second_repl_offset` is the first byte that does not belong to the previous stream.
-    previous: { replicationId: info.get('master_replid2') ?? '', offset: Number(info.get('second_repl_offset')) - 1 },
-    linkUp: info.get('master_link_status') === 'up',
-    replicas: replicasIn(info),
+    previous: { replicationId: previousId, offset: Number(secondOffset) - 1 },
+    linkUp: info.includes('\nmaster_link_status:up'),
+    replicas: Array.from(info.matchAll(REPLICA_FIELDS), ([, host = '', port, state = '', acknowledged]) => ({
+      host,
+      port: Number(port),
+      state,
+      offset: Number(acknowledged),
+    })),
   };
 }

@@ -111,7 +111,7 @@ export class Session implements RelaySession {
 
   private forward(chunk: Buffer): void {
     this.isLoggingIn &&= isLogin(chunk);
-    if (this.server.writable) this.server.write(chunk, () => this.requests.free(chunk.length));
+    if (this.server.writable) this.requests.passOn(chunk, this.server);
     else this.requests.free(chunk.length);
   }
 
@@ -135,7 +135,7 @@ export class Session implements RelaySession {
   }
 
   private release(chunks: number): void {
-    for (const chunk of this.held.splice(0, chunks)) this.client.write(chunk, () => this.replies.free(chunk.length));
+    for (const chunk of this.held.splice(0, chunks)) this.replies.passOn(chunk, this.client);
     if (this.held.length > 0 || this.isEchoing) this.owner.mayEcho();
     if (this.held.length === 0 && this.serverEnded) this.close();
   }
