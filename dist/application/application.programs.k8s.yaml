@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-bffa97d8
+  name: application-agent-82a6e270
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program ad54bdd8, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 3f988948, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -386,10 +386,10 @@ data:
     settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},Pd)}reconnect(){let{settings:e,
     plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>D(e,"sentinel",d).password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","\
     SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.send(n.nearest,d,()=>{},Pd)}askForLeader(e,n,r){let{settings:s,plan:o,changed:i}=this.context;for(let a of o.
-    sentinels){let d=this.seen.get(a)?.view?.master??o.me,c=this.sentinels.reportedBy(a).port||s.redisPort,l=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",d,String(c),String(
-    e),n],p=u=>{let[,f,h]=u.kind==="reply"&&G(u.reply)?u.reply:[],g=this.seen.get(a);g&&typeof f=="string"&&(g.vote={order:r,leader:f,epoch:Number(h)}),i()};this.send(
-    a,l,p,xd)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.reportedBy(e).master,
-    {masterName:c,redisPort:l,sentinelPort:p}=o;return[...[a.like(d,i.sentinels[n]),p,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var dr=require("node:fs"),cr=require("node:fs/promises"),ir=require("node:path");var zf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(a).port||s.redisPort,p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",
+    c,String(l),String(e),n],u=f=>{let[,h,g]=f.kind==="reply"&&G(f.reply)?f.reply:[],v=this.seen.get(a);v&&typeof h=="string"&&(v.vote={order:r,leader:h,epoch:Number(
+    g)}),i()};this.send(a,p,u,xd)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.
+    reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:p}=o;return[...[a.like(d,i.sentinels[n]),p,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var dr=require("node:fs"),cr=require("node:fs/promises"),ir=require("node:path");var zf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Td="\
     down-after-milliseconds";function Id(t,e){let n=new Map(Object.entries(zf));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
     return ot(e)&&n.delete("min-replicas-to-write"),n}function _d(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
@@ -877,38 +877,38 @@ data:
     "pod-stopping"):tg(t,d,p,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=p.server==="running"&&so(t,p.term.epoch)?d.downSince??
     i:void 0,v=ng(t,p,g);return v?f(v):m(g===d.downSince?d:{...d,downSince:g},"no switchover")}function tg(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
     epoch&&n.server==="running")&&r<No?ge(e,"waiting for the election",{}):Al(t,m(e,"not master"))}function ng(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
-    if(i&&Re(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=P(a,s-Zy);if(d?.isForced&&d.master===r.me&&d.epoch>=e.term.epoch)
-    return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function bl({current:t},e){if(!(!t||t.phase==="preflight"||e.ballot.epoch!==t.epoch))
-    return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ln({current:t,stopping:e}){return t?.pausedAt!==void 0||e!==void 0}
-    function rg({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a switchover":r.current?"\
-    another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`there is no server ${s}`:
-    s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Sl(t,e,n,{own:r,hasVotes:s,pausedAt:o}){let{now:i,
-    realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?ig(t,d,r):r?.isLeading?n.phase==="preflight"?sg(t,d):n.phase==="catch-up"?og(t,
-    d,o):n.phase==="votes"&&s?ge({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<No?ge(d,"starting the election",{}):Ie(t,d,
-    "too few Sentinels or agents are reachable for an election"):Ie(t,d,"the server has exited")}function sg(t,e){let{now:n,plan:r}=t,{current:s}=e,{since:o,request:i,
-    cause:a}=s,d=(v,S=e)=>n-o<No?ge(S,v,{own:20,servers:20,sentinels:20}):Ie(t,e,v),c=N(t),l=M(c,o);if(!c||!l)return d("the master does not reply");if(i&&s.elections===
-    0){let v=x(t,o);if(v.answered<T(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)return Ie(t,e,"\
-    a failover or another switchover has started since the request was made")}let u=s.checkpoint!==void 0&&n-s.checkpoint.at<=vl?s.checkpoint:{offset:l.offset,at:c.
-    infoAt},h=El(t,s).map(v=>Rl(t,v,l,o,a==="pod-stopping"?0:u.offset));if(!h.includes(void 0)){let v=h.join(", and ")||"there is no replica";return d(v,{...e,current:{
-    ...s,checkpoint:u}})}return{...ge({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[y("switchover-started",{from:r.me,reason:a})]}}function El({
-    plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Rl(t,e,n,r,s){let o=`server ${e}`,i=t.servers.get(t.plan.
-    servers[e]),a=M(i,r);if(!a||fe(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.replicationId||!a.linkUp)
-    return`${o} is not replicating from the master`;let d=W(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${vl} ms behind the master`:void 0:`${o} is stopp\
-    ing, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function og(t,e,n){let{now:r}=t,{current:s}=e,o=n===void 0?
-    void 0:M(N(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=El(t,s),c=d.find(p=>Rl(t,p,o,n,o.offset)===void 0),l=d.find(p=>W(t,p)?.canServe&&W(t,p)?.hasCaughtUp);
-    if(c!==void 0&&(c<=(l??c)||i>=Qy))return ge({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",{})}let a=s.cause==="pod-stopping"||
-    n===void 0?Xy:Ky;return i<a?ge(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):Ie(t,e,`the replica did not catch up within ${a/1e3} s`)}function ig(t,e,n){
-    let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;if(S>=Jy)return Ie(t,e,"this server was elected again");
-    let{cause:R,request:w}=i;return ge({...e,current:{cause:R,request:w,phase:"preflight",since:r,epoch:a,elections:S}},"trying again",{})}let c=L(t,d),l=x(t,i.since),
-    p=l.epoch>i.epoch&&l.votes>=T(o.sentinels.length),u=i.pausedMs??(p?Math.round(s-(i.pausedAt??s)):void 0);if(!p||d===void 0||d===o.ordinal||E(t)?.master!==c)return n.
-    server==="down"||n.server==="stopped"?Ie(t,e,"the server has exited"):r-i.since>=zy?Ie(t,e,"the election did not finish in time"):ge({...e,current:{...i,pausedMs:u}},
-    "waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))return Ie(t,e,`a failover promoted server ${d} in the \
-    meantime`);let h=u??0,g={...e,current:void 0,lastMs:h};return{...f?ko(g,{id:f.id,outcome:"switched",master:d,writesPausedMs:h}):ge(g,"switched",{}),log:[y("swit\
-    chover-completed",{to:c,epoch:a,writesPausedMs:h})]}}function Ie(t,{current:e,...n},r){let o=e.pausedAt!==void 0?"aborted":"refused";if(e.request)return ko(n,{id:e.
-    request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,r),log:[y(`switchover-${o}`,{},r)]};let i=[y("switchover-failed",{},`${r}; the shutdow\
-    n waits for the replicas`)];return Al(t,{...m(n,r),log:i})}function Al({server:t},e){return{...e,memory:{...e.memory,stopping:{run:t.run}},orders:[{do:"release-\
-    hook"}]}}function ko(t,e){let n=[e,...t.results??[]].slice(0,eg),r=e.outcome==="switched"?[]:[y(`switchover-${e.outcome}`,{},e.reason)];return{...m({...t,results:n},
-    e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function Ml(t,e){let n=new Pr(e.numbers),r={...e};r.receiving=ll(t,r.receiving,r.member.report,n);let s=pl(t);s||(t.plan.hasServer&&(ag(t,r,n),dg(t,r,n)),lg(t,r,
+    if(i&&Re(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=P(a,s-Zy);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
+    d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function bl({current:t},e){if(!(!t||t.phase==="preflight"||e.
+    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ln({current:t,stopping:e}){return t?.pausedAt!==
+    void 0||e!==void 0}function rg({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
+    chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
+    there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Sl(t,e,n,{own:r,hasVotes:s,
+    pausedAt:o}){let{now:i,realNow:a}=t,d={...e,current:n,downSince:void 0};return r&&r.ballot.epoch>n.epoch?ig(t,d,r):r?.isLeading?n.phase==="preflight"?sg(t,d):n.
+    phase==="catch-up"?og(t,d,o):n.phase==="votes"&&s?ge({...d,current:{...n,phase:"catch-up",since:i,pausedAt:a}},"pausing writes",{}):i-n.since<No?ge(d,"starting \
+    the election",{}):Ie(t,d,"too few Sentinels or agents are reachable for an election"):Ie(t,d,"the server has exited")}function sg(t,e){let{now:n,plan:r}=t,{current:s}=e,
+    {since:o,request:i,cause:a}=s,d=(v,S=e)=>n-o<No?ge(S,v,{own:20,servers:20,sentinels:20}):Ie(t,e,v),c=N(t),l=M(c,o);if(!c||!l)return d("the master does not reply");
+    if(i&&s.elections===0){let v=x(t,o);if(v.answered<T(r.sentinels.length))return d("too few Sentinels reply to form a majority");if(v.master!==r.me||v.epoch!==i.epoch)
+    return Ie(t,e,"a failover or another switchover has started since the request was made")}let u=s.checkpoint!==void 0&&n-s.checkpoint.at<=vl?s.checkpoint:{offset:l.
+    offset,at:c.infoAt},h=El(t,s).map(v=>Rl(t,v,l,o,a==="pod-stopping"?0:u.offset));if(!h.includes(void 0)){let v=h.join(", and ")||"there is no replica";return d(v,
+    {...e,current:{...s,checkpoint:u}})}return{...ge({...e,current:{...s,phase:"votes",since:n}},"starting the election",{}),log:[y("switchover-started",{from:r.me,
+    reason:a})]}}function El({plan:t},{request:e}){return e?.to===void 0?[...t.servers.keys()].filter(n=>n!==t.ordinal):[e.to]}function Rl(t,e,n,r,s){let o=`server ${e}`,
+    i=t.servers.get(t.plan.servers[e]),a=M(i,r);if(!a||fe(i))return`${o} does not reply`;if(a.syncing||a.loading)return`${o} is loading data`;if(a.replicationId!==n.
+    replicationId||!a.linkUp)return`${o} is not replicating from the master`;let d=W(t,e);return d?d.canServe?a.offset<s?`${o} is more than ${vl} ms behind the mast\
+    er`:void 0:`${o} is stopping, has no working gateway, or is still writing a full sync to disk`:`the agent of ${o} does not reply`}function og(t,e,n){let{now:r}=t,
+    {current:s}=e,o=n===void 0?void 0:M(N(t),n),i=r-Math.max(n??0,s.since);if(o&&n!==void 0){let d=El(t,s),c=d.find(p=>Rl(t,p,o,n,o.offset)===void 0),l=d.find(p=>W(
+    t,p)?.canServe&&W(t,p)?.hasCaughtUp);if(c!==void 0&&(c<=(l??c)||i>=Qy))return ge({...e,current:{...s,phase:"election",since:r,chosen:c}},"starting the election",
+    {})}let a=s.cause==="pod-stopping"||n===void 0?Xy:Ky;return i<a?ge(e,"waiting for a replica to catch up",n===void 0?{}:{own:0,servers:0}):Ie(t,e,`the replica di\
+    d not catch up within ${a/1e3} s`)}function ig(t,e,n){let{now:r,realNow:s,plan:o}=t,{current:i}=e,{epoch:a,master:d}=n.term;if(n.isLeading){let S=i.elections+1;
+    if(S>=Jy)return Ie(t,e,"this server was elected again");let{cause:R,request:w}=i;return ge({...e,current:{cause:R,request:w,phase:"preflight",since:r,epoch:a,elections:S}},
+    "trying again",{})}let c=L(t,d),l=x(t,i.since),p=l.epoch>i.epoch&&l.votes>=T(o.sentinels.length),u=i.pausedMs??(p?Math.round(s-(i.pausedAt??s)):void 0);if(!p||d===
+    void 0||d===o.ordinal||E(t)?.master!==c)return n.server==="down"||n.server==="stopped"?Ie(t,e,"the server has exited"):r-i.since>=zy?Ie(t,e,"the election did no\
+    t finish in time"):ge({...e,current:{...i,pausedMs:u}},"waiting for the new master",{sentinels:50});let{request:f}=i;if(f&&(i.phase!=="election"||d!==(f.to??d)))
+    return Ie(t,e,`a failover promoted server ${d} in the meantime`);let h=u??0,g={...e,current:void 0,lastMs:h};return{...f?ko(g,{id:f.id,outcome:"switched",master:d,
+    writesPausedMs:h}):ge(g,"switched",{}),log:[y("switchover-completed",{to:c,epoch:a,writesPausedMs:h})]}}function Ie(t,{current:e,...n},r){let o=e.pausedAt!==void 0?
+    "aborted":"refused";if(e.request)return ko(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,r),log:[y(`switchover-${o}`,{},r)]};
+    let i=[y("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Al(t,{...m(n,r),log:i})}function Al({server:t},e){return{...e,memory:{...e.
+    memory,stopping:{run:t.run}},orders:[{do:"release-hook"}]}}function ko(t,e){let n=[e,...t.results??[]].slice(0,eg),r=e.outcome==="switched"?[]:[y(`switchover-${e.
+    outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function Ml(t,e){let n=new Pr(e.numbers),r={...e};r.receiving=ll(t,r.receiving,r.member.report,n);let s=pl(t);s||(t.plan.hasServer&&(ag(t,r,n),dg(t,r,n)),lg(t,r,
     n));let o=s?n.reasonOf("phase"):pg(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function ag(t,e,n){let{nextNumber:r}=n,
     {report:s}=e.member;e.pause=bo(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",Wc(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
     on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",wl(t,e.switchover,a));let d=Hc(t,e.member);if(d&&s){let u={member:d,
@@ -1088,7 +1088,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-eb77d619
+  name: application-agent-4e2fd823
 data:
   agent.cjs.part2: |
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
@@ -1170,14 +1170,14 @@ data:
     (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
     context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?
     [c,d]:[d],take:(p,u,[f])=>{let{master:h,configEpoch:g,failoverState:v,heardMs:S,downAfterMs:R}=le(p);if(h.host==="")return!1;let w=b=>h.flags.includes(b),I=l;if(l=
-    w("failover_in_progress"),l&&!I)return"again";s.master=Rn(f??null)?.host??h.host,s.port=h.port;let j={master:i(s.master),epoch:g,subjectivelyDown:w("s_down"),objectivelyDown:w(
-    "o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:h.id!=="",isForced:w("force_failover"),heardMs:S,
-    downAfter:R,hasLinkedReplica:n.view?.hasLinkedReplica},U=qa(j,n.view);return n.view=j,n.viewAt=u,U?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],
-    take:(p,u)=>{if(!G(p))return!1;let f=at(p).toSorted((h,g)=>Number(a(g.host))-Number(a(h.host)));return s.replicas=f.map(({host:h})=>h),n.replicas=new Map(f.map(
-    ({host:h,flags:g})=>[i(h),g.join(",")])),n.replicasAt=u,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:h})=>h)}),!0}},...r&&{cpu:{commands:()=>[
-    ["INFO","cpu"]],take:p=>this.recordCpu(p)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.
-    ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(y("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){let n=We(
-    typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
+    w("failover_in_progress"),l&&!I)return"again";s.master=Rn(f??null)?.host??h.host,s.port=h.port;let j={master:i(s.master),monitored:l?i(h.host):void 0,epoch:g,subjectivelyDown:w(
+    "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:h.id!=="",isForced:w(
+    "force_failover"),heardMs:S,downAfter:R,hasLinkedReplica:n.view?.hasLinkedReplica},U=qa(j,n.view);return n.view=j,n.viewAt=u,U?"same":!0}},replicas:{commands:()=>[
+    ["SENTINEL","REPLICAS",o]],take:(p,u)=>{if(!G(p))return!1;let f=at(p).toSorted((h,g)=>Number(a(g.host))-Number(a(h.host)));return s.replicas=f.map(({host:h})=>h),
+    n.replicas=new Map(f.map(({host:h,flags:g})=>[i(h),g.join(",")])),n.replicasAt=u,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:h})=>h)}),!0}},...r&&
+    {cpu:{commands:()=>[["INFO","cpu"]],take:p=>this.recordCpu(p)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,log:s}=this.context,{sentinelDebug:o}=e;this.
+    links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(y("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
+    let n=We(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
     100}),this.cpu!==void 0&&this.cpu.percent<no?"same":!0}};function Ho(t){let e=_((0,vp.join)(t,"sentinel","sentinel.conf"))??"";return Fn(/^tls-cert-file .*$/m.exec(
     e)?.[0]??"")}function wp(t){let e=t.split(`

@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-bffa97d8
-      ConfigMap/development-agent-eb77d619
+      ConfigMap/development-agent-82a6e270
+      ConfigMap/development-agent-4e2fd823
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-364191e5
       ConfigMap/development-verify-7cdfe6dc
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-bffa97d8
+                  name: development-agent-82a6e270
               - configMap:
-                  name: development-agent-eb77d619
+                  name: development-agent-4e2fd823
         - name: auth
           secret:
             defaultMode: 288

@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-bffa97d8
-      ConfigMap/observed-agent-eb77d619
+      ConfigMap/observed-agent-82a6e270
+      ConfigMap/observed-agent-4e2fd823
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-364191e5
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-bffa97d8
+                  name: observed-agent-82a6e270
               - configMap:
-                  name: observed-agent-eb77d619
+                  name: observed-agent-4e2fd823
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-bffa97d8
-      ConfigMap/production-agent-eb77d619
+      ConfigMap/production-agent-82a6e270
+      ConfigMap/production-agent-4e2fd823
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-364191e5
       ConfigMap/production-verify-7cdfe6dc
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-bffa97d8
+                  name: production-agent-82a6e270
               - configMap:
-                  name: production-agent-eb77d619
+                  name: production-agent-4e2fd823
         - name: auth
           secret:
             defaultMode: 288

@@ -115,6 +115,8 @@ export type Contact = 'unknown' | 'answered' | 'refused' | 'denied' | 'untrusted
 /** A Sentinel's view of the master, from `SENTINEL MASTER`. The address is from `GET-MASTER-ADDR-BY-NAME`. */
 export interface MasterView {
   readonly master: string;
+  /** The server that the Sentinel monitors during a failover. It stays the old master until that failover ends. */
+  readonly monitored?: string;
   /** The `config-epoch` field. */
   readonly epoch: number;
   readonly subjectivelyDown: boolean;

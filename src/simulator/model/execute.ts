@@ -205,7 +205,13 @@ function requestVotes(agent: SimulatedAgent, number: number, epoch: number, cand
     const seen = agent.driver.peers.sentinels.get(address) as MutableSentinelState;
     agent.sentinelConnection(address).order(
       (respond) => {
-        const vote = voteFor(sentinel, number, seen.view?.master ?? agent.plan.me, epoch, candidate);
+        const vote = voteFor(
+          sentinel,
+          number,
+          seen.view?.monitored ?? seen.view?.master ?? agent.plan.me,
+          epoch,
+          candidate,
+        );
         respond(() => {
           seen.vote = vote;
         });

@@ -92,6 +92,7 @@ function withLink(view: MasterView, hasLinkedReplica: boolean | undefined): Mast
     elected,
     met,
     heardMs,
+    monitored: view.monitored,
     isForced: view.isForced,
     downAfter: view.downAfter,
     hasLinkedReplica,

@@ -8,6 +8,7 @@ export function viewOf(sentinel: Sentinel): MasterView {
   const { pongAt } = sentinel.master;
   return {
     master: sentinel.helloMessage().master.address,
+    monitored: sentinel.failoverInProgress ? sentinel.master.address : undefined,
     epoch: sentinel.configEpoch,
     subjectivelyDown: sentinel.master.subjectivelyDown,
     objectivelyDown: sentinel.objectivelyDown,

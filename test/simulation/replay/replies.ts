@@ -63,7 +63,7 @@ function masterFields(view: MasterView): Reply {
     view.isForced && 'force_failover',
   ];
   return flat({
-    ip: view.master,
+    ip: view.monitored ?? view.master,
     runid: view.met ? 'f'.repeat(40) : '',
     flags: flags.filter(Boolean).join(','),
     ...(view.failoverInProgress && { 'failover-state': view.elected ? 'select_slave' : 'wait_start' }),

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS, REPLICATION, REPORTS } from '../../../src/simulator/model/network.js';
+import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
+import { processInfo } from '../../../src/simulator/model/sentinel-info.js';
 import { drawSetting, type ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
@@ -32,6 +34,20 @@ function letServer2Lag(topology: SimulatedTopology): void {
   });
 }
 
+/** Sends SENTINEL FAILOVER to Sentinel 2, whose INFO poll then shows the promotion before the agent announces it. */
+function forceFailoverThatSentinelSees(topology: SimulatedTopology): void {
+  const sentinel = topology.pod(2).sentinel as Sentinel;
+  const chosen = topology.server(1);
+  // With server 2 behind, the Sentinel and the agents select the same server.
+  topology.world.network.stall(0, 2, REPLICATION, 4000);
+  topology.run(1500);
+  topology.starveAgent(0, 400);
+  sentinel.failoverAsked();
+  for (const end = topology.now + 5000; chosen.role !== 'master' && topology.now < end; ) topology.run(0.1);
+  for (const replica of sentinel.replicas) if (replica.promoted) processInfo(sentinel, replica, chosen);
+  expect(topology.logged('+promoted-slave cache-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
+}
+
 describe.each(['durable', 'strict'] as const)('%s', (profile) => {
   it('turns SENTINEL FAILOVER into a switchover that loses no write', () =>
     survives(profile, (topology) => {
@@ -40,6 +56,23 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
       expect([topology.failovers, topology.logged('switchover-completed'), topology.lost.acknowledged]).toEqual([
         1, 1, 0,
       ]);
+    }));
+
+  it('switches over only once if the Sentinel takes the switchover for its own failover', () =>
+    survives(profile, (topology) => {
+      forceFailoverThatSentinelSees(topology);
+      topology.run(25_000);
+      expect(topology.logged('switchover-started')).toBe(1);
+    }));
+
+  it('gets the vote of a Sentinel that is still finishing a SENTINEL FAILOVER', () =>
+    survives(profile, (topology) => {
+      forceFailoverThatSentinelSees(topology);
+      const votes = topology.logged('votes for agent', 'sentinel-2');
+      topology.kill(1);
+      topology.until('the next election', () => topology.logged('reason=server-exited') > 0);
+      topology.run(300);
+      expect(topology.logged('votes for agent', 'sentinel-2')).toBeGreaterThan(votes);
     }));
 
   it('does not promote a lagging replica when the master crashes during the replacement of the other', () =>

@@ -72,7 +72,8 @@ export class SentinelOrders {
     const { settings, plan, changed } = this.context;
     for (const address of plan.sentinels) {
       // A Sentinel votes only if the request names the master that it monitors.
-      const master = this.seen.get(address)?.view?.master ?? plan.me;
+      const view = this.seen.get(address)?.view;
+      const master = view?.monitored ?? view?.master ?? plan.me;
       const port = this.sentinels.reportedBy(address).port || settings.redisPort;
       const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
       const vote: OutcomeCallback = (outcome) => {

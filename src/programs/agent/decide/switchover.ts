@@ -141,7 +141,9 @@ function unrequestedCause(
   if (isGatewayDown && recentReports(observed).some((one) => one.canServe && one.hasCaughtUp)) return 'gateway-down';
   for (const seen of sentinels.values()) {
     const view = freshView(seen, now - VIEW_MAX_AGE_MS);
-    if (view?.isForced && view.master === plan.me && view.epoch >= own.term.epoch) return 'sentinel-failover';
+    // A forced failover from another master is the one that made this server master.
+    const isFromHere = view?.isForced && view.monitored === plan.me && view.master === plan.me;
+    if (isFromHere && view.epoch >= own.term.epoch) return 'sentinel-failover';
   }
   return now - downSince >= plan.downAfter ? 'master-unreachable' : undefined;
 }

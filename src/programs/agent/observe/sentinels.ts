@@ -97,6 +97,7 @@ export class SentinelConnections {
           addresses.port = master.port;
           const view = {
             master: canonical(addresses.master),
+            monitored: inFailover ? canonical(master.host) : undefined,
             epoch: configEpoch,
             subjectivelyDown: has('s_down'),
             objectivelyDown: has('o_down'),
