@@ -12,7 +12,7 @@ import { type Shape, topologyOf } from './topologies.js';
 /** The timeout of a script in a pod, in milliseconds. Writing 1 GB takes a minute or two. */
 const SCRIPT_LIMIT = 300_000;
 
-type Part = 'redis' | 'sentinel' | 'agent';
+type Part = 'redis' | 'sentinel' | 'agent' | 'gateway';
 
 interface Pauses {
   readonly times: number;
@@ -292,7 +292,7 @@ export class ClusterTarget {
   }
 
   private programOf(part: Part): string {
-    return part === 'agent' ? 'node' : `${this.facts.engine}-server`;
+    return part === 'agent' || part === 'gateway' ? 'node' : `${this.facts.engine}-server`;
   }
 
   /** Fetches the pod again, because its containers may have been restarted. */

@@ -1,3 +1,4 @@
+import type { Facts } from '../facts.js';
 import type { CatalogueFault, Guarantees } from '../fault.js';
 import { killed, silent, undisturbed } from './guarantees.js';
 
@@ -34,9 +35,35 @@ const part = (name: 'sentinel' | 'agent'): readonly CatalogueFault[] => [
  */
 const halfHandedOver = (): Guarantees => ({ ...undisturbed(), master: undefined, outage: 40_000, healthy: 90 });
 
+/** The master moves to another pod, so the outage does not depend on when the kubelet restarts the gateway. */
+const withoutGateway = ({ profile }: Facts): Guarantees | undefined =>
+  profile === 'durable' ? { ...undisturbed(), master: undefined, outage: 5000 } : undefined;
+
 export const SIDECARS: readonly CatalogueFault[] = [
   ...part('sentinel'),
   ...part('agent'),
+  {
+    name: 'gateway killed',
+    does: "Kills the gateway process in the master's pod with SIGKILL.",
+    needs: 'agents',
+    promises: withoutGateway,
+    async inject(target) {
+      await target.signal('KILL', 'gateway', target.master);
+      await target.replaced();
+    },
+  },
+  {
+    name: 'gateway hangs',
+    does: "Suspends the gateway process in the master's pod with SIGSTOP until another server is the master.",
+    needs: 'agents',
+    promises: withoutGateway,
+    async inject(target) {
+      await target.signal('STOP', 'gateway', target.master);
+      await target.replaced();
+      await target.lasts(5);
+    },
+    heal: (target) => target.signal('CONT', 'gateway', target.master),
+  },
   {
     name: 'agent hangs then master killed',
     does: "Suspends the master's agent, and then kills the master. The failover must wait for down-after.",
