@@ -65,15 +65,21 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
       expect(topology.logged('switchover-started')).toBe(1);
     }));
 
-  it('gets the vote of a Sentinel that is still finishing a SENTINEL FAILOVER', () =>
-    survives(profile, (topology) => {
+  it('gets the vote of a Sentinel that is still finishing a SENTINEL FAILOVER', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile, severity: 'beyond' }, QUICK_SYNCS);
+      topology.run(4000);
       forceFailoverThatSentinelSees(topology);
       const votes = topology.logged('votes for agent', 'sentinel-2');
       topology.kill(1);
       topology.until('the next election', () => topology.logged('reason=server-exited') > 0);
       topology.run(300);
       expect(topology.logged('votes for agent', 'sentinel-2')).toBeGreaterThan(votes);
-    }));
+      // If server 0 is elected again, this Sentinel reports server 1 until it is corrected; see docs/simulation.md.
+      topology.becomesHealthy();
+      expect(topology.lost.confirmed).toBe(0);
+    }
+  });
 
   it('does not promote a lagging replica when the master crashes during the replacement of the other', () =>
     survives(profile, (topology) => {
