@@ -81,7 +81,9 @@ async function measure(args: readonly string[]): Promise<number> {
     const { stdout } = await promisify(execFile)('redis-benchmark', [...args, '--csv'], { timeout: RUN_TIMEOUT_MS });
     return Math.round(Number(/^"[SG]ET","([\d.]+)"/m.exec(stdout)?.[1] ?? 0));
   } catch (error) {
-    console.error((error as Error).message);
+    console.error(
+      (error as { stderr?: string }).stderr || `redis-benchmark is missing, or took over ${RUN_TIMEOUT_MS} ms.`,
+    );
     return 0;
   }
 }

@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-82a6e270
-      ConfigMap/application-agent-4e2fd823
+      ConfigMap/application-agent-f8f8083c
+      ConfigMap/application-agent-99bdae16
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-82a6e270
+                  name: application-agent-f8f8083c
               - configMap:
-                  name: application-agent-4e2fd823
+                  name: application-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

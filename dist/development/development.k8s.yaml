@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-82a6e270
-      ConfigMap/development-agent-4e2fd823
+      ConfigMap/development-agent-f8f8083c
+      ConfigMap/development-agent-99bdae16
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-364191e5
       ConfigMap/development-verify-7cdfe6dc
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-82a6e270
+                  name: development-agent-f8f8083c
               - configMap:
-                  name: development-agent-4e2fd823
+                  name: development-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

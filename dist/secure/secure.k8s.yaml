@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-82a6e270
-      ConfigMap/secure-agent-4e2fd823
+      ConfigMap/secure-agent-f8f8083c
+      ConfigMap/secure-agent-99bdae16
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-364191e5
       ConfigMap/secure-verify-7cdfe6dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-82a6e270
+                  name: secure-agent-f8f8083c
               - configMap:
-                  name: secure-agent-4e2fd823
+                  name: secure-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

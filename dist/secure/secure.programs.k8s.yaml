@@ -12,36 +12,36 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-82a6e270
+  name: secure-agent-f8f8083c
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 3f988948, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 214924d9, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var Au=require("node:fs");var jp=require("node:crypto"),yn=require("node:fs"),Xo=require("node:path");var ui={downAfter:st("DOWN_AFTER_MS",1,100),failoverTimeout:st("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Iu("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:st("\
+    "use strict";var Au=require("node:fs");var jp=require("node:crypto"),gn=require("node:fs"),Xo=require("node:path");var ui={downAfter:st("DOWN_AFTER_MS",1,100),failoverTimeout:st("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Iu("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:st("\
     WHEN_EMPTY_AFTER",1e3),whenAbandonedAfter:st("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},
-    maxLag:st("MAX_LAG",1e3),strict:wn("FENCE"),holdsReplies:wn("HOLDS_REPLIES"),syncsWrites:wn("SYNCS_WRITES"),detectNodeLoss:wn("DETECT_NODE_LOSS"),grace:st("GRAC\
-    E",1e3,1)};function st(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function wn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
+    maxLag:st("MAX_LAG",1e3),strict:bn("FENCE"),holdsReplies:bn("HOLDS_REPLIES"),syncsWrites:bn("SYNCS_WRITES"),detectNodeLoss:bn("DETECT_NODE_LOSS"),grace:st("GRAC\
+    E",1e3,1)};function st(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function bn(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
     oneOf(t,["yes","no"])==="yes"}}function Iu(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var fi=Object.keys(ui);function mi(t){return Object.fromEntries(fi.map(e=>[e,ui[e].read(t)]))}function hi(t){return Object.fromEntries(fi.map(e=>[e,t[e]]))}function ot({detectNodeLoss:t,
     holdsReplies:e}){return t&&!e}function We(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function it(t){
     let e=We(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
     "1",offset:Ve(e,r?"slave_repl_offset":"master_repl_offset",0),priority:Ve(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:s,syncing:e.get("master_\
-    sync_in_progress")==="1",heardMs:r?Es(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Es(e,"master_link_down_since_seconds"):0,replicas:_u(e).map(({host:o,offset:i,
+    sync_in_progress")==="1",heardMs:r?Rs(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Rs(e,"master_link_down_since_seconds"):0,replicas:_u(e).map(({host:o,offset:i,
     lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),replicationId:e.get("master_replid")??"",streamOffset:e.get("repl_backlog_active")==="1"?
     Ve(e,"master_repl_offset",0):void 0,changes:Ve(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")==="1"||e.get("aof_rewrite_scheduled")===
     "1"}}function _u(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=new Map(r.split(",").map(o=>o.split("=",2)));e.push({host:s.get("ip")??"",
-    port:Ve(s,"port",0),state:s.get("state")??"",offset:Ve(s,"offset",0),lagMs:Es(s,"lag")})}return e}function Ve(t,e,n){let r=Number(t.get(e)??Number.NaN);return Number.
-    isNaN(r)?n:r}function Es(t,e){let n=Ve(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function G(t){return Array.isArray(t)}function yi(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function bn(t){return t.kind!=="silent"?t.message:t.message??`n\
-    o reply within ${Math.round(t.afterMs)} ms`}function le(t){let e=Ne(t),n=r=>Number(e.get(r)??-1);return{master:Rs(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    port:Ve(s,"port",0),state:s.get("state")??"",offset:Ve(s,"offset",0),lagMs:Rs(s,"lag")})}return e}function Ve(t,e,n){let r=Number(t.get(e)??Number.NaN);return Number.
+    isNaN(r)?n:r}function Rs(t,e){let n=Ve(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}function G(t){return Array.isArray(t)}function yi(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}function En(t){return t.kind!=="silent"?t.message:t.message??`n\
+    o reply within ${Math.round(t.afterMs)} ms`}function le(t){let e=Ne(t),n=r=>Number(e.get(r)??-1);return{master:As(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply"),pingPendingMs:n(
-    "last-ping-sent")}}function En(t){return G(t)?t.map(e=>Rs(Ne(e))):[]}function at(t){return(G(t)?t.map(Ne):[]).map(n=>({...Rs(n),priority:Number(n.get("slave-pri\
+    "last-ping-sent")}}function Rn(t){return G(t)?t.map(e=>As(Ne(e))):[]}function at(t){return(G(t)?t.map(Ne):[]).map(n=>({...As(n),priority:Number(n.get("slave-pri\
     ority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}
-    function Rn(t){if(!G(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ne(t){let e=new Map;if(G(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function Rs(t){return{id:t.get("runid")??"",host:t.
+    function An(t){if(!G(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Ne(t){let e=new Map;if(G(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function As(t){return{id:t.get("runid")??"",host:t.
     get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}function gi(t,e){let{current:n,resolved:r,former:s,now:o}=t,i=Object.entries(r).filter(([c,l])=>l!==n[c]);if(i.length===0)return{};let a=Object.fromEntries(i);return!e||
     JSON.stringify(e.changed)!==JSON.stringify(a)?{pending:{changed:a,since:o}}:i.some(([,c])=>s.includes(c))&&o-e.since<45e3?{pending:e}:{adopt:a}}function Si(t,e,n){
     let{master:r,sentinel:s,isChangingMaster:o}=t,i=Nu(t),{restartedAt:a}=e,d=s?.isOutdated?e.outdatedSince??n:void 0,c=r!==void 0&&!r.listsFormerReplica&&!o,p=d!==
@@ -49,29 +49,29 @@ data:
     memory:{outdatedSince:d,restartedAt:a}}}function Nu({replica:t,master:e,isChangingMaster:n}){return!t||!e||t.isSyncing||n?[]:t.usesFormerMaster?["follow-new-add\
     ress"]:e.listsThisReplicaAsFormer?["reconnect-to-master"]:[]}function ke(t,e){let n=t+e;if(e<250)return n;let r=Math.min(e,1e3);return Math.max(Math.floor(n/r)*r,n-e*.25)}var F=class{constructor(e){this.period=e}period;doneAt=Number.
     NEGATIVE_INFINITY;get due(){return ke(this.doneAt,this.period)}startIfDue(e){return e<this.due?!1:(this.doneAt=e,!0)}makeDue(){this.doneAt=Number.NEGATIVE_INFINITY}};var ku={};function y(t,e=ku,n=""){return{name:t,fields:e,text:n}}function vi({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var Ts=require("node:fs"),qe=require("node:path"),Pi=require("node:timers/promises");var ve=require("node:fs"),jt=require("node:fs/promises"),wi=require("node:path"),As=384;function H(t,e){let n=`${t}.new`;(0,ve.writeFileSync)(n,e,{mode:As}),(0,ve.renameSync)(
-    n,t)}async function Ge(t,e){let n=`${t}.new`,r=await(0,jt.open)(n,"w",As);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,jt.rename)(n,t),
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var Is=require("node:fs"),qe=require("node:path"),Pi=require("node:timers/promises");var ve=require("node:fs"),jt=require("node:fs/promises"),wi=require("node:path"),Ms=384;function H(t,e){let n=`${t}.new`;(0,ve.writeFileSync)(n,e,{mode:Ms}),(0,ve.renameSync)(
+    n,t)}async function Ge(t,e){let n=`${t}.new`,r=await(0,jt.open)(n,"w",Ms);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,jt.rename)(n,t),
     await Ye((0,wi.dirname)(t))}async function Ye(t){let e=await(0,jt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function _(t){try{return(0,ve.readFileSync)(
-    t,"utf8")}catch{return}}function V(t){(0,ve.rmSync)(t,{force:!0})}function ee(t,e){(0,ve.writeFileSync)(t,e,{mode:As})}var Ei=require("node:dns/promises"),Le=require("node:fs"),An=require("node:net"),Ms=require("node:path"),Ri=require("node:timers/promises");var Lu="hosts",Cu=500;async function Ai(t){let{settings:e,resolve:n=Ps,everyMs:r=Cu}=t,s=xs(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
+    t,"utf8")}catch{return}}function V(t){(0,ve.rmSync)(t,{force:!0})}function ee(t,e){(0,ve.writeFileSync)(t,e,{mode:Ms})}var Ei=require("node:dns/promises"),Le=require("node:fs"),Mn=require("node:net"),Os=require("node:path"),Ri=require("node:timers/promises");var Lu="hosts",Cu=500;async function Ai(t){let{settings:e,resolve:n=xs,everyMs:r=Cu}=t,s=Ts(e);if(s)return s;let o=[...new Set([...e.servers,...e.sentinels])],i=new Map,
     a=new Set,d=async p=>{a.has(p)||i.has(p)||(a.add(p),await n(p).then(u=>i.set(p,u),()=>{}),a.delete(p))};for(;;){let p=(0,Ri.setTimeout)(r);await Promise.race([Promise.
     all(o.map(d)),p]);let u=o.filter(f=>!i.has(f));if(u.length===0)break;t.waiting(`names do not resolve: ${u.join(" ")} (check that the Service exists, that DNS wo\
-    rks, and that the NetworkPolicies allow DNS)`),await p}let c=p=>p.map(u=>i.get(u)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Os(e,l),l}function Os(t,{
+    rks, and that the NetworkPolicies allow DNS)`),await p}let c=p=>p.map(u=>i.get(u)),l={servers:c(e.servers),sentinels:c(e.sentinels)};return Ps(e,l),l}function Ps(t,{
     servers:e,sentinels:n}){H(Oi(t),`${e.join(" ")}
     ${n.join(" ")}
-    `)}async function Ps(t){return(0,An.isIP)(t)!==0?t:(await(0,Ei.lookup)(t)).address}function Mi({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...bi(t,r.
-    servers),...bi(e,r.sentinels)])].filter(([a])=>(0,An.isIP)(a)===0).map(([a,d])=>`${d} ${pe(a)}`),i=(0,Ms.join)(n,Lu);(0,Le.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    `)}async function xs(t){return(0,Mn.isIP)(t)!==0?t:(await(0,Ei.lookup)(t)).address}function Mi({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...bi(t,r.
+    servers),...bi(e,r.sentinels)])].filter(([a])=>(0,Mn.isIP)(a)===0).map(([a,d])=>`${d} ${pe(a)}`),i=(0,Os.join)(n,Lu);(0,Le.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
     (0,Le.rmdirSync)(i),(0,Le.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
     `)}
-    `,{mode:420})}function bi(t,e){return t.map((n,r)=>[n,e[r]])}function pe(t){return t.replace(/\.$/,"")}function xs(t){try{let[e=[],n=[]]=(0,Le.readFileSync)(Oi(
+    `,{mode:420})}function bi(t,e){return t.map((n,r)=>[n,e[r]])}function pe(t){return t.replace(/\.$/,"")}function Ts(t){try{let[e=[],n=[]]=(0,Le.readFileSync)(Oi(
     t),"utf8").split(`
-    `).map(s=>s.split(" ").filter(o=>(0,An.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function Oi({runDir:t}){return(0,Ms.join)(t,"located")}var Du=5e3,Is="former-addresses.json",_s="sentinel.outdated";function Mn(t){return JSON.parse(_((0,qe.join)(t,Is))??"{}")}function xi(t){return(0,Ts.existsSync)(
-    (0,qe.join)(t,Is))}function Ti(t){return(0,Ts.existsSync)((0,qe.join)(t,_s))}function Ii(t){V((0,qe.join)(t,_s))}async function _i(t,e){let{settings:n,resolve:r=Ps,
-    everyMs:s=Du}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,p)=>[l,o[p]])),d=Object.keys(Mn(n.runDir)),c;for(;;){
+    `).map(s=>s.split(" ").filter(o=>(0,Mn.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
+    function Oi({runDir:t}){return(0,Os.join)(t,"located")}var Du=5e3,_s="former-addresses.json",Ns="sentinel.outdated";function On(t){return JSON.parse(_((0,qe.join)(t,_s))??"{}")}function xi(t){return(0,Is.existsSync)(
+    (0,qe.join)(t,_s))}function Ti(t){return(0,Is.existsSync)((0,qe.join)(t,Ns))}function Ii(t){V((0,qe.join)(t,Ns))}async function _i(t,e){let{settings:n,resolve:r=xs,
+    everyMs:s=Du}=t,o=[...e.servers,...e.sentinels],i=[...n.servers,...n.sentinels],a=Object.fromEntries(i.map((l,p)=>[l,o[p]])),d=Object.keys(On(n.runDir)),c;for(;;){
     await(0,Pi.setTimeout)(s);let l={};for(let u of Object.keys(a)){let f=await r(u).catch(()=>{});f!==void 0&&(l[u]=f)}let p=gi({current:a,resolved:l,former:d,now:performance.
     now()},c);if(c=p.pending,!!p.adopt)return ju(n,a,p.adopt),p.adopt}}function ju(t,e,n){let{runDir:r}=t,s={...e,...n},o=Object.keys(n).map(c=>[e[c],c]),a=[...Object.
-    entries(Mn(r)),...o].filter(([c])=>!Object.values(s).includes(c));H((0,qe.join)(r,Is),JSON.stringify(Object.fromEntries(a))),ee((0,qe.join)(r,_s),"");let d=c=>c.
-    map(l=>s[l]);Os(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var Fu=1e3,$u=1e3,On=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new F(Fu);memory={};isRunning=!1;tick(e){
+    entries(On(r)),...o].filter(([c])=>!Object.values(s).includes(c));H((0,qe.join)(r,_s),JSON.stringify(Object.fromEntries(a))),ee((0,qe.join)(r,Ns),"");let d=c=>c.
+    map(l=>s[l]);Ps(t,{servers:d(t.servers),sentinels:d(t.sentinels)})}var Fu=1e3,$u=1e3,Pn=class{constructor(e,n,r){this.context=e;this.transport=n;this.hooks=r}context;transport;hooks;schedule=new F(Fu);memory={};isRunning=!1;tick(e){
     return this.schedule.startIfDue(e)&&!this.isRunning&&(this.isRunning=!0,this.repair().finally(()=>{this.isRunning=!1})),this.schedule.due}async repair(){let{settings:e,
     plan:n,clock:r,log:s}=this.context,o=n.hasServer?this.transport.servers.link(n.me):void 0;e.tls||await Ft(o,"CONFIG","SET","replica-announce-ip",n.me);let{usage:i,
     master:a}=await this.observe(),{orders:d,memory:c}=Si(i,this.memory,r.now());this.memory=c;for(let l of d)s(y("address-repair",{order:l,master:a})),l==="restart\
@@ -83,76 +83,76 @@ data:
     hasSentinel)return;let s=this.transport.sentinels.link(n.nearest),o=await Ft(s,"SENTINEL","MASTER",e.masterName),i=await Ft(s,"SENTINEL","REPLICAS",e.masterName);
     if(o===void 0||i===void 0)return;let{host:a}=le(o).master;return{master:r.canonical(a),isOutdated:Ti(e.runDir)||r.isFormer(a),listsFormerReplica:at(i).some(d=>r.
     isFormer(d.host))}}async info(e){let n=await Ft(this.transport.servers.link(e),"INFO","replication","persistence");return typeof n=="string"?it(n):void 0}};function Ft(t,...e){
-    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),$u)})}var Ys=require("node:fs/promises"),Je=require("node:path");function ki(t,e){let n=Ni(t),r=Ni(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Li(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    return new Promise(n=>{t||n(void 0),t?.ask(e,r=>n(r.kind==="reply"?r.reply:void 0),$u)})}var qs=require("node:fs/promises"),Je=require("node:path");function ki(t,e){let n=Ni(t),r=Ni(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Li(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
     function Ni(t){return t.split("-",1).join().split(".").map(Number)}var Uu={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
     function Hu(t){return Uu[t]}function Bu(t,e,n){let r=Hu(t);return!r||r.engine===e&&ki(n,r.version)}function Ci(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>Bu(i,e,n));return r.filter(s).join(`
-    `)}var $i=require("node:crypto"),Ns=require("node:fs"),ks=require("node:path");var Di=require("node:crypto"),$t=["agent","replication","sentinel","exporter","mover","gateway"];function oe(t,e){return(0,Di.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function Y(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function ji({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
+    `)}var $i=require("node:crypto"),ks=require("node:fs"),Ls=require("node:path");var Di=require("node:crypto"),$t=["agent","replication","sentinel","exporter","mover","gateway"];function oe(t,e){return(0,Di.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function Y(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function ji({used:t,accepted:e},n=[]){let r=(...o)=>["user default on",...o,"~* &* +@all",...n].join(" ");if(t===void 0)return n.length===0?[]:[r("nopass")];let s=`\
     requirepass ${Y(t)}`;return e!==void 0?[s,r(Y(`>${t}`),Y(`>${e}`))]:n.length===0?[s]:[s,r(Y(`>${t}`))]}var Ui={server:"users.acl",sentinel:"sentinel-users.acl"};function D({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:oe(
     n,e)}}function dt(t,e){return{user:D(t,"agent","").user,get used(){return D(t,"agent",e.used).password},get accepted(){return D(t,"agent",e.accepted).password}}}
-    var Pn=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
+    var xn=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.userPasswords=r}settings;passwords;userPasswords;lines(e,n,r=[]){return this.settings.users?
     this.userLines(e).map(s=>[s,...r].join(" ")):[...ji(n,r),...this.userPasswords?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,permissions:r})=>{
     let s=this.hashesOf(n,r);return s===void 0?`user ${n} ${r}`:`user ${n} ${Vi(s)} ${r}`})}internalUserCommands(e){let n=[];for(let{name:r,permissions:s}of this.templates(
     e)){let o=this.hasOwnSecret(r)?void 0:this.hashesOf(r,s);o&&n.push(Fi(r,o))}return n}userPasswordCommand(e){return Fi(e,this.userPasswords?.hashesOf(e)??[])}hashesOf(e,n){
     if(/^(off|on nopass)\b/.test(n))return;if(this.hasOwnSecret(e))return this.userPasswords?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=$t.includes(e);
-    return[r,s].flatMap(i=>i===void 0?[]:we(o?oe(i,e):i))}hasOwnSecret(e){return Hi(e)}templates(e){return Bi((0,Ns.readFileSync)((0,ks.join)(this.settings.configDir,
-    Ui[e]),"utf8"))}};function ct({configDir:t}){let e=(0,Ns.readFileSync)((0,ks.join)(t,Ui.server),"utf8");return Bi(e).flatMap(({name:n})=>Hi(n)?n:[])}function Hi(t){
+    return[r,s].flatMap(i=>i===void 0?[]:we(o?oe(i,e):i))}hasOwnSecret(e){return Hi(e)}templates(e){return Bi((0,ks.readFileSync)((0,Ls.join)(this.settings.configDir,
+    Ui[e]),"utf8"))}};function ct({configDir:t}){let e=(0,ks.readFileSync)((0,Ls.join)(t,Ui.server),"utf8");return Bi(e).flatMap(({name:n})=>Hi(n)?n:[])}function Hi(t){
     return t!=="default"&&!$t.includes(t)}function Bi(t){return t.split(`
     `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,permissions:r}})}function we(t){return(0,$i.createHash)("sha25\
     6").update(t).digest("hex")}function Vi(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Fi(t,e){return["ACL","SETUSER",t,"resetpass",
-    ...Vi(e).split(" ")]}var xn=require("node:path"),Vu={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function be(t,e){return(0,xn.join)(t,Vu[e])}
-    function Tn(t){return(0,xn.join)(t,"sentinel","addresses")}function In(t){return(0,xn.join)(t,"redis.pid")}function m(t,e,n=Wu){return{memory:t,orders:[],needs:n,why:e}}var Wu={};var Wi={proposed:[]};function T(t){return Math.floor(t/2)+1}function Ee(t,e){return t.filter(n=>n<e).length>=T(e)}function lt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
+    ...Vi(e).split(" ")]}var Tn=require("node:path"),Vu={incomplete:"redis.incomplete",outdated:"redis.outdated","had-data":"sentinel/had-data"};function be(t,e){return(0,Tn.join)(t,Vu[e])}
+    function In(t){return(0,Tn.join)(t,"sentinel","addresses")}function _n(t){return(0,Tn.join)(t,"redis.pid")}function m(t,e,n=Wu){return{memory:t,orders:[],needs:n,why:e}}var Wu={};var Wi={proposed:[]};function T(t){return Math.floor(t/2)+1}function Ee(t,e){return t.filter(n=>n<e).length>=T(e)}function lt(t){let e=(s,o)=>o.epoch-s.epoch,[n]=t.
     flatMap(s=>s.settled??[]).sort(e),r=t.flatMap(s=>s.proposed).filter(({epoch:s})=>s>(n?.epoch??0)).sort(e).filter(({size:s},o,i)=>i.findIndex(a=>a.size===s)===o);
     return{settled:n,proposed:r}}function Ut(t){let{settled:e,proposed:n}=lt(t);return[...new Set([...e?[e]:[],...n].map(({size:r})=>r))]}function Gi(t,e){return t.stream&&t.stream.id===e.stream?.id?t.stream.offset>=e.stream.offset:e.maxEpoch===0?!0:t.epoch!==e.maxEpoch?t.epoch>e.maxEpoch:t.wasMaster&&
-    !t.mayHaveLostWrites?!Gu(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:Nn(t.file,e.file)>=0}function Gu({epoch:t,stream:e,
+    !t.mayHaveLostWrites?!Gu(t,e):t.wasMaster||e.wasMaster||e.mayHaveLostWrites||t.file?.epoch!==t.epoch||!e.file?!1:kn(t.file,e.file)>=0}function Gu({epoch:t,stream:e,
     file:n},r){if(e||r.mayHaveLostWrites)return!1;let s=n?.epoch===t?n.offset:-1;return r.stream&&!r.hasReadFile?s<r.stream.offset:r.file?.epoch===t&&s<r.file.offset}
-    function _n(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||t.file!==
-    void 0&&Nn(t.file,e.file)>=0}function Nn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ie={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Ht(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Ls(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Yi({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
+    function Nn(t,e){return e.stream?t.stream?.id===e.stream.id&&t.stream.offset>=e.stream.offset:t.epoch!==e.epoch||t.wasMaster!==e.wasMaster?!1:!e.file||t.file!==
+    void 0&&kn(t.file,e.file)>=0}function kn(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}var ie={epoch:0,coordinator:"",isWritable:!0,sizes:[]};function Ht(t,e){return t.epoch===e.epoch&&t.coordinator===e.coordinator}function Cs(t,e){let n=t;for(let{ballot:r}of e)r.epoch>n.epoch&&(n=r);return n}function Yi({record:t,ballot:e}){if(t.promised.epoch>=e.epoch)return;let n=e.sizes.
     map(r=>({size:r,epoch:e.epoch}));return{...t,promised:e,membership:lt([t.membership,{proposed:n}])}}function Bt({record:t,ballot:e}){return Ht(t.promised,e)}function qi({
     ordinal:t,record:e,ballot:n},r){let{epoch:s,master:o,isWritable:i}=e.term,a={kind:"sealed",epoch:n.epoch,staysMaster:!1};return s<n.epoch||o===void 0?a:o!==t?{kind:"\
-    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function Cs(t,e){return e.filter(n=>n.position!==void 0&&Ht(
+    follower",epoch:s,master:o}:r!==void 0&&r===e.joinedWith?.run?{kind:"leader",epoch:s,isWritable:i}:a}function Ds(t,e){return e.filter(n=>n.position!==void 0&&Ht(
     n.ballot,t))}function Ki(t,e){let n=e.filter(({position:s})=>Gi(t.position,s)).map(({ordinal:s})=>s),r=Ut(e.map(({membership:s})=>s));return t.ballot.sizes.includes(
     t.size)&&r.every(s=>Ee(n,s))}function Ke({ordinal:t,record:e,ballot:n,choice:r}){return r?.master===t&&e.term.epoch<n.epoch}function Xi(t,e,n){let{ordinal:r,size:s,
-    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Ke(t)||!_n(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:p}=i,u=o.term.lineage??
-    Ds(d)??p,f={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:u},h=zi(t,e,f);return h&&a.isForced?{...h,membership:{settled:{size:s,epoch:c},
+    record:o,ballot:i,choice:a,peers:d}=t;if(!a||!Ke(t)||!Nn(e.position,a.position)||n&&!e.info.isOnDisk)return;let{epoch:c,isWritable:l,coordinator:p}=i,u=o.term.lineage??
+    js(d)??p,f={epoch:c,master:r,isWritable:l,startOffset:e.info.streamOffset??0,lineage:u},h=zi(t,e,f);return h&&a.isForced?{...h,membership:{settled:{size:s,epoch:c},
     proposed:[]}}:h}function Xe({record:t,ballot:e,peers:n}){let r=({epoch:s,master:o})=>s===e.epoch&&o!==void 0;return r(t.term)?t.term:n.find(({ordinal:s,term:o,isLeading:i})=>r(
     o)&&(i||o.master!==s))?.term}function Qi(t,e){let n=Xe(t);return n&&n.master!==t.ordinal?zi(t,e,n):void 0}function zi(t,{run:e,info:n,position:r},s){if(!Bt(t)||
     n.role!=="replica")return;let o=lt([t.record,...t.peers].map(i=>i.membership));return{...t.record,term:s,membership:o,joinedWith:{run:e,replicationId:n.replicationId,
     position:r}}}function Ji({ordinal:t,size:e,record:n,peers:r}){let{epoch:s,master:o}=n.term;if(n.membership.settled?.epoch===s)return;let i=r.filter(({term:d,hasCaughtUp:c})=>c&&
     d.epoch===s),a=o===t&&Ee([t,...i.map(d=>d.ordinal)],e)?{size:e,epoch:s}:r.find(({membership:d})=>d.settled?.epoch===s)?.membership.settled;return a&&{...n,membership:lt(
     [n.membership,{settled:a,proposed:[]}])}}function Zi(t,e,n){let r=Math.max(e,...Ut(na(n).map(({membership:o})=>o)));return Array.from({length:r},(o,i)=>i).filter(
-    o=>o!==t&&!n.some(i=>i.ordinal===o))}function ea(t,e){let n=na(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Ls({...ie,epoch:r},n),i=n.flatMap(
-    ({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...ie,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:Ds(n)},membership:lt(
+    o=>o!==t&&!n.some(i=>i.ordinal===o))}function ea(t,e){let n=na(t),r=Math.max(e,...n.map(({term:a})=>a.epoch)),{epoch:s,isWritable:o}=Cs({...ie,epoch:r},n),i=n.flatMap(
+    ({ballot:a})=>a.sizes.map(d=>({size:d,epoch:a.epoch})));return{promised:{...ie,epoch:s,isWritable:o},term:{epoch:r,isWritable:o,startOffset:0,lineage:js(n)},membership:lt(
     [{proposed:i},...n.map(({membership:a})=>a)])}}function Vt({term:t},e){return e===void 0||t.lineage===void 0||t.lineage===e}function ta({term:t},e){let n=e.find(
-    s=>s.isLeading&&!Vt(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.lineage===n.term.lineage).map(({ordinal:s})=>s);return Ee(r,n.size)}function na(t){let e=Ds(
-    t);return t.filter(n=>Vt(n,e))}function Ds(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.
+    s=>s.isLeading&&!Vt(s,t.lineage));if(!n)return!1;let r=e.filter(s=>s.term.lineage===n.term.lineage).map(({ordinal:s})=>s);return Ee(r,n.size)}function na(t){let e=js(
+    t);return t.filter(n=>Vt(n,e))}function js(t){let e=({term:r})=>t.filter(s=>s.term.lineage===r.lineage).length,n=t.filter(({term:r})=>r.lineage!==void 0);return n.
     sort((r,s)=>Number(s.isLeading)-Number(r.isLeading)||e(s)-e(r)),n[0]?.term.lineage}var pt=1e3,Wt=400,Yu=2.5*pt;function ue({agents:t,epochRecord:e}){let n=[];for(let{report:r}of t.values())Vt(r,e?.term.lineage)&&n.push(r);return n}function W({
     agents:t,epochRecord:e,now:n},r,s=Yu){let o=r===void 0?void 0:t.get(r);if(!(!o||n-o.receivedAt>=s))return Vt(o.report,e?.term.lineage)?o.report:void 0}function Re(t){
-    return[...t.agents.keys()].flatMap(e=>W(t,e)??[])}function L({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.report.address}function kn(t,e){
+    return[...t.agents.keys()].flatMap(e=>W(t,e)??[])}function L({plan:t,agents:e},n){return n===void 0?void 0:t.servers[n]??e.get(n)?.report.address}function Ln(t,e){
     let n=t.plan.servers.indexOf(e??"");return n>=0?n:ue(t).find(r=>r.address===e)?.ordinal}function Ae(t){let e=t.at(-1);return t.length===1?`server ${e}`:`servers\
      ${t.slice(0,-1).join(", ")} and ${e}`}function A({incarnation:t}){let e=t?.record?.phase;return e!=="receiving"&&e!=="promoting"}var qu=1e3;function x(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,p]of t.sentinels){let u=l===n?void 0:P(p,e);u&&(r++,o||=u.failoverInProgress,u.epoch>s&&(s=u.epoch,i=!1),u.epoch===
     s&&(i||=!u.failoverInProgress))}let a,d=!1;for(let[l,p]of t.sentinels){let u=l===n?void 0:P(p,e);u?.epoch!==s||i&&u.failoverInProgress||(a??=u.master,d||=u.master!==
     a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,p]of t.sentinels){let u=l===n?void 0:P(p,e);u?.epoch===s&&u.master===a&&c++}return{
-    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function P(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Ln(t,e){for(let n of t.sentinels.values())
+    answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function P(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Cn(t,e){for(let n of t.sentinels.values())
     if(P(n,e)?.elected)return!0;return!1}function M(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Ku=2e3;function Gt(t){return t.linkUp&&
     t.heardMs<Ku}function K(t,e,n=qu){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function fe(t){return t?.contact==="denied"||
     t?.contact==="untrusted"||t?.contact==="busy"}function N(t){return t.servers.get(t.plan.me)}function Yt({role:t,master:e},n){return t==="replica"&&e===n}function me(t){
     return N(t)?.infoAt??Number.NEGATIVE_INFINITY}function E(t){return t.server.state==="running"?M(N(t),t.server.since):void 0}function ra(t){return N(t)?.contact===
-    "refused"}function he(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function Cn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
+    "refused"}function he(t){return t.plan.servers.filter(e=>e!==t.plan.me)}function Dn({plan:t,sentinels:e},n){let r=(s,o)=>{let i=t.sentinels.filter(a=>e.get(a)?.
     contact===s);return i.length>0?`; ${o} ${i.join(" ")}`:""};return`${n} of ${t.sentinels.length} Sentinels reply, and ${T(t.sentinels.length)} are required`+r("d\
     enied","a changed password takes up to two minutes to reach all pods. These members refuse this pod's password:")+r("untrusted","a certificate error prevents co\
-    nnections to")}var sa=6e4,Xu=400,Qu=1e3,zu=1e4,Ju=13e3,Zu=500;function oa({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Qu,Math.floor(r/2))}function Dn({now:t,
+    nnections to")}var sa=6e4,Xu=400,Qu=1e3,zu=1e4,Ju=13e3,Zu=500;function oa({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Qu,Math.floor(r/2))}function jn({now:t,
     busySince:e}){return e!==void 0&&t-e<Ju}function ia(t,e,{isPatient:n,isNodeLost:r,isMaster:s}){let{plan:o,now:i,sentinel:a}=t,d=t.sentinels.get(o.nearest),c=P(d,
     a.since);if(!o.hasSentinel||a.state!=="running"||!d||!c)return m(e,"no Sentinel is running");let{busyAt:l,log:p}=ef(t,e.busyAt,s,c.master,d.viewAt-c.heardMs),u=n||
     l!==void 0?sa:o.downAfter,f=r?Xu:u,h=e.ms===f&&e.run===a.run;if(h&&e.isConfirmed&&l===e.busyAt)return m(e,"down-after is set");let{orderedAt:g=-1/0}=e,v=h&&e.isConfirmed||
     c.downAfter===f&&d.viewAt>=g,S=!v&&(!h||i-g>=Zu);return{memory:{ms:f,run:a.run,isConfirmed:v,busyAt:l,orderedAt:S?i:g},orders:S?[{do:"set-down-after",ms:f}]:[],
     needs:{nearest:200},why:`setting down-after to ${f} ms`,log:p}}function ef(t,e,n,r,s){let{now:o,plan:i,busySince:a}=t,d=a===void 0?"running":o-a<zu?"busy":"unre\
     sponsive",c=n?d:W(t,i.servers.indexOf(r))?.server;if(c==="busy"){let l=y("busy",{downAfterMs:sa,reason:"long-script"});return{busyAt:o,log:e===void 0?[l]:[]}}return e===
-    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var Ea=require("node:path");var aa="relay.json",da="/drain",ca="/heartbeat";var te=require("node:fs"),va=require("node:net"),ut=require("node:path"),wa=require("node:tls");var tf="/etc/redis-sentinel/auth",Aw=`${tf}/password`,nf="/etc/redis-sentinel/sentinel-auth",Mw=`${nf}/password`;var js="/etc/redis-sentinel/program",Ow=`${js}/backup.cjs`,Pw=`${js}/mover.cjs`,xw=`${js}/bridge.cjs`;var la="certificate",rf="/run/redis-sentinel-exporter",Tw=`${rf}/passwords.json`;var Qe=require("node:crypto"),ma=require("node:fs"),ha=require("node:net"),jn=require("node:path"),B={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},sf="Create the S\
+    void 0?{}:c!=="running"?{log:[y("busy-timeout")]}:s<=e?{busyAt:e}:{log:[y("down-after-restored",{reason:"master-replied"})]}}var Ea=require("node:path");var aa="relay.json",da="/drain",ca="/heartbeat";var te=require("node:fs"),va=require("node:net"),ut=require("node:path"),wa=require("node:tls");var tf="/etc/redis-sentinel/auth",Aw=`${tf}/password`,nf="/etc/redis-sentinel/sentinel-auth",Mw=`${nf}/password`;var Fs="/etc/redis-sentinel/program",Ow=`${Fs}/backup.cjs`,Pw=`${Fs}/mover.cjs`,xw=`${Fs}/bridge.cjs`;var la="certificate",rf="/run/redis-sentinel-exporter",Tw=`${rf}/passwords.json`;var Qe=require("node:crypto"),ma=require("node:fs"),ha=require("node:net"),Fn=require("node:path"),B={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},sf="Create the S\
     ecret, or add the missing key to it",of="1.3.6.1.5.5.7.3.1",af="1.3.6.1.5.5.7.3.2";function Ce(t,e){let n={};for(let[i,a]of Object.entries(B))try{n[i]=(0,ma.readFileSync)(
-    (0,jn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,jn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
-    fault:`${(0,jn.join)(t,a)} is missing. ${sf}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:df({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function df(t,{
+    (0,Fn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,Fn.join)(t,a)} cannot be read (${c}). Make it readable for the pod's group`}:{missing:!0,
+    fault:`${(0,Fn.join)(t,a)} is missing. ${sf}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:df({cert:r,key:s,ca:o},e)}}catch(i){return{fault:i.message}}}function df(t,{
     host:e,asClient:n,now:r}){let s=pa(t.cert,B.cert),o=pa(t.ca,B.ca),[i]=s;if(!i.checkPrivateKey(cf(t.key)))throw new Error(`${B.key} does not match the certificat\
     e in ${B.cert}. Use the key that the certificate was issued for`);let a=lf(s,o);for(let c of a)pf(c,r);uf(i,e),ff(i,n);let d=(0,Qe.createHash)("sha256").update(
     Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function pa(t,e){let n=t.match(
@@ -178,35 +178,35 @@ data:
     .new`;(0,te.rmSync)(a,{recursive:!0,force:!0}),(0,te.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,te.writeFileSync)((0,ut.join)(
     a,B[d]),c,{mode:384});try{(0,te.renameSync)(a,i)}catch(d){if((0,te.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return H(
     (0,ut.join)(this.settings.runDir,la),(0,ut.basename)(i)),o}removeAllExcept(...e){for(let n of(0,te.readdirSync)(this.settings.runDir)){let[,r]=mf.exec(n)??[];r!==
-    void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ut.join)(this.settings.runDir,`tls.${e}`)}};function Fn(t){return/\/tls\.([0-9a-f]{16})\//.
-    exec(t)?.[1]}function $n(t,e){return Me(t)?{servers:t.servers.map(pe),sentinels:t.sentinels.map(pe)}:e}function ba(t,e){let n=(r,s)=>r.map((o,i)=>[pe(o),s[i]]);
+    void 0&&!e.includes(r)&&(0,te.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ut.join)(this.settings.runDir,`tls.${e}`)}};function $n(t){return/\/tls\.([0-9a-f]{16})\//.
+    exec(t)?.[1]}function Un(t,e){return Me(t)?{servers:t.servers.map(pe),sentinels:t.sentinels.map(pe)}:e}function ba(t,e){let n=(r,s)=>r.map((o,i)=>[pe(o),s[i]]);
     return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function De(t,{clients:e}){return{host:qt(t),asClient:e!=="none",now:Date.now()}}function qt({
-    hasServer:t,servers:e,sentinels:n,ordinal:r}){return pe((t?e:n)[r])}function Me({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Un({tls:t,bind:e,local:n}){return t?.transition?n:e}function Hn({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Bn(t,e,n){
+    hasServer:t,servers:e,sentinels:n,ordinal:r}){return pe((t?e:n)[r])}function Me({tls:t}){return t!==void 0&&t.transition?.stage!=="accept"}function Hn({tls:t,bind:e,local:n}){return t?.transition?n:e}function Bn({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function Vn(t,e,n){
     let r=ba(t,n),s=e?.resolver(qt(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,p)=>({host:r.get(l)??l,port:p}),a=Me(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,p)=>l!==
-    d?a(l,p):{host:d,port:(p===c?o.redis:o.sentinel).plain}}var hf=1e3,Vn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
+    d?a(l,p):{host:d,port:(p===c?o.redis:o.sentinel).plain}}var hf=1e3,Wn=class{constructor(e){this.context=e}context;written;retryAt=-1/0;tick(e){let n=JSON.stringify(this.access);if(n===this.written)return 1/0;if(e<this.
     retryAt)return this.retryAt;let r=(0,Ea.join)(this.context.settings.runDir,aa);try{return H(r,n),this.written=n,1/0}catch(s){return this.context.log(y("error",{},
     `volume: cannot write ${r}: ${s.message}`)),this.retryAt=e+hf,this.retryAt}}get access(){let{settings:e,plan:n,passwords:r,tlsStore:s}=this.context;return{...D(
     e,"gateway",r.used),tlsDir:s?.config.dir,peers:n.servers.filter(o=>o!==n.me),required:n.minReplicas,timeoutMs:n.downAfter}}};function Ra(t){return t.podIps?[...new Set(
-    [t.local,...t.podIps])].join(" "):Un(t)}function Aa({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
-    void 0?["-client|capa"]:[]]}var yf={none:"no",optional:"optional",required:"yes"};function Wn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(Fs(n.dir)).map(([s,o])=>`${s} ${Y(o)}`),`tls-auth-clients ${yf[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
-    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function Fs(t){return{"tls-cert-file":`${t}/${B.cert}`,"tls-key-file":`${t}/${B.key}`,"tls-ca-cert-file":`${t}/${B.
-    ca}`}}var $s=1;function Ma(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
-    `bind ${r}`,...Wn("redis",s,l),`dir ${Y(o)}`,`pidfile ${Y(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
-    user}`],...c.password===void 0?[]:[`masterauth ${Y(c.password)}`],"replica-priority 0",`replicaof ${a} ${$s}`].join(`
+    [t.local,...t.podIps])].join(" "):Hn(t)}function Aa({engine:t,gatewayPort:e,strict:n}){return[...n?["-replicaof","-slaveof","-failover"]:[],...t==="valkey"&&e!==
+    void 0?["-client|capa"]:[]]}var yf={none:"no",optional:"optional",required:"yes"};function Gn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
+    t ${r?.tls??e}`,...Object.entries($s(n.dir)).map(([s,o])=>`${s} ${Y(o)}`),`tls-auth-clients ${yf[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+    "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function $s(t){return{"tls-cert-file":`${t}/${B.cert}`,"tls-key-file":`${t}/${B.key}`,"tls-ca-cert-file":`${t}/${B.
+    ca}`}}var Us=1;function Ma(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,authLines:d,login:c,tls:l}=t;return`${[`busy-reply-threshold ${n}`,e.trimEnd(),
+    `bind ${r}`,...Gn("redis",s,l),`dir ${Y(o)}`,`pidfile ${Y(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===void 0?[]:[`masteruser ${c.
+    user}`],...c.password===void 0?[]:[`masterauth ${Y(c.password)}`],"replica-priority 0",`replicaof ${a} ${Us}`].join(`
     `)}
-    `}var Pa=require("node:crypto");function xa(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Wn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${Y(t.dir)}`,
+    `}var Pa=require("node:crypto");function xa(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Gn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${Y(t.dir)}`,
     ...t.authLines,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${Y(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
     []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${Y(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
     lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function Ta(...t){return(0,Pa.createHash)("sha1").update(t.join("/")).digest("hex")}function Gn(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    `}function Ta(...t){return(0,Pa.createHash)("sha1").update(t.join("/")).digest("hex")}function Yn(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
     for(let s of(t??"").split(`
     `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Oa(a[0]):(i==="config-epoch"||i==="leader-epo\
     ch")&&a[0]===e&&(r[i]=Oa(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Oa(t){return t!==
-    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var td=require("node:crypto"),Gs=require("node:path");var _a=require("node:net"),Na=require("node:tls");function ka({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function La(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var td=require("node:crypto"),Ys=require("node:path");var _a=require("node:net"),Na=require("node:tls");function ka({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function La(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
     test(t)}var gf=1e4,Ia=Buffer.allocUnsafe(64*1024);function Ca({host:t,port:e,tls:n},r){let i={host:t,port:e,onread:r&&{buffer:Ia,callback:a=>(r?.(Ia.subarray(0,
     a)),!0)},noDelay:!0,keepAlive:!0,keepAliveInitialDelay:gf};return n?(0,Na.connect)({...i,...n}):(0,_a.connect)(i)}var Sf=["ECONNRESET","ECONNABORTED","EPIPE"],vf=[
     "EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],wf=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
@@ -215,7 +215,7 @@ data:
     join("; "),r=t.filter(({code:o=""})=>!vf.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,isNotListening:!0}:{kind:"\
     silent",afterMs:e,message:n}}var Kt={replyBytes:67108864,lineBytes:65536,depth:16},X=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},ja=32,Ef=64*1024,Rf={"+":t=>t,"-":t=>({
     error:t}),":":Of,"(":t=>t,",":Pf,"#":t=>t==="t"?1:0,_:()=>null},Af=["$","!","="],Mf={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Fa=13,$a=10,Yn=class{constructor(e,n=Kt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Fa=13,$a=10,qn=class{constructor(e,n=Kt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
     $a,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new X(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
     0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Fa)throw new X("a line does not end in CR LF");let d=String.
@@ -236,28 +236,28 @@ data:
     `'${t.slice(0,40)}' is not a length`);return Number(t)}var Xt=class{constructor(e,n){this.ms=e;this.onTimeout=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;onTimeout;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.onTimeout());if(e<50){n();return}this.
     timeout=setTimeout(n,Math.min(e,this.ms))}};var Ha=["subscribe","psubscribe","ssubscribe"],xf=["message","pmessage","smessage"],Tf=["CLIENT","REPLY","SKIP"],If=1e3,_f=1e4,Qt=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Yn((r,s)=>this.receive(
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new qn((r,s)=>this.receive(
     r,s),n.limits??Kt),this.socket=Ca(e,r=>this.take(r)),this.socket.on("error",r=>this.end(Da(r,this.waitedMs()))),this.socket.on("close",()=>this.end({kind:"refus\
     ed",message:"the connection was closed"})),this.authenticate()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.resolve(this.ended);
     let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??_f)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
-    pending.length} commands without a reply`})}return r&&(this.outbox+=Hs(Tf)+Hs(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
+    pending.length} commands without a reply`})}return r&&(this.outbox+=Bs(Tf)+Bs(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
     the connection was closed locally"})}authenticate(){let{tls:e,connectTimeoutMs:n=If}=this.endpoint,r=ka(this.endpoint);this.connectTimer=new Xt(n,()=>{this.readyAt===
     void 0&&this.end({kind:"silent",afterMs:this.waitedMs()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&La(s.message);s.kind==="reply"||o?
     this.becomeReady(s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.
     options.setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){
-    let s=performance.now(),o=Ha.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Us(i,{kind:"silent",
-    afterMs:performance.now()-s});i.timer=new Xt(r,a)}this.pending.push(i),this.outbox+=Hs(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
+    let s=performance.now(),o=Ha.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Hs(i,{kind:"silent",
+    afterMs:performance.now()-s});i.timer=new Xt(r,a)}this.pending.push(i),this.outbox+=Bs(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=
     !1,this.flush()}))}flush(){this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(
     e)}catch(n){if(!(n instanceof X))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=G(e)?e[0]:void 0,[s]=this.pending;
     if(s&&s.confirmations>0&&Ha.includes(String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(G(e)&&(n||this.subscribed&&xf.includes(
-    String(r)))){this.options.onPush?.(e);return}let o=Nf(e),i=this.pending.shift();i?Us(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
+    String(r)))){this.options.onPush?.(e);return}let o=Nf(e),i=this.pending.shift();i?Hs(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malform\
     ed reply: it arrived while no command was pending"})}waitedMs(){return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(
     e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(
-    0))Us(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Qt.open({...t,connectTimeoutMs:s},
-    {limits:r}),i=await o.send(e,n);return o.close(),i}function Us(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Nf(t){return typeof t!=
-    "object"||t===null||G(t)?{kind:"reply",reply:t}:{kind:yi(t.error),message:t.error}}function Hs(t){return`*${t.length}\r
+    0))Hs(n,e);this.settleReady(e),this.settleClosed(e)}}};async function ye(t,e,n=1e3,r){let s=Math.min(t.connectTimeoutMs??n,n),o=Qt.open({...t,connectTimeoutMs:s},
+    {limits:r}),i=await o.send(e,n);return o.close(),i}function Hs(t,e){let{settle:n,timer:r}=t;t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Nf(t){return typeof t!=
+    "object"||t===null||G(t)?{kind:"reply",reply:t}:{kind:yi(t.error),message:t.error}}function Bs(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
     `).join("")}`}var kf=1e3,ae={...Kt,replyBytes:6*1024*1024},ne=class{constructor(e){this.props=e}props;session;usesSecondPassword=!1;get connectedSince(){return this.session?.
@@ -272,11 +272,11 @@ data:
     e.rewriting&&(t.role==="master"||Gt(t)&&Gt(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Wa==s.lagMs<=Wa;return n.
     address===s.address&&n.online===s.online&&o})}function qa(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.isForced===e.isForced&&t.downAfter===
-    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ka=require("node:fs"),mt=require("node:fs/promises"),ht=require("node:path");async function Bs(t,e){let n=e.find(o=>o.endsWith(".manifest")&&!o.startsWith("\
+    e.downAfter&&t.hasLinkedReplica===e.hasLinkedReplica}var Ka=require("node:fs"),mt=require("node:fs/promises"),ht=require("node:path");async function Vs(t,e){let n=e.find(o=>o.endsWith(".manifest")&&!o.startsWith("\
     temp-"));if(n===void 0)return;let r,s=[];for(let o of(await(0,mt.readFile)((0,ht.join)(t,n),"utf8")).split(`
     `)){let i=/^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(o);if(!i)continue;let a=(0,ht.basename)(i[1]);i[2]==="b"?r=a:i[2]==="i"&&s.push(a)}return r===void 0&&s.
     length===0?void 0:{manifest:n,base:r,increments:s}}var ze="appendonlydir";async function Xa(t){let e=(0,ht.join)(t,"redis",ze),n=await(0,mt.readdir)(e).catch(()=>[]);
-    return(await Bs(e,n).catch(()=>{}))?.base??""}async function qn(t,e,n){let r=await(0,mt.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
+    return(await Vs(e,n).catch(()=>{}))?.base??""}async function Kn(t,e,n){let r=await(0,mt.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
     0,n,e);return s.subarray(0,o)}finally{await r.close()}}function Qa(t){try{return(0,Ka.readdirSync)((0,ht.join)(t,"redis",ze)).some(e=>/^temp-.*\.incr$/.test(e))}catch{
     return!0}}var Lf={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function za(t,e,n){
     let r=We(t),s=o=>{let i=Number(r.get(Lf[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
@@ -284,7 +284,7 @@ data:
     link.connectedSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(Cf(l,p=>e.take(p,n,o))):l.kind==="reply"&&o.push(
     l.reply)};this.link.ask(a,c,void 0,i===0?e.noReplyCommand:void 0)}}abort(){this.link.abort()}};function Cf(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.isNotListening?"r\
-    efused":"closed";default:return t.kind}}var Df=100,Kn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new yt(
+    efused":"closed";default:return t.kind}}var Df=100,Xn=class{constructor(e){this.context=e}context;disconnected;links=new Map;connection(e,n,r){let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new yt(
     Oe(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuery(){return{commands:()=>[["INFO","stats"]],
     take:e=>(this.disconnected=za(String(e),this.context.clock.now(),this.disconnected),"same")}}};function Oe({settings:t,passwords:e,endpointOf:n,clock:r},s,o){let i=[
     ["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=dt(t,e);return{host:s,port:t.redisPort,keys:a,endpointOf:n,now:()=>r.now(),setup:i}}function Ja(t,{
@@ -294,33 +294,33 @@ data:
     aof_enabled:0`),o=t.includes(`
     aof_rewrite_scheduled:1`)||t.includes(`
     aof_rewrite_in_progress:1`)&&Qa(r);return{isOnDisk:!s&&!o,hasStoppedAof:s}}function Za({minReplicas:t},e){return{noReplyCommand:["PUBLISH",Ba,"?"],commands:()=>[
-    ["WAIT",String(t),String(Df)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function Xn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
-    ed"}}var Ws="agent:local",Ff="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",nd="local-password",$f=3e3,ed=["CLIENT","KILL","TYPE","normal","S\
-    KIPME","yes"];function rd(t){let e=(0,td.randomBytes)(24).toString("hex");return H((0,Gs.join)(t,nd),e),`user ${Ws} on #${we(e)} ${Ff}`}function Vs(t){return`re\
-    plica:epoch-${t}`}var Qn=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new ne({...Oe(e,r,"role"),keys:{user:Ws,
-    get used(){return _((0,Gs.join)(s,nd))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
-    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[ed]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Vs(this.lastTerm())];this.send(e.staysMaster?
+    ["WAIT",String(t),String(Df)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}function Qn(t){switch(t.kind){case"reply":return"done";case"refused":return t.isNotListening?"refused":"failed";case"silent":return"failed";default:return"refus\
+    ed"}}var Gs="agent:local",Ff="-@all +ping +replicaof +config|set +acl|setuser +acl|deluser +client",nd="local-password",$f=3e3,ed=["CLIENT","KILL","TYPE","normal","S\
+    KIPME","yes"];function rd(t){let e=(0,td.randomBytes)(24).toString("hex");return H((0,Ys.join)(t,nd),e),`user ${Gs} on #${we(e)} ${Ff}`}function Ws(t){return`re\
+    plica:epoch-${t}`}var zn=class{constructor(e,n){this.context=e;this.lastTerm=n;let{local:r,runDir:s}=e.settings;this.link=new ne({...Oe(e,r,"role"),keys:{user:Gs,
+    get used(){return _((0,Ys.join)(s,nd))??"none"}},onClosed:o=>o&&setImmediate(()=>this.link.ask(["PING"],()=>{}))})}context;lastTerm;link;setRole({role:e,master:n,
+    wasMaster:r},s){let{plan:o,settings:i,passwords:a}=this.context,d=r?[ed]:[];if(e.kind==="sealed"){let c=["ACL","DELUSER",Ws(this.lastTerm())];this.send(e.staysMaster?
     [c]:[c,this.detach(),...d],s)}else if(e.kind==="leader"){let c=r?[this.detach(),ed]:[];this.send([this.admitReplicas(e.epoch),...e.isWritable?[["REPLICAOF","NO",
-    "ONE"]]:c],s)}else{let c=D(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",Vs(e.epoch),"masterauth",c]]:[];this.send([...l,["R\
+    "ONE"]]:c],s)}else{let c=D(i,"replication",a.used).password??"none",l=o.strict?[["CONFIG","SET","masteruser",Ws(e.epoch),"masterauth",c]]:[];this.send([...l,["R\
     EPLICAOF",n,String(i.redisPort)],...d],s)}}setFeeder({feeder:e},n){let{settings:r,passwords:s}=this.context,{user:o="",password:i=""}=D(r,"replication",s.used),
     a=["CONFIG","SET","masteruser",o,"masterauth",i];this.send(e?[a,["REPLICAOF",e.host,String(e.port)]]:[this.detach()],n)}detach(){return["REPLICAOF",this.context.
-    plan.me,String($s)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,oe(i,"replication")]),o=s.length>0?s.map(
-    i=>`#${we(i)}`):["nopass"];return["ACL","SETUSER",Vs(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Ws,
-    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(Xn(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},$f)}};var zn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
+    plan.me,String(Us)]}admitReplicas(e){let{used:n,accepted:r}=this.context.passwords,s=[n,r].flatMap(i=>i===void 0?[]:[i,oe(i,"replication")]),o=s.length>0?s.map(
+    i=>`#${we(i)}`):["nopass"];return["ACL","SETUSER",Ws(e),"on","resetpass",...o,"+ping","+psync","+sync","+replconf"]}send(e,n){let r=[["CLIENT","KILL","USER",Gs,
+    "SKIPME","yes"],...e],s=[];for(let o of r)this.link.ask(o,i=>{s.push(Qn(i))===r.length&&n(s.every(a=>a==="done")?"done":"failed")},$f)}};var Jn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
     setAside:e}){let n=this.redis.waitingRun;if(!n)return;let{settings:r,plan:s,passwords:o,accounts:i,tlsStore:a,log:d}=this.context;e&&d(y("data-moved-aside",{files:await this.
-    volume.setAside(),reason:"unreadable"}));let c=await(0,Ys.readFile)((0,Je.join)(r.configDir,"redis.conf"),"utf8"),l=In(r.runDir);V(l);let p=Ma({common:Ci(c,r.engine,
+    volume.setAside(),reason:"unreadable"}));let c=await(0,qs.readFile)((0,Je.join)(r.configDir,"redis.conf"),"utf8"),l=_n(r.runDir);V(l);let p=Ma({common:Ci(c,r.engine,
     Li(n.version)??""),busyReplyMs:oa(s),bind:Ra(r),port:r.redisPort,dir:(0,Je.join)(r.dataDir,"redis"),pidFile:l,me:r.tls?qt(r):s.me,authLines:[...i.lines("server",
     o,Aa(r)),rd(r.runDir)],login:D(r,"replication",o.used),tls:a?.config});H((0,Je.join)(r.runDir,"redis.conf"),p),this.serverStarted({token:n.token,aside:e===!0}),
     this.redis.order("start",n.token)}killServer(){let e=this.redis.runningToken;e!==void 0&&this.redis.order("kill",e)}killSentinel(){let e=this.sentinel.runningToken;
     e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waitingRun;if(!r)return;let{settings:s,plan:o,passwords:i,sentinelPasswords:a,
-    accounts:d,tlsStore:c}=this.context,l=(0,Je.join)(s.dataDir,"sentinel"),p=xa({common:await(0,Ys.readFile)((0,Je.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Un(
+    accounts:d,tlsStore:c}=this.context,l=(0,Je.join)(s.dataDir,"sentinel"),p=xa({common:await(0,qs.readFile)((0,Je.join)(s.configDir,"sentinel.conf"),"utf8"),bind:Hn(
     s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.sentinels,sentinelIds:o.sentinelIds,
     authLines:d.lines("sentinel",a),serverLogin:D(s,"sentinel",i.used),sentinelLogin:D(s,"sentinel",a.used),tls:c?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
-    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Ge((0,Je.join)(l,"sentinel.conf"),p),Ge(Tn(s.dataDir),Uf(o.servers))]),Ii(s.runDir),this.sentinel.order(
+    leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Ge((0,Je.join)(l,"sentinel.conf"),p),Ge(In(s.dataDir),Uf(o.servers))]),Ii(s.runDir),this.sentinel.order(
     "start",r.token)}};function Uf(t){return t.map((e,n)=>`${n} ${e}
     `).join("")}var Rd=require("node:fs/promises"),gt=require("node:path");var sd=require("node:http");var Hf=1e3;function od(t){let e=AbortSignal.timeout(Hf);return new Promise(n=>{(0,sd.request)({...t,path:da,method:"POST",agent:!1,signal:e},r=>r.resume()).on("\
     error",()=>{}).once("close",n).end()})}var ud=require("node:fs/promises"),fd=require("node:path");var Zt={epoch:0,offset:0,bytes:1},Ze={epoch:0,offset:0,bytes:0};function et({data:t}){return t.there&&t.fault===void 0}function en(t){let{position:e,outdated:n=!1}=t.
-    data;if(et(t))return{file:e.epoch>0?e:void 0,isOutdated:n,isSynced:t.plan.syncsWrites}}function id({offset:t}){return t>1}function Jn(t){let e=E(t);return e?.role===
+    data;if(et(t))return{file:e.epoch>0?e:void 0,isOutdated:n,isSynced:t.plan.syncsWrites}}function id({offset:t}){return t>1}function Zn(t){let e=E(t);return e?.role===
     "replica"&&!e.loading&&e.streamOffset===void 0&&e.hasStoppedAof===!0}var ad=Buffer.from(`*3\r
     $3\r
     SET\r
@@ -329,11 +329,11 @@ data:
     `),Bf=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Vf=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),[dd,cd,Wf,Gf,Yf]=[42,36,35,13,48],qs=2**20,ld=256;function md({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
-    zt,r],["DEL",zt],["EXEC"]]}async function hd(t,e,n){let r=new Ks(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,fd.join)(t,i))}catch{return Zt}let{
-    mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:Zt}var Ks=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
-    let n=await(0,ud.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(qs);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,qs,o);if(i===
-    0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<qs?e.length:e.length-ld,o=0;for(;o<s;){let i=e[o];if(this.
+    `),[dd,cd,Wf,Gf,Yf]=[42,36,35,13,48],Ks=2**20,ld=256;function md({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
+    zt,r],["DEL",zt],["EXEC"]]}async function hd(t,e,n){let r=new Xs(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,fd.join)(t,i))}catch{return Zt}let{
+    mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:Zt}var Xs=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
+    let n=await(0,ud.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(Ks);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,Ks,o);if(i===
+    0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<Ks?e.length:e.length-ld,o=0;for(;o<s;){let i=e[o];if(this.
     argumentsLeft===0)this.startCommand(e,o,n);else if(i!==cd)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Gf;o++)a=10*a+e[o]-Yf;
     if(o+=2,i===dd&&(this.argumentsLeft=a),i===cd){if(!(a>=0))throw new Error("an argument has an invalid length");o+=a+2,--this.argumentsLeft===0&&n+o<=r&&this.endCommand(
     n+o)}}return o}startCommand(e,n,r){if(e[n]!==dd&&e[n]!==Wf)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!pd(e,n,Vf),this.foundMark=
@@ -341,7 +341,7 @@ data:
     this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function pd(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
     r]!==n[r])return!1;return!0}function yd(t){return t.split(`
     `).flatMap(e=>{let n=e.split(" "),r=i=>n.find(a=>a.startsWith(`${i}=`))?.slice(i.length+1)??"",s=r("name");return s.startsWith("sentinel-")&&s.endsWith("-cmd")&&
-    r("flags").includes("b")?r("id"):[]})}var wd=999,gd=2500,Zn=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    r("flags").includes("b")?r("id"):[]})}var wd=999,gd=2500,er=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openReplacement(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.abort();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allowWrites(
     n,()=>n.abort())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allowWrites(
@@ -352,8 +352,8 @@ data:
     let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.abort(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new ne(Oe(this.context,this.context.settings.
     local,"lease"))}allowWrites(e,n,r){vd(e,this.context.plan.minReplicas,n,r)}};function Sd(t,e){t.ask(["WAIT",String(wd),String(e)],()=>{})}function vd(t,e,n,r){let s=[
     "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var bd=require("node:net"),qf=1e3,Kf=["ECONNREFUSED","ECONNRESET"];function Ed(t,e,n){let r=(0,bd.connect)({host:t,port:e});r.setTimeout(qf,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Kf.includes(s)?"done":"refused"))}var tn=1e3,er=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
-    d;this.expire=c;this.lease=new Zn(e,i),this.markLink=new ne(Oe(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;markLink;lease;writeQueue=Promise.
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Kf.includes(s)?"done":"refused"))}var tn=1e3,tr=class{constructor(e,n,r,s,o,i,a,d,c){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.roles=a;this.readData=
+    d;this.expire=c;this.lease=new er(e,i),this.markLink=new ne(Oe(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;roles;readData;expire;markLink;lease;writeQueue=Promise.
     resolve();unwritten=new Set;execute(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.enqueueWrite(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.enqueueWrite(
     e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.killServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.killSentinel()),
     "set-fact":({fact:e,holds:n})=>this.enqueueWrite(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>V((0,gt.join)(this.context.settings.
@@ -368,19 +368,19 @@ data:
     0)throw new Error(`${[...this.unwritten].join(", ")} cannot be written, so the server was not started`);await this.engines.startServer(e)}async setFact(e,n){e!==
     "had-data"&&this.unwritten.add(e),await this.facts.write(e,n),this.unwritten.delete(e)}async keepDump(e,n){let r=(0,gt.join)(this.context.settings.dataDir,"redi\
     s");try{await(0,Rd.link)((0,gt.join)(r,"dump.rdb"),(0,gt.join)(r,e)),await Ye(r),this.results.set(n,"done")}catch(s){throw this.results.set(n,"failed"),s}}sendToLocal(e,n){
-    this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,Xn(r)),tn)}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.
+    this.servers.link(this.context.plan.me)?.ask(e,r=>this.finish(n,Qn(r)),tn)}pause({ms:e,drains:n,number:r}){let{local:s,gatewayPort:o}=this.context.settings,i=()=>this.
     sendToLocal(["CLIENT","PAUSE",String(e),"WRITE"],r);o===void 0||!n?i():od({host:s,port:o}).then(i)}finish(e,n){this.expire(this.context.plan.me),this.results.set(
     e,n),this.context.changed()}probe(e,n){let{endpointOf:r,settings:s}=this.context,{host:o}=r?.(e,s.sentinelPort)??{host:e};Ed(o,s.sentinelPort,i=>this.results.set(
     n,i))}closeBlockedSentinels(){let e=this.servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of yd(String(
     n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},tn)},tn)}mark(e){this.markLink.ask(["PING"],()=>{for(let n of md(e))this.markLink.ask(n,()=>{},tn)},tn)}enqueueWrite(e,n){
     this.writeQueue=this.writeQueue.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.log(y("error",{},`vo\
-    lume: ${e}: ${n.message}`))}};var Md=require("node:crypto"),St=require("node:fs"),Od=require("node:fs/promises"),nr=require("node:path"),rr=require("node:zlib");var tr=512,nn=8,vt=class{path;file;constructor(e){this.path=(0,nr.join)(e,"epoch")}read(){try{let e=(0,St.readFileSync)(this.path),n=e.subarray(nn,tr);return Ad(
-    n).equals(e.subarray(0,nn))?JSON.parse((0,rr.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
-    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,rr.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
-    r=Buffer.alloc(tr);if(n.copy(r,nn)<n.length)throw new Error("the record exceeds one sector");Ad(r.subarray(nn)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
-    file.write(r,0,tr,0);if(s<tr)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,Od.open)(this.path,St.constants.O_WRONLY|
-    St.constants.O_CREAT|St.constants.O_DSYNC,432);try{return await Ye((0,nr.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function Ad(t){return(0,Md.createHash)(
-    "sha256").update(t).digest().subarray(0,nn)}var Pd=1e3,xd=2e3,Xf=0,Qf="none",sr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
+    lume: ${e}: ${n.message}`))}};var Md=require("node:crypto"),St=require("node:fs"),Od=require("node:fs/promises"),rr=require("node:path"),sr=require("node:zlib");var nr=512,nn=8,vt=class{path;file;constructor(e){this.path=(0,rr.join)(e,"epoch")}read(){try{let e=(0,St.readFileSync)(this.path),n=e.subarray(nn,nr);return Ad(
+    n).equals(e.subarray(0,nn))?JSON.parse((0,sr.inflateRawSync)(n).toString()):void 0}catch(e){let{code:n,message:r}=e;if(n==="ENOENT"||n==="ENOTDIR")return;throw new Error(
+    `volume: ${this.path} cannot be read by uid ${process.getuid?.()} (${n??r})`)}}async write(e){let n=(0,sr.deflateRawSync)(JSON.stringify(e),{memLevel:4,windowBits:10}),
+    r=Buffer.alloc(nr);if(n.copy(r,nn)<n.length)throw new Error("the record exceeds one sector");Ad(r.subarray(nn)).copy(r),this.file??=await this.open();let{bytesWritten:s}=await this.
+    file.write(r,0,nr,0);if(s<nr)throw new Error(`only ${s} bytes of ${this.path} were written`)}async open(){let e=await(0,Od.open)(this.path,St.constants.O_WRONLY|
+    St.constants.O_CREAT|St.constants.O_DSYNC,432);try{return await Ye((0,rr.dirname)(this.path)),e}catch(n){throw await e.close(),n}}};function Ad(t){return(0,Md.createHash)(
+    "sha256").update(t).digest().subarray(0,nn)}var Pd=1e3,xd=2e3,Xf=0,Qf="none",or=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.agentId=s}context;sentinels;seen;agentId;requestVotes(e,n){
     this.askForLeader(e,this.agentId,n)}readVotes(e){this.askForLeader(Xf,Qf,e)}announce(e,n){let{plan:r}=this.context,s=r.sentinels.indexOf(r.nearest);for(let[o,i]of r.
     sentinels.entries()){let a=o===s?(s+1)%r.sentinels.length:s,d=this.hello(i,a,e,n);this.send(i,["PUBLISH","__sentinel__:hello",d],()=>{},xd)}}setDownAfter(e){let{
     settings:n,plan:r}=this.context,s=["SENTINEL","SET",n.masterName,"down-after-milliseconds",String(e)];this.send(r.nearest,s,()=>{},Pd)}reconnect(){let{settings:e,
@@ -389,44 +389,44 @@ data:
     sentinels){let d=this.seen.get(a)?.view,c=d?.monitored??d?.master??o.me,l=this.sentinels.reportedBy(a).port||s.redisPort,p=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",
     c,String(l),String(e),n],u=f=>{let[,h,g]=f.kind==="reply"&&G(f.reply)?f.reply:[],v=this.seen.get(a);v&&typeof h=="string"&&(v.vote={order:r,leader:h,epoch:Number(
     g)}),i()};this.send(a,p,u,xd)}}send(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.
-    reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:p}=o;return[...[a.like(d,i.sentinels[n]),p,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var dr=require("node:fs"),cr=require("node:fs/promises"),ir=require("node:path");var zf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
+    reportedBy(e).master,{masterName:c,redisPort:l,sentinelPort:p}=o;return[...[a.like(d,i.sentinels[n]),p,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};var cr=require("node:fs"),lr=require("node:fs/promises"),ar=require("node:path");var zf={"min-replicas-to-write":"0","min-replicas-max-lag":"10",appendonly:"no",appendfsync:"everysec","no-appendfsync-on-rewrite":"no","maxmemory-policy":"noev\
     iction","replica-read-only":"yes","replica-announced":"yes","replica-ignore-disk-write-errors":"no","repl-diskless-load":"disabled","repl-backlog-ttl":"3600"},Td="\
     down-after-milliseconds";function Id(t,e){let n=new Map(Object.entries(zf));for(let[,r="",s=""]of t.matchAll(/^(\S+) "?([^\s"]+)"?$/gm))n.has(r)&&n.set(r,s.toLowerCase());
     return ot(e)&&n.delete("min-replicas-to-write"),n}function _d(t,e){let n=new Map([["quorum",String(e)]]),r=/^sentinel (failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
-    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function rn(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Nd=5e3,Jf=2e3,Zf=9e5,em="keep-settings",ar=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,dr.readFileSync)(
-    (0,ir.join)(o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Id(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=_d(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new F(
+    for(let[,s="",o=""]of t.matchAll(r))n.set(s,o);return n}function rn(t,e){return[...t].flatMap(([n,r])=>{let s=e.get(n)??r;return s===r?[]:[{setting:n,found:s,expected:r}]})}var Nd=5e3,Jf=2e3,Zf=9e5,em="keep-settings",dr=class{constructor(e,n,r){this.context=e;this.transport=n;this.host=r;let{plan:s,settings:o}=e,i=a=>(0,cr.readFileSync)(
+    (0,ar.join)(o.configDir,a),"utf8");s.hasServer&&(this.expectedServer=Id(i("redis.conf"),s)),s.hasSentinel&&(this.expectedSentinel=_d(i("sentinel.conf"),o.quorum))}context;transport;host;checks=new F(
     Nd);changes=new Map;expectedServer;expectedSentinel;wasRemoved=!1;get status(){let e=this.context.clock.now();return[...this.changes.values()].flatMap(({seenAt:n,
     ...r})=>{let s=r.isRestored?Zf:2*Nd;return e-n<s?[r]:[]})}tick(e){return this.checks.startIfDue(e)&&Promise.all([this.checkServer(),this.checkSentinel()]).catch(
     n=>this.host.log(y("error",{},`restoring settings: ${n.message}`))),this.checks.due}async checkServer(){let e=this.transport.servers.link(this.context.plan.me);
-    if(!this.expectedServer||e?.connectedSince===void 0)return;let n=await or(e,["CONFIG","GET",...this.expectedServer.keys()]);if(n.kind!=="reply")return;let r=rn(
+    if(!this.expectedServer||e?.connectedSince===void 0)return;let n=await ir(e,["CONFIG","GET",...this.expectedServer.keys()]);if(n.kind!=="reply")return;let r=rn(
     this.expectedServer,Ne(n.reply));await this.restore(e,["CONFIG","SET"],r);let s=r.find(({setting:o})=>o==="replica-read-only");s&&this.changes.get(s.setting)?.isRestored&&
     this.host.wasWritable()}async checkSentinel(){let{plan:e,settings:n}=this.context,r=this.transport.sentinels.link(e.nearest);if(!this.expectedSentinel||r?.connectedSince===
-    void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([or(r,["SENTINEL","MASTER",n.masterName]),or(r,["SENTINEL","DEBUG"])]);if(i.kind==="reply"){let c=rn(
+    void 0)return;let s=this.host.downAfter(),[o,i]=await Promise.all([ir(r,["SENTINEL","MASTER",n.masterName]),ir(r,["SENTINEL","DEBUG"])]);if(i.kind==="reply"){let c=rn(
     Ne(n.sentinelDebug),Ne(i.reply));await this.restore(r,["SENTINEL","DEBUG"],c)}if(o.kind==="reply"){let c=Ne(o.reply),l=s!==void 0&&s===this.host.downAfter();for(let p of l?
     rn(new Map([[Td,String(s)]]),c):[])await this.handle(p,async()=>(this.host.restoreDownAfter(),!0));await this.restore(r,["SENTINEL","SET",n.masterName],rn(this.
     expectedSentinel,c))}let a=o.kind==="error"&&o.message.includes("No such master"),d=a&&this.wasRemoved;this.wasRemoved=a,d&&await this.handle({setting:"monitor",
-    found:"none",expected:n.masterName},()=>this.monitorAgain())}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ir.join)(
-    e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=Gn(await(0,cr.readFile)(o,"utf8"),n),d=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,
-    `sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,cr.appendFile)(o,`
+    found:"none",expected:n.masterName},()=>this.monitorAgain())}async monitorAgain(){let{dataDir:e,masterName:n,redisPort:r,quorum:s}=this.context.settings,o=(0,ar.join)(
+    e,"sentinel","sentinel.conf"),i=this.host.lastView();if(i){let{currentEpoch:a}=Yn(await(0,lr.readFile)(o,"utf8"),n),d=[`sentinel monitor ${n} ${i.master} ${r} ${s}`,
+    `sentinel config-epoch ${n} ${i.epoch}`,`sentinel leader-epoch ${n} ${a}`];await(0,lr.appendFile)(o,`
     ${d.join(`
     `)}
-    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await or(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
-    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,dr.existsSync)((0,ir.join)(r.runDir,em))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
-    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function or(t,e){return new Promise(n=>t.ask(e,n,Jf))}var kd=1e4,tm=3e4,nm=3e4,rm=6e4;function Ld(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,p)=>({memory:{since:p,killedAt:i},orders:[],
+    `)}return this.host.killSentinel(),!0}async restore(e,n,r){for(let s of r){let o=async()=>(await ir(e,[...n,s.setting,s.expected])).kind==="reply";await this.handle(
+    s,o)}}async handle(e,n){let{settings:r,clock:s}=this.context,o=!(0,cr.existsSync)((0,ar.join)(r.runDir,em))&&await n();this.changes.set(e.setting,{...e,isRestored:o,
+    seenAt:s.now()}),this.host.log(y(o?"setting-restored":"setting-not-restored",e))}};function ir(t,e){return new Promise(n=>t.ask(e,n,Jf))}var kd=1e4,tm=3e4,nm=3e4,rm=6e4;function Ld(t,e){let{now:n,ordinal:r,seesMasterUp:s,others:o}=t,{killedAt:i}=e,a=(l,p)=>({memory:{since:p,killedAt:i},orders:[],
     why:l});if(i!==void 0&&n-i<rm)return a("the local Sentinel is restarting");if(!s)return a("the local Sentinel does not reply, considers the master down, or is i\
     n a failover");if(!o.some(l=>l.includes("master_down")))return a("the local Sentinel has no stale master_down vote");if(!o.every(l=>l.every(p=>p==="sentinel"||p===
     "master_down")))return a("waiting for the other Sentinels to be up");let c=e.since??n;return n-c<tm+r*nm?a("the local Sentinel has a stale master_down vote, and\
      restarts soon to clear it",c):{memory:{killedAt:n},orders:[{do:"end-sentinel"}],log:[y("sentinel-killed",{reason:"stale-votes"})],why:"the local Sentinel is re\
-    starting"}}var lr=class{constructor(e,n=Ld){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new F(kd);tick(e){return this.schedule.startIfDue(
+    starting"}}var pr=class{constructor(e,n=Ld){this.host=e;this.decide=n}host;decide;why="not checked yet";memory={};schedule=new F(kd);tick(e){return this.schedule.startIfDue(
     e)&&this.host.sentinelRuns&&this.poll(),this.schedule.due}poll(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),ordinal:n.indexOf(
     r),...s},{memory:i,orders:a,log:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.log(l);for(let l of a)l.do==="end-sentinel"&&e.
-    killSentinel()})}};var Cd=1e3,pr=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new lr(
+    killSentinel()})}};var Cd=1e3,ur=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.isSentinelRunning=r;this.killSentinel=s}context;sentinels;isSentinelRunning;killSentinel;driver=new pr(
     this);get why(){return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}now(){
     return this.context.clock.now()}log(e){this.context.log(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTIN\
     EL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&le(i.reply).master.flags.join(",")==="master"},Cd),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind===
-    "reply"?En(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},Cd)}};var fr=require("node:fs/promises"),Dd=require("node:path");var ur=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=n&&e==="outdated";if(this.cached.get(e)===n&&!r)return;let s=be(this.dataDir,
-    e);r?await Ge(s,await Xa(this.dataDir)):(n?await(await(0,fr.open)(s,"a",384)).close():await(0,fr.rm)(s,{force:!0}),await Ye((0,Dd.dirname)(s))),this.cached.set(
-    e,n)}};var Fd=require("node:fs"),$d=require("node:http");var jd=1e3,sm=1e3,om="/-/reload";function Ud({exporter:t},e){t&&!(0,Fd.existsSync)(t.passwordsFile)&&Hd(t.passwordsFile,"{}",e)}var mr=class{constructor(e,n,r,s){
+    "reply"?Rn(i.reply):[];e({seesMasterUp:o,others:a.map(({flags:d})=>d)})},Cd)}};var mr=require("node:fs/promises"),Dd=require("node:path");var fr=class{constructor(e){this.dataDir=e}dataDir;cached=new Map;async write(e,n){let r=n&&e==="outdated";if(this.cached.get(e)===n&&!r)return;let s=be(this.dataDir,
+    e);r?await Ge(s,await Xa(this.dataDir)):(n?await(await(0,mr.open)(s,"a",384)).close():await(0,mr.rm)(s,{force:!0}),await Ye((0,Dd.dirname)(s))),this.cached.set(
+    e,n)}};var Fd=require("node:fs"),$d=require("node:http");var jd=1e3,sm=1e3,om="/-/reload";function Ud({exporter:t},e){t&&!(0,Fd.existsSync)(t.passwordsFile)&&Hd(t.passwordsFile,"{}",e)}var hr=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.log=s}settings;passwords;sentinelPasswords;log;written;needsReload=!1;triedAt=-1/0;isReloading=!1;tick(e){
     let{exporter:n}=this.settings;if(!n)return 1/0;let r=this.fileContent(),s=r!==this.written;return(s||this.needsReload)&&e-this.triedAt>=jd&&(this.triedAt=e,s&&Hd(
     n.passwordsFile,r,this.log)&&(this.written=r,this.needsReload=!0),this.needsReload&&this.reload(n.port)),s||this.needsReload?this.triedAt+jd:1/0}fileContent(){let{
@@ -435,7 +435,7 @@ data:
     Object.fromEntries(i))}reload(e){if(this.isReloading)return;this.isReloading=!0;let{written:n}=this,r=o=>{this.isReloading=!1,o&&n===this.written&&(this.needsReload=
     !1)},s=(0,$d.get)({host:this.settings.local,port:e,path:om,timeout:sm,agent:!1});s.once("timeout",()=>s.destroy(new Error("no reply"))),s.once("error",()=>r(!1)),
     s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};function Hd(t,e,n){try{return H(t,e),!0}catch{return n(y("error",{},`volume: ${t} cannot be written, \
-    so the exporter keeps using the previous passwords`)),!1}}var Vd=1e4,im=1e3,am=2,dm=10,cm=5,lm=5e3;function Qs(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Wd(t,e,n){let{secret:r,
+    so the exporter keeps using the previous passwords`)),!1}}var Vd=1e4,im=1e3,am=2,dm=10,cm=5,lm=5e3;function zs(){return{isLogged:!1,turn:0,settled:!1,rejectedBy:[],polls:0,surveyedAt:-1/0}}function Wd(t,e,n){let{secret:r,
     used:s,accepted:o}=t;if(r.value===void 0)return pm(e,r.fault??"the Secret cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&
     r.value!==o?Yd(i,s,r.value,"a new password"):r.value===o?um(t,i,o,n):fm(t,i,n)}function pm(t,e){if(t.ignored===e)return qd(t,"the Secret cannot be used");let n=[
     y("password-ignored",{reason:e},"; the previous password stays in use")];return{memory:{...t,ignored:e},orders:[],log:n,why:"the Secret cannot be used"}}function um(t,e,n,r){
@@ -445,17 +445,17 @@ data:
     length>0)return{memory:{...f,turn:0},orders:s,log:o,why:`the new password is not accepted yet by ${a.rejectedBy.join(" ")}`};if(u!==void 0&&d-u<l+Vd)return{memory:f,
     orders:s,log:o,why:`no reply from ${a.unanswered.join(" ")}`};let h=f.turn+1;return h<=am*c?{memory:{...f,turn:h},orders:s,log:o,why:"waiting for this pod's tur\
     n"}:Bd(t,f,n,o,"all members accept the new password")}function fm(t,e,n){let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],log:[],memory:e}:Gd(t,e,"us\
-    e");return o.memory.settled||!t.parts.includes("sentinel")?r?qd(o.memory,"the Secret was changed back"):{...o,...Xs(t)}:mm(t,o,n)}function mm(t,e,n){let r=[...e.
+    e");return o.memory.settled||!t.parts.includes("sentinel")?r?qd(o.memory,"the Secret was changed back"):{...o,...Qs(t)}:mm(t,o,n)}function mm(t,e,n){let r=[...e.
     orders],s=[...e.log??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,polls:d.polls+1},(d.rejectedBy.length>0||d.seesDownSince!==void 0||d.polls%dm===
-    cm)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Xs(t)};let{rejectedBy:c,unanswered:l}=o,p=d.rejectedBy.
+    cm)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,log:s,...Qs(t)};let{rejectedBy:c,unanswered:l}=o,p=d.rejectedBy.
     length>0&&d.rejectedBy.join(" ")!==c.join(" "),u=c.length===0&&l.length===0,f=u&&o.seesDown?d.seesDownSince??o.askedAt:void 0,h=f!==void 0&&o.askedAt-f>=lm;(p||
     h)&&(r.push({do:"reconnect-sentinel"}),s.push(y("sentinel-reconnects",{reason:"new-password-accepted"})));let g=u&&!p&&!o.seesDown&&d.polls*im>a+Vd,v=c.length>0?
-    {why:`refused by ${c.join(" ")}`,isStable:!1}:Xs(t);return{memory:{...d,settled:g,rejectedBy:c,seesDownSince:h?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
-    function Xs({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Gd(t,e,n){
+    {why:`refused by ${c.join(" ")}`,isStable:!1}:Qs(t);return{memory:{...d,settled:g,rejectedBy:c,seesDownSince:h?void 0:f,surveyedAt:o.askedAt},orders:r,log:s,...v}}
+    function Qs({accepted:t}){let e=t===void 0;return{isStable:e,why:e?"one password":"using the new password, and still accepting the old one"}}function Gd(t,e,n){
     let r=[],s=[];for(let a of t.parts)t.appliedSteps.get(a)!==n&&r.push({do:"apply-step",part:a,step:n});let o=e.step===n?e:{...e,step:n,isLogged:!1};if(r.length>0||
     o.isLogged)return{orders:r,log:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?y("password-changed",{acceptedBy:i}):y("password-used",{by:i})),{orders:r,
-    log:s,memory:{...o,isLogged:!0}}}function Bd(t,e,n,r,s){return{...Yd(e,n,t.used,s),log:r}}function Yd({surveyedAt:t},e,n,r){return{memory:{...Qs(),surveyedAt:t},
-    orders:[{do:"activate",used:e,accepted:n}],why:r}}function qd(t,e){return{memory:t,orders:[],why:e}}var hm=1e3,ym=4,hr=class{constructor(e,n=Wd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=Qs();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new F(
+    log:s,memory:{...o,isLogged:!0}}}function Bd(t,e,n,r,s){return{...Yd(e,n,t.used,s),log:r}}function Yd({surveyedAt:t},e,n,r){return{memory:{...zs(),surveyedAt:t},
+    orders:[{do:"activate",used:e,accepted:n}],why:r}}function qd(t,e){return{memory:t,orders:[],why:e}}var hm=1e3,ym=4,yr=class{constructor(e,n=Wd){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=zs();applied=new Map;applying=new Set;survey;surveying=!1;schedule=new F(
     hm);generation=0;tick(e){return this.schedule.startIfDue(e)&&this.run(!0),this.schedule.due}run(e){let{host:n,applied:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,
     {ordinal:d,downAfter:c}=o,l=e;for(let p=0;p<ym;p++){let{used:u,accepted:f}=n.active,h={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:u,accepted:f,appliedSteps:r,
     survey:s},{memory:g,orders:v,log:S=[],why:R,isStable:w}=this.decide(h,this.memory,l),I=this.memory;this.memory=g,this.status={state:w?"stable":"rotating",text:R};
@@ -466,26 +466,26 @@ data:
     now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.generation)return;let l=i("silent",
     "refused","untrusted");this.survey={password:e,askedAt:s,rejectedBy:i("denied"),unanswered:l,...c},this.run(!1)},{used:d}=n.active;e===d?n.askSeesPeerDown(c=>a(
     {masterAcceptsOnlyNew:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(d,c=>a({masterAcceptsOnlyNew:c==="denied",seesDown:!1})):a({masterAcceptsOnlyNew:!1,
-    seesDown:!1})})}};var yr=require("node:fs"),Xd=require("node:path");function J(t){let e;try{e=(0,yr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
+    seesDown:!1})})}};var gr=require("node:fs"),Xd=require("node:path");function J(t){let e;try{e=(0,gr.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read. Add the missing key to the Secret`}}let n=e.toString("utf8");
     return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value contains a line break or another control character. Create it with 'p\
     rintf %s' or --from-literal, because 'echo' adds a line break"}:n===""?{fault:"the Secret's value is empty. Set a password of at least one character"}:{value:n}:
     {fault:"the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes"}}var Qd="the Secret's password is missing. \
     Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts the password within two minutes",Q=class t{constructor(e,n){this.
     path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,Xd.join)(e,r),o=_(s);if(o)return new t(s,Kd(o));
-    if(n.value===void 0)return;let i=`${s}.${process.pid}`;ee(i,zs([n.value]));try{(0,yr.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{V(i)}return new t(
-    s,Kd(_(s)??zs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){H(this.path,zs([e,n])),this.current=[e,n]}redacted(e){
-    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function zs([t,e=""]){return`${t}
+    if(n.value===void 0)return;let i=`${s}.${process.pid}`;ee(i,Js([n.value]));try{(0,gr.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{V(i)}return new t(
+    s,Kd(_(s)??Js([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}activate(e,n){H(this.path,Js([e,n])),this.current=[e,n]}redacted(e){
+    return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function Js([t,e=""]){return`${t}
     ${e}
     `}function Kd(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}var Js=1e3;function zd({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
-    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var gr=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
-    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new hr(this);get of(){return{all:"the topology",servers:"\
+    `);return[e,n===""?void 0:n]}var Zs=1e3;function zd({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    "all":"servers",file:r,active:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,active:n}),i}var Sr=class{constructor(e,n,r,s,o){this.context=e;this.rotated=
+    n;this.transport=r;this.seen=s;this.sentinelOrders=o}context;rotated;transport;seen;sentinelOrders;driver=new yr(this);get of(){return{all:"the topology",servers:"\
     the servers",sentinels:"the Sentinels"}[this.rotated.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
     plan}get secret(){return J(this.rotated.file)}get active(){let{used:e="",accepted:n}=this.rotated.active;return{used:e,accepted:n}}get parts(){let{hasServer:e,hasSentinel:n}=this.
     plan;return[...e&&this.rotated.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}log(e){this.context.log(e)}activate(e,n){
     try{return this.rotated.active.activate(e,n),!0}catch{let{passwordsDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written, so the previ\
     ous password stays in use`;return this.log(y("error",{},s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}apply(e,n,r){let s=this.linkOf(e),o=this.commands(
-    e,n);if(!s||o.length===0){r(s!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===o.length&&r(i.every(c=>c==="reply"))};for(let d of o)s.ask(d,a,Js)}commands(e,n){
+    e,n);if(!s||o.length===0){r(s!==void 0);return}let i=[],a=({kind:d})=>{i.push(d)===o.length&&r(i.every(c=>c==="reply"))};for(let d of o)s.ask(d,a,Zs)}commands(e,n){
     let{settings:r,accounts:s}=this.context,{of:o}=this.rotated,{used:i,accepted:a}=this.active,d=f=>D(r,f,i).password??"",c=[`>${i}`,...a===void 0?[]:[`>${a}`]],l=e===
     "server"||o!=="servers",p=r.users?s.internalUserCommands(e):[["ACL","SETUSER","default",...c]],u=l?p:[];return n==="use"&&e==="server"&&u.push(["CONFIG","SET","\
     masterauth",d("replication")]),n==="use"&&e==="sentinel"&&(o!=="servers"&&u.push(["SENTINEL","CONFIG","SET","sentinel-pass",d("sentinel")]),o!=="sentinels"&&u.push(
@@ -494,9 +494,9 @@ data:
     d=o==="servers"?[]:r.sentinels,c=async(p,u,f)=>({who:`${p}:${u}`,kind:await this.ping(p,u,e),isMaster:f}),l=[...a.map(p=>c(p,s.redisPort,p===i)),...d.map(p=>c(p,
     s.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.context,o=this.seen.get(r.nearest)?.view?.master;o===void 0?n("silent"):this.
     ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,endpointOf:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...D(s,"agent",r)};return(await ye(i,[
-    "PING"],Js,ae)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.settings,s=(i,a)=>new Promise(
-    d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(p=>p.flags):[]),Js)}),o=[s("MASTER",i=>[le(i).master]),s("REPLICAS",at),s("SENTINELS",
-    En)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var gm=1e3,Sm=1e3,Sr=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new F(
+    "PING"],Zs,ae)).kind}askSeesPeerDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.settings,s=(i,a)=>new Promise(
+    d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(p=>p.flags):[]),Zs)}),o=[s("MASTER",i=>[le(i).master]),s("REPLICAS",at),s("SENTINELS",
+    Rn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var gm=1e3,Sm=1e3,vr=class{constructor(e,n,r,s){this.context=e;this.userPasswords=n;this.accounts=r;this.transport=s;this.poll()}context;userPasswords;accounts;transport;schedule=new F(
     gm);pending={server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.userPasswords.users.map(e=>[e,this.stateOf(e)]))}tick(e){
     if(this.schedule.startIfDue(e)){this.poll();for(let n of this.parts())this.apply(n)}return this.schedule.due}stateOf(e){let n=this.userPasswords.hashesOf(e).length;
     return n===0?{state:"missing",text:"no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.pending[s].has(e))?
@@ -511,67 +511,67 @@ data:
     !n.isWritable||!A(t))return m(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:p=i,announcedAt:u}=l;if(s&&u===void 0){if(ue(t).filter(
     g=>g.term.epoch===d).length<a.minReplicas&&i-p<Jd)return{...m(l,"waiting for the replicas to join"),again:p+Jd-i}}else{let h=(u??p)+Zd,g=!1;for(let v of t.sentinels.
     values())g||=(P(v,h)?.epoch??d)<d;if(!g)return m(l,"the Sentinels report the current epoch")}return{...m({...l,announcedAt:i},"announcing the master",{sentinels:0}),
-    orders:[{do:"announce",master:c,epoch:d}]}}function tc(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===s.ordinal)return Zs;if(E(t)?.role!==
-    "master"){for(let g of i.values())if(P(g,o-Zd)?.failoverInProgress)return{...Zs,needs:{own:50}};return Zs}let{since:a,number:d}=e,c={allReplicas:100};if(a===void 0){
+    orders:[{do:"announce",master:c,epoch:d}]}}function tc(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===s.ordinal)return eo;if(E(t)?.role!==
+    "master"){for(let g of i.values())if(P(g,o-Zd)?.failoverInProgress)return{...eo,needs:{own:50}};return eo}let{since:a,number:d}=e,c={allReplicas:100};if(a===void 0){
     let g={since:o,number:r()};return{...m(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===void 0||o-a>vm)return m(e,"le\
     ft to the Sentinels");let l=[...i.values()].flatMap(({vote:g})=>g?.order===d?[g]:[]),p=l.find(({leader:g,epoch:v})=>l.filter(S=>S.leader===g&&S.epoch===v).length>=
     T(s.sentinels.length)),u=s.sentinelIds.indexOf(p?.leader??""),f=i.get(s.sentinels[u]??"");if(!p||!f||f.replicasAt<a||!f.replicas?.get(s.me)?.includes("promoted"))
     return m(e,"no elected Sentinel lists this server as promoted",c);let{epoch:h}=p;return{...m({since:a},"announced the promotion",{sentinels:0}),orders:[{do:"ann\
-    ounce",master:s.me,epoch:h}],log:[y("promotion-announced",{epoch:h,elected:`${u}`,oldMaster:L(t,n.master)})]}}var Zs=m({},"no promotion by a Sentinel");var eo=1e3;function to(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ie,role:{}},failover:{},switchover:{},
+    ounce",master:s.me,epoch:h}],log:[y("promotion-announced",{epoch:h,elected:`${u}`,oldMaster:L(t,n.master)})]}}var eo=m({},"no promotion by a Sentinel");var to=1e3;function no(t={}){return{durable:{seenAsMaster:!1,fenced:!1,paused:!1,patient:!1,...t},numbers:0,member:{ballot:ie,role:{}},failover:{},switchover:{},
     announcement:{},sentinelPromotion:{},start:{},maintenance:{},pause:{mayBePaused:t.paused??!1},fence:{},lease:{},nodeLoss:{},clientRedirect:{},hang:{},sentinel:{
-    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:eo,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var nc=8e3,wm=20,no=25;function rc(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,
+    hadDataRecorded:!1},downAfter:{},busyLoop:{everyMs:to,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},receiving:{feederOrder:{}}}}var nc=8e3,wm=20,ro=25;function rc(t,e){let{sentinelCpu:n,plan:r,agents:s}=t,i=s.size+Number(r.hasServer)<r.servers.length?{...e,normalSamples:0}:e,{normalSamples:a=0}=i,
     d={cpu:a<wm?i.everyMs:nc};if(!r.hasSentinel||t.sentinel.state!=="running")return{memory:i,orders:[],needs:{},why:"no Sentinel is running"};if(!n||n.at<=i.seenAt)
-    return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<no)return{memory:{everyMs:eo,seenAt:n.at,normalSamples:a+1},orders:[],needs:d,why:"CPU u\
+    return{memory:i,orders:[],needs:d,why:"no new CPU sample"};if(n.percent<ro)return{memory:{everyMs:to,seenAt:n.at,normalSamples:a+1},orders:[],needs:d,why:"CPU u\
     sage is normal"};if(!i.isBusy)return{memory:{everyMs:i.everyMs,isBusy:!0,seenAt:n.at},orders:[],needs:d,why:"CPU usage is high; the Sentinel may be in a busy lo\
     op"};let c=Math.min(nc,i.everyMs*2);return{memory:{everyMs:c,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:c},why:"the Sentinel is in a b\
     usy loop",log:[y("sentinel-reconnects",{reason:"busy-loop",cpuPercent:Math.round(n.percent)})]}}var bm=1e3,sc=1e4,Em=2e3,Rm=6e5,oc=500;function ic(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return m(Am,"this server is not a ma\
-    ster, or minReplicasToWrite is 0");let o=r.downAfter+bm;if(s.replicas.filter(({online:h,lagMs:g})=>h&&g<o).length>=r.minReplicas)return m(ro(e,!0),"enough repli\
+    ster, or minReplicasToWrite is 0");let o=r.downAfter+bm;if(s.replicas.filter(({online:h,lagMs:g})=>h&&g<o).length>=r.minReplicas)return m(so(e,!0),"enough repli\
     cas are connected");if(!e.hadReplicas)return m(e,"no replica has connected yet");let a={own:1e3,sentinels:oc};if(r.sentinels.filter(h=>!K(t.sentinels.get(h),n)).
-    length>=T(r.sentinels.length))return m(ro(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,p=c===void 0||n-
-    c>=Rm;if(!p&&n-c>=sc)return m(ro(e),"isolated: clients were redirected to the other side of the partition",a);let u=p&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
+    length>=T(r.sentinels.length))return m(so(e),"a majority of the Sentinels is reachable",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,p=c===void 0||n-
+    c>=Rm;if(!p&&n-c>=sc)return m(so(e),"isolated: clients were redirected to the other side of the partition",a);let u=p&&r.hasSentinel?[{do:"end-sentinel"}]:[],f=n-
     l>=Em;return f&&u.push({do:"drop-clients"}),{memory:{hadReplicas:!0,sentAt:p?n:c,droppedAt:f?n:l,isSentinelStopped:!0},orders:u,needs:a,why:"isolated: redirecti\
-    ng clients to the other side of the partition",log:p?[y("clients-redirected",{seconds:sc/1e3,reason:"master-isolated"})]:void 0,again:oc}}var Am={};function ro(t,e=t.
+    ng clients to the other side of the partition",log:p?[y("clients-redirected",{seconds:sc/1e3,reason:"master-isolated"})]:void 0,again:oc}}var Am={};function so(t,e=t.
     hadReplicas){return t.isSentinelStopped||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:t}function sn({term:t},e,n){let r=t.epoch;if(!n)return{epoch:0,maxEpoch:r};let s=n.file&&(n.file.epoch<=r||!t.isWritable)?n.file:void 0,o=n.isOutdated||!n.isSynced;
     return t.master===e&&!n.isOutdated?{epoch:t.epoch,maxEpoch:r,wasMaster:!0,file:s,mayHaveLostWrites:o}:{epoch:s?Math.min(s.epoch,r):1,maxEpoch:r,file:s,mayHaveLostWrites:o}}
     function on(t,e,n){let{term:r}=t,{replicationId:s,streamOffset:o}=n.info,i={epoch:r.epoch,maxEpoch:r.epoch,stream:{id:s,offset:o??0}},a=t.joinedWith?.run===n.run?
     t.joinedWith:void 0;if(!a)return o===void 0||(r.master??e)===e?void 0:i;if(o===void 0&&a.position.stream?.offset)return{epoch:0,maxEpoch:r.epoch};if(!r.isWritable&&
     o===void 0&&a.position.epoch>0)return a.position;if(r.master===e)return{...i,wasMaster:!0};if(o===void 0)return a.position;let d=s!==a.replicationId;return r.isWritable?
-    d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:a.position}var wr=1500,Mm=5e3,Om=1e3;function ac(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:W(t,n.master,1.2*pt);if(d&&Pm(d,n))return m({reason:"server-ex\
+    d&&o>=r.startOffset?i:a.position:d||o!==a.position.stream?.offset?i:a.position}var br=1500,Mm=5e3,Om=1e3;function ac(t,e,n,r,s){let{plan:o,now:i}=t,a=n.master===e.ordinal,d=a?r:W(t,n.master,1.2*pt);if(d&&Pm(d,n))return m({reason:"server-ex\
     ited",isOwn:a},"the master's process has exited");if(n.isWritable!==A(t)){let h=n.isWritable&&!(a&&Tm(t))?Om:0,g={own:20,servers:20,reconnect:10};return m({reason:"\
-    phase-changed",preferred:n.master,isOwn:a,afterMs:h},"the phase has changed",g)}if(a)return n.isWritable?xm(t,n):vr;if(d&&d.server!=="unresponsive"&&!s)return vr;
+    phase-changed",preferred:n.master,isOwn:a,afterMs:h},"the phase has changed",g)}if(a)return n.isWritable?xm(t,n):wr;if(d&&d.server!=="unresponsive"&&!s)return wr;
     if(!n.isWritable)return m({reason:"master-down",afterMs:o.downAfter},"the head does not reply");let c=E(t),l=c!==void 0&&Gt(c)&&!s;if(!(!l||P(t.sentinels.get(o.
-    nearest),i-wr)?.subjectivelyDown))return vr;let u={sentinels:100,servers:500};return l&&fe(t.servers.get(L(t,n.master)??""))||!so(t,n.epoch)?m(void 0,`the maste\
+    nearest),i-br)?.subjectivelyDown))return wr;let u={sentinels:100,servers:500};return l&&fe(t.servers.get(L(t,n.master)??""))||!oo(t,n.epoch)?m(void 0,`the maste\
     r, server ${n.master}, does not reply. Waiting for the Sentinels to agree`,u):m({reason:"master-down"},"a quorum of the Sentinels considers the master down",u)}
     function Pm(t,{epoch:e}){if(t.server==="recovering")return!0;let n=t.term.epoch===e||t.ballot.coordinator==="";return t.ballot.epoch===e&&n&&!t.isLeading&&!t.isPreparing}
-    var vr=m(void 0,"the master is up");function so({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=P(o,n-wr);i?.subjectivelyDown&&i.epoch>=r&&
-    s++}return s>=e.quorum}function xm(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=P(s,r-wr);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
-    let i=kn(t,o.master)===void 0?0:Mm,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(a,`a Sentinel reports ${o.master} \
-    as master`,{sentinels:200})}return vr}function Tm(t){let e=E(t);return e?.role!=="replica"?!1:he(t).every(n=>{let r=M(t.servers.get(n),t.now-wr);return r?.replicationId===
-    e.replicationId&&r.streamOffset===e.streamOffset})}var Im=2e3,_m=3e3,dc=1500;function io(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:b})=>b!=="incompatible").sort((b,Z)=>Dm(Z,b,e)),
-    d=t.promoteOrdered&&a.find(({ordinal:b})=>b===n.ordinal);if(d)return{choice:{...oo(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Ut([o,...s].
+    var wr=m(void 0,"the master is up");function oo({sentinels:t,plan:e,now:n},r){let s=0;for(let o of t.values()){let i=P(o,n-br);i?.subjectivelyDown&&i.epoch>=r&&
+    s++}return s>=e.quorum}function xm(t,e){let{plan:n,now:r}=t;for(let s of t.sentinels.values()){let o=P(s,r-br);if(!o||o.epoch<e.epoch||o.master===n.me)continue;
+    let i=Ln(t,o.master)===void 0?0:Mm,a={reason:"sentinels-report-wrong-master",preferred:n.ordinal,isOwn:!0,afterMs:i};return m(a,`a Sentinel reports ${o.master} \
+    as master`,{sentinels:200})}return wr}function Tm(t){let e=E(t);return e?.role!=="replica"?!1:he(t).every(n=>{let r=M(t.servers.get(n),t.now-br);return r?.replicationId===
+    e.replicationId&&r.streamOffset===e.streamOffset})}var Im=2e3,_m=3e3,dc=1500;function ao(t,e){let{plan:n,now:r}=t,{promises:s,own:o,since:i}=e,a=s.filter(({server:b})=>b!=="incompatible").sort((b,Z)=>Dm(Z,b,e)),
+    d=t.promoteOrdered&&a.find(({ordinal:b})=>b===n.ordinal);if(d)return{choice:{...io(d),isForced:!0},isCertain:!1};let c=Math.max(n.servers.length,...Ut([o,...s].
     map(({membership:b})=>b))),l=[...Array(c).keys()].filter(b=>!s.some(Z=>Z.ordinal===b)),p=b=>(b===n.ordinal?o:W(t,b))?.server,[u]=[o,...s].map(({term:b})=>b).sort(
-    (b,Z)=>Z.epoch-b.epoch),[f]=a,h=f!==void 0&&ao(f),g=Nm(t,u,i),v=l.filter(b=>b!==g&&(p(b)==="running"||!h&&p(b)==="stopped"));if(!f||v.length>0&&r-i<Im)return an(
+    (b,Z)=>Z.epoch-b.epoch),[f]=a,h=f!==void 0&&co(f),g=Nm(t,u,i),v=l.filter(b=>b!==g&&(p(b)==="running"||!h&&p(b)==="stopped"));if(!f||v.length>0&&r-i<Im)return an(
     f?v:l);if(u?.epoch===0&&l.includes(0)&&p(0)!==void 0)return an([0]);let S=u?.master;if(!h&&f.position.epoch>0&&!(n.holdsReplies&&u?.isWritable)&&S!==void 0&&l.includes(
     S)){let b=`Another server can be promoted after ${n.whenAbandonedAfter/1e3} s`;if(r-i<n.whenAbandonedAfter)return{waitsFor:`the last master, server ${S}, is not\
-     back. ${b}`}}let w=a.find(b=>Ki(b,s)),I=n.strict&&u?.isWritable&&(n.syncsWrites||l.length>0);if(w&&(I||w===f&&h))return{choice:oo(w),isCertain:!0};if(I)return Cm(
-    l);let j=b=>!h&&p(b)==="loading",U=l.filter(b=>j(b)||km(t,b,f,S,i));return U.length>0?an(U):Lm(t,e,f,l)??{choice:oo(f),isCertain:f===w}}function Nm(t,e,n){let r=e?.
+     back. ${b}`}}let w=a.find(b=>Ki(b,s)),I=n.strict&&u?.isWritable&&(n.syncsWrites||l.length>0);if(w&&(I||w===f&&h))return{choice:io(w),isCertain:!0};if(I)return Cm(
+    l);let j=b=>!h&&p(b)==="loading",U=l.filter(b=>j(b)||km(t,b,f,S,i));return U.length>0?an(U):Lm(t,e,f,l)??{choice:io(f),isCertain:f===w}}function Nm(t,e,n){let r=e?.
     master;if(!(r===void 0||r===t.plan.ordinal||e?.isWritable!==A(t)))return(t.agents.get(r)?.receivedAt??0)<n?r:void 0}function km(t,e,n,r,s){let{now:o}=t,i=t.servers.
-    get(L(t,e)??""),a=M(i,Math.max(s,o-dc)),d=ao(n);return a?a.role==="master"||a.priority>0&&(!d||A(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.
+    get(L(t,e)??""),a=M(i,Math.max(s,o-dc)),d=co(n);return a?a.role==="master"||a.priority>0&&(!d||A(t)&&a.offset>(n.position.stream?.offset??0)):!i||d&&e===r?!1:i.
     askedAt>=s&&!K(i,o)?fe(i)&&!d:o-s<_m}function Lm(t,{promises:e,since:n},r,s){let{plan:o,now:i}=t,a=Ee(e.map(({ordinal:d})=>d),o.servers.length);if(!a&&(o.strict||
-    !A(t)))return an(s);if(A(t)&&!(ao(r)||e.every(({position:d})=>d.maxEpoch===0))){if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let d=x(t,i-dc).master===
+    !A(t)))return an(s);if(A(t)&&!(co(r)||e.every(({position:d})=>d.maxEpoch===0))){if(r.position.epoch>0){if(a&&!r.term.isWritable)return;let d=x(t,i-dc).master===
     r.address,c=a&&i-n>=o.whenAbandonedAfter;return s.length===0||c||d&&r.position.wasMaster?void 0:an(s)}if(o.whenEmpty!=="start")return{waitsFor:`no reachable ser\
     ver has data.${s.length>0?` Waiting for ${Ae(s)}.`:""} If all servers have lost their data, run promote --empty (see the runbook)`};if(!(i-n>=o.whenEmptyAfter))
-    return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}}function ao({position:t,term:e}){return t.stream!==void 0&&
+    return{waitsFor:`no reachable server has data. An empty master starts after ${o.whenEmptyAfter/1e3} s`}}}function co({position:t,term:e}){return t.stream!==void 0&&
     !(t.wasMaster&&t.epoch<e.epoch)}function Cm(t){return{waitsFor:`no reachable server provably has every confirmed write. ${t.length>0?`Waiting for ${Ae(t)}`:"Dat\
     a has been lost on at least one server"}. To accept a possible loss of data, run promote on the most up-to-date server (see the runbook)`}}function an(t){return t.
-    length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${Ae(t)}, which may have the newest data`}}function oo({ordinal:t,
+    length===0?{waitsFor:"no server can load its data files"}:{waitsFor:`the election is waiting for ${Ae(t)}, which may have the newest data`}}function io({ordinal:t,
     position:e}){return{master:t,position:e}}function Dm(t,e,{preferred:n,prompt:r}){let s=o=>Number(o(t)??0)-Number(o(e)??0);return jm(t.position,e.position)||s(({
-    ordinal:o})=>o===n)||s(({canServe:o})=>o)||s(({position:o})=>o.wasMaster)||s(({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.epoch>0&&r?.includes(
-    o))||e.ordinal-t.ordinal}function jm(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)return t.epoch-e.epoch;
-    let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream)return t.file&&e.file?Nn(
-    t.file,e.file):n;let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Fm=2e3,cc=150,co=10**15-1;function lc(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.length),c=x(t,i),l=w=>({...m(w,"requesting t\
-    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Ln(t,i))return m({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Fm)return m(
-    {...e,outcome:"failed"},Cn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=co)return m({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
+    ordinal:o})=>o===n)||s(({canServe:o,ballot:i})=>i.epoch>1&&o)||s(({position:o})=>o.wasMaster)||s(({position:o})=>!o.mayHaveLostWrites)||s(({ordinal:o,term:i})=>i.
+    epoch>0&&r?.includes(o))||e.ordinal-t.ordinal}function jm(t,e){if(t.stream&&t.stream.id===e.stream?.id)return t.stream.offset-e.stream.offset;if(t.epoch!==e.epoch)
+    return t.epoch-e.epoch;let n=Number(t.wasMaster??0)-Number(e.wasMaster??0);if(t.stream&&e.stream)return t.stream.offset-e.stream.offset;if(!t.stream&&!e.stream)
+    return t.file&&e.file?kn(t.file,e.file):n;let r=({stream:s,file:o,epoch:i})=>s?.offset??(o?.epoch===i?o.offset:0);return r(t)-r(e)||(t.stream?1:-1)}var Fm=2e3,cc=150,lo=10**15-1;function lc(t,e,n){let{plan:r,now:s,agentId:o}=t,{since:i,number:a}=e,d=T(r.sentinels.length),c=x(t,i),l=w=>({...m(w,"requesting t\
+    he Sentinels' votes",{sentinels:0}),again:20});if(!r.strict&&Cn(t,i))return m({...e,outcome:"failed"},"a Sentinel is performing the failover");if(s-i>=Fm)return m(
+    {...e,outcome:"failed"},Dn(t,c.answered));if(Math.max(e.epoch,c.epoch)>=lo)return m({...e,outcome:"failed"},"a Sentinel reports an epoch that only a forged mess\
     age can produce");let p=[...t.sentinels.values()];if(a===void 0){let w=p.every(j=>j.askedAt>=i||K(j,s,cc));if(c.answered<d||!(r.strict||w))return l(e);let I={epoch:Math.
     max(e.epoch,c.epoch+1),since:s,number:n()};return{...l(I),orders:[{do:"ask-votes",epoch:I.epoch,number:I.number}]}}let u=w=>w.vote?.order===a&&(r.strict||P(w,i)),
     f=p.filter(u).flatMap(({vote:w})=>w??[]),h=f.filter(({leader:w,epoch:I})=>w===o&&I===e.epoch).length;if(h>=d)return m({...e,outcome:"won"},`elected in epoch ${e.
@@ -580,7 +580,7 @@ data:
     {epoch:v,since:s,outcome:R?"failed":"outvoted"},`outvoted in epoch ${e.epoch}`)}var $m=300,pc=1500,Um=200,uc=300,Hm=3e3,Bm={servers:200,sentinels:500},Vm=100;function fc(t,e,n,r){let{member:s,own:o,switchover:i,isNodeLost:a}=n,d=Xe(s);if(!d){
     let{sealedSince:f=t.now}=e,g=t.now-f>=Um?Wm(t,e.election,n):e.election;return qm(t,{...e,sealedSince:f,election:g},n,r)}let l=e.sealedSince!==void 0||e.election!==
     void 0?r.add("election",Ym(t,e,d)):e,p=ac(t,s,d,o,a),u=r.add("detection",p)??i??Gm(t,d,o);return u?hc(t,l,n,u,r.nextNumber):m({failover:l.attempt?{...l,attempt:void 0}:
-    l},p.why)}function Wm(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Cs(n.ballot,[r,...ue(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
+    l},p.why)}function Wm(t,e,{member:n,own:r}){if(!e||e.prompt?.length)return e;let s=Ds(n.ballot,[r,...ue(t)]).filter(({position:o})=>o.stream);return{...e,prompt:s.
     map(({ordinal:o})=>o)}}function Gm(t,e,n){let r=e.master===n.ordinal?n:W(t,e.master),s=r?.isLeading||r?.isPreparing||n.hasCaughtUp;return t.promoteOrdered&&!s?{
     reason:"manual-promotion",isOwn:!0}:void 0}function Ym(t,{election:e,lastCrashMs:n},r){let{epoch:s,master:o}=r;if(!(e?.epoch===s&&e.oldMaster!==void 0&&e.oldMaster!==
     o)||e.reason==="switchover"||!r.isWritable)return m({lastCrashMs:n},"finished");let{reason:a}=e,d=Math.round(t.now-e.since),[c,l]=[L(t,o),L(t,e.oldMaster)];return{
@@ -590,8 +590,8 @@ data:
     first-start",isOwn:!0}):p("waiting for server 0 to start the new topology");if(d.isWritable!==A(t))return l({reason:"phase-changed",afterMs:pc});let f=c?.master===
     s.ordinal?a:W(t,c?.master);if(f?.isPreparing)return p(`server ${f.ordinal} has been elected, and is starting`);if(s.strict&&!Bt(i))return p("writing the promise\
      to the volume");let h=[a,...ue(t)],g=e.election?.epoch===d.epoch&&!c?e.election:void 0,v={own:a,preferred:g?.preferred,prompt:g?.prompt,since:e.sealedSince},S=s.
-    strict||o-(g?.votedAt??o)<Hm;if(g&&d.coordinator===t.agentId&&S){let b=io(t,{...v,promises:Cs(d,h)});if("choice"in b)return Km(t,e,g,b)}let R={...d,sizes:yc(t,a)},
-    w=h.flatMap(({position:b,...Z})=>b?[{...Z,position:b,ballot:R}]:[]),I=io(t,{...v,promises:w}),j=d.coordinator===""&&i.peers.some(b=>b.ballot.epoch<d.epoch);if("\
+    strict||o-(g?.votedAt??o)<Hm;if(g&&d.coordinator===t.agentId&&S){let b=ao(t,{...v,promises:Ds(d,h)});if("choice"in b)return Km(t,e,g,b)}let R={...d,sizes:yc(t,a)},
+    w=h.flatMap(({position:b,...Z})=>b?[{...Z,position:b,ballot:R}]:[]),I=ao(t,{...v,promises:w}),j=d.coordinator===""&&i.peers.some(b=>b.ballot.epoch<d.epoch);if("\
     waitsFor"in I&&!c&&!j)return p(I.waitsFor);let U=g!==void 0&&!S||t.promoteOrdered&&!c&&!g;return l({reason:g?.reason??"election-stalled",isOwn:U,afterMs:U?0:pc})}
     function mc(t,e=!1){return e||t>=Vm?Bm:{}}function Km(t,e,{epoch:n},{choice:r,isCertain:s}){let o={to:L(t,r.master),epoch:n,loss:s?void 0:"writes-only-on-unavai\
     lable-servers"},i=[y("candidate-chosen",{...o,reason:r.isForced?"manual-promotion":"most-up-to-date"})];return{...m({failover:{...e,attempt:void 0},choice:r},"a\
@@ -614,9 +614,9 @@ data:
     ause ${Ae(v)} has no agent`:void 0}function Jm(t,e,n){let r=x(t,n),s=t.servers.get(r.master??"");return r.epoch<=e||!s||K(s,t.now)?!1:s.askedAt<n||s.contact==="\
     answered"&&s.info?.role==="master"}function yc(t,e){let n=[e,...Re(t)].filter(({server:o})=>o!=="recovering"),r=n.map(({ordinal:o})=>o),s=[...new Set(n.map(({size:o})=>o))].
     filter(o=>Ee(r,o));return s.length>0?s:[e.size]}var je=250,Zm=250,eh=1500,th=500,po=1e3,nh=700,rh=5e3;function gc(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||r.holdsReplies||
-    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=E(t);if(!a)return{memory:br(e),orders:[],needs:{},why:"no serv\
-    er"};if(a.role!=="master")return i.fenced?vc(e,"no longer master"):{memory:br(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?bc(e):br(e),orders:[],
-    needs:{},why:"a switchover is in progress"};if(i.fenced)return ih(t,e,a);let d=oh(t,a);if(d.replicas>=r.minReplicas)return{memory:br(e),orders:[],needs:uo,why:"\
+    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"fencing is off in this topology"};let a=E(t);if(!a)return{memory:Er(e),orders:[],needs:{},why:"no serv\
+    er"};if(a.role!=="master")return i.fenced?vc(e,"no longer master"):{memory:Er(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?bc(e):Er(e),orders:[],
+    needs:{},why:"a switchover is in progress"};if(i.fenced)return ih(t,e,a);let d=oh(t,a);if(d.replicas>=r.minReplicas)return{memory:Er(e),orders:[],needs:uo,why:"\
     enough replicas confirm writes"};let{sentinelsRepliedAt:c}=o,l=uo,p="too few replicas confirm writes, but a majority of the Sentinels replies";if(c!==void 0&&s-
     c<je)return{memory:e,orders:[],needs:l,why:p,again:je-(s-c)};let u=o.unconfirmedSince??s,f=ch(t,u);return f>=T(r.sentinels.length)?{memory:{fence:{sentinelsRepliedAt:s},
     durable:i},orders:[],needs:l,why:p,again:je}:s-u<Zm||d.askedAt<u?{memory:{fence:{unconfirmedSince:u},durable:i},orders:[],needs:{confirmed:0,sentinels:s-u,own:je},
@@ -630,25 +630,25 @@ data:
     orders:[],needs:Sc,why:"isolated: writes are paused",again:200}}function vc(t,e){return{memory:bc(t),orders:[],needs:uo,why:e,log:[y("fence-lifted")]}}function ah(t,e){
     let n=Math.max(nh,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=P(s,e);(o!==void 0&&!wc(o)&&o.heardMs<=n||!o&&fe(s)&&s.askedAt>=e)&&r++}return r}
     function dh(t,e){return[...t.sentinels.values()].some(n=>{let r=P(n,e);return r!==void 0&&wc(r)})}function wc({subjectivelyDown:t,objectivelyDown:e}){return t||
-    e}function ch(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function br(t){return Object.
-    keys(t.fence).length===0?t:{...t,fence:{}}}function bc({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Er=6e4,lh=500,ph=5e3,fo=50,uh=20;function Rc(t,e,n,r=!1){let{plan:s,now:o}=t,i=N(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
+    e}function ch(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Er(t){return Object.
+    keys(t.fence).length===0?t:{...t,fence:{}}}function bc({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Rr=6e4,lh=500,ph=5e3,fo=50,uh=20;function Rc(t,e,n,r=!1){let{plan:s,now:o}=t,i=N(t);if(t.server.state!=="running"||!i||i.contact==="refused")return{memory:e,
     orders:[],needs:{},why:"the server is not listening"};let a=r?"record-lost":fh(t,n);if(a!==void 0)return Ec(t,e,{reason:a});let{confirmPendingSince:d}=t,{answeredAt:c=Number.
     NEGATIVE_INFINITY}=i,p=d!==void 0&&d>c?o-d:0;if(i.pendingSince===void 0)return{memory:e,orders:[],needs:p>=150?{own:100}:{},why:"the server replies"};let u=o-i.
-    pendingSince,f=u>=lh?Math.max(u,p):u,h=s.strict&&!s.holdsReplies&&n?s.maxLag:Er,g={orders:[],needs:{},why:"waiting for the server's reply",again:fo};if(f<h-2*fo)
+    pendingSince,f=u>=lh?Math.max(u,p):u,h=s.strict&&!s.holdsReplies&&n?s.maxLag:Rr,g={orders:[],needs:{},why:"waiting for the server's reply",again:fo};if(f<h-2*fo)
     return{...g,memory:e};let v=mh(t,e),S={...e,runs:v};return f<h||o-v.since<fo?{...g,memory:S}:Ec(t,S,{silentMs:Math.round(f),limitMs:h,reason:"unresponsive"})}function fh(t,e){
-    let{plan:n,now:r,server:s,busySince:o,divergedRun:i}=t;return Jn(t)&&E(t)?.master===n.me?"full-sync-failed":i&&i===s.run&&E(t)?.linkUp?"replica-was-writable":o===
-    void 0||!n.strict||!e?void 0:Dn(t)?Re(t).length+1<T(n.servers.length)&&!n.holdsReplies&&r-o>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Ec({
+    let{plan:n,now:r,server:s,busySince:o,divergedRun:i}=t;return Zn(t)&&E(t)?.master===n.me?"full-sync-failed":i&&i===s.run&&E(t)?.linkUp?"replica-was-writable":o===
+    void 0||!n.strict||!e?void 0:jn(t)?Re(t).length+1<T(n.servers.length)&&!n.holdsReplies&&r-o>=n.maxLag?"long-script-while-isolated":void 0:"script-timeout"}function Ec({
     now:t},e,n){return e.killedAt!==void 0&&t-e.killedAt<ph?{...m(e,"the server was killed"),again:200}:{...m({killedAt:t},"killing the server"),orders:[{do:"end-se\
-    rver"}],log:[y("server-killed",n)]}}function mh({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<uh?n:{since:t,stalledMs:r}}var Ac=["active","standby","demoted","fenced"];function Mc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}var hh="redis_sentinel_heartbeat",uA=`#!lua name=${hh}
+    rver"}],log:[y("server-killed",n)]}}function mh({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.stalledMs<uh?n:{since:t,stalledMs:r}}var Ac=["active","standby","demoted","fenced"];function Mc(t,e){let n=({role:r})=>+(r==="active");return t.term-e.term||t.version-e.version||n(t)-n(e)}var hh="redis_sentinel_heartbeat",fA=`#!lua name=${hh}
     `;var z={agents:2e3};function bt({epochRecord:t}){return t?.term.isWritable===!1&&t.term.epoch===t.promised.epoch?t.term.master:void 0}function Pe({plan:t},e){return e?.
     role==="replica"&&!t.servers.includes(e.master)}function Fe({servers:t,sentinels:e,me:n}){return[...new Set([...t,...e])].filter(r=>r!==n)}function xe({phase:t}){
-    return t==="promoting"||t==="active"}function dn(t,e=Number.NEGATIVE_INFINITY){return Fe(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<
+    return t==="promoting"||t==="active"}function cn(t,e=Number.NEGATIVE_INFINITY){return Fe(t.plan).filter(n=>{let r=t.incarnation.peers.get(n);return!r||r.askedAt<
     e||xe(r.record)})}function $e(t){let e=t.flatMap(n=>n?.site??[]);return e.find(n=>e.every(r=>Mc(n,r)>=0))}function Oc(t){let{record:e,isSaving:n}=t.incarnation;return n?m(void 0,"writing the topology's phase to the volume",z):e?.phase==="receiving"?Sh(t,e):yh(t)?C({
     phase:"active"},"volume-in-use"):e?gh(t,e):!t.plan.hasServer||t.server.state==="waiting"?C({phase:"new"},"empty-volume"):m(void 0,"inspecting the volume",z)}function ho({
     incarnation:t}){let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!xe(n))}function yh({data:t,server:e,
     sentinelState:n}){return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function gh(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(p=>p.
     record),o=s.find(({phase:p})=>p==="active");if(o)return C({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!ho(t))return m(void 0,"no data is expec\
-    ted",z);let i=dn(t);if(i.length>0)return mo(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
+    ted",z);let i=cn(t);if(i.length>0)return mo(`the volume is empty; waiting for the agents at ${i.join(" ")} to report whether the topology already has data`);if(!n.
     hasServer||n.ordinal!==0)return Pc(t,e)??mo("waiting for the agent of server 0 to propose an ID for the new data set");if(e.id===void 0)return C({phase:"new",id:s.
     find(({id:p})=>p!==void 0)?.id??r.unusedId},"proposed");let a=Fe(n).filter(p=>r.peers.get(p)?.record.id!==e.id);if(a.length>0)return mo(`the agents at ${a.join(
     " ")} have not accepted the ID of the new data set`);let d=s.map(({load:p})=>p),c=d.find(p=>p?.state==="complete")??d.find(p=>p!==void 0),l=$e(s);return C({phase:"\
@@ -656,7 +656,7 @@ data:
     xe),o=s.length===Fe(n).length,i=s.find(({id:d})=>d===e.id||o);if(i){let{load:d=e.load,promotedOffset:c,site:l}=i;return C({...e,phase:"active",load:d,promotedOffset:c,
     site:l},"peer-is-active")}let a=r.peers.get(n.servers[bt(t)??-1]??"")?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(
     e.load)?{...C({...e,load:a.load},"copying the load record"),log:[]}:Pc(t,e)??m(void 0,"receiving",z)}function Pc(t,e){let n=t.incarnation.peers.get(t.plan.servers[0])?.
-    record;if(n?.id===void 0||n.id===e.id||dn(t).length>0)return;let[r,s]=[n.load??e.load,$e([n,e])];return C({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:s},
+    record;if(n?.id===void 0||n.id===e.id||cn(t).length>0)return;let[r,s]=[n.load??e.load,$e([n,e])];return C({phase:"receiving",id:n.id,load:r,hasReceived:!0,site:s},
     "joining-server-0")}function mo(t){return m(void 0,t,z)}function C(t,e){return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:z,why:e,log:[y("inc\
     arnation",{phase:t.phase,id:t.id,reason:e})]}}var vh=5e3,wh=6e4;function xc(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return m(Et,"no active server");if(n.isSaving)return m(
     e,"writing the ID of the data set to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return m(Et,"the master has an ID fo\
@@ -690,12 +690,12 @@ data:
     data:o,promoteOrdered:i}=t,a=S=>({...m(void 0,S,{sentinels:200}),again:200});if(t.isSavingRecord)return a("writing to the volume");if(s.state==="running")return a(
     "the server must restart, because its record is lost");let d=t.epochRecord!==void 0;if(d&&o.there&&s.state==="waiting"){let S=[{do:"set-fact",fact:"incomplete",
     holds:!0},{do:"read-position",number:e()}];return{...a("the volume is from another topology"),orders:S}}let c=[...t.agents.values()].map(({report:S})=>S),l=Zi(n.
-    ordinal,n.servers.length,c),p=d?0:go(t),u=n.strict&&n.syncsWrites;if(!u&&A(t)){let S=x(t,r-Dc);if(S.answered<T(n.sentinels.length))return a(Cn(t,S.answered));c.
+    ordinal,n.servers.length,c),p=d?0:go(t),u=n.strict&&n.syncsWrites;if(!u&&A(t)){let S=x(t,r-Dc);if(S.answered<T(n.sentinels.length))return a(Dn(t,S.answered));c.
     some(({isLeading:R})=>R)||(p=Math.max(p,S.epoch))}let f=r-s.since<Nh&&!c.some(({isLeading:S})=>S);if(l.length>0&&!i&&(u||f))return a(`this volume is new, so the\
      agent needs a report from every other server. It is waiting for ${Ae(l)}. To continue without that report and risk a loss of data, run promote (see the runbook\
     )`);let h=ea(c,p),g=[{do:"save-record",record:h}];i&&g.push({do:"forget-promote"});let v=d?"foreign-volume":"no-record";return{...a("writing to the volume"),orders:g,
     log:[y("record-created",{epoch:h.term.epoch,reason:v})]}}function Fc(t,e){let{plan:n,now:r,server:s}=t,{record:o,ballot:i}=e,a=r-Dc,d=o.term.master===void 0&&i.
-    epoch===o.term.epoch&&i.epoch>0,c=(j=-1)=>j>i.epoch||d&&j===i.epoch;if(n.strict||!A(t))return Cc;let l=x(t,a),p=kn(t,l.master);if(!c(l.epoch)||l.epoch>=co||p===
+    epoch===o.term.epoch&&i.epoch>0,c=(j=-1)=>j>i.epoch||d&&j===i.epoch;if(n.strict||!A(t))return Cc;let l=x(t,a),p=Ln(t,l.master);if(!c(l.epoch)||l.epoch>=lo||p===
     void 0)return P(t.sentinels.get(n.nearest),a)?Cc:kh;let u={sentinels:100,servers:100,own:100},f=L(t,p);if(!(l.votes>=T(n.sentinels.length)&&M(t.servers.get(f),a)?.
     role==="master"))return m(void 0,`the Sentinels report ${f} as master`,u);let{epoch:g}=l,[v,S]=[E(t),s.run];if(s.state==="running"&&!v)return m(void 0,"querying\
      the local server",u);let R=v?.master===f&&v.linkUp,w=v&&S!==void 0&&!R?{run:S,replicationId:v.replicationId,position:on(o,n.ordinal,{run:S,info:v})??sn(o,n.ordinal,
@@ -709,17 +709,17 @@ data:
     master",number:u}]}}function jh({now:t,realNow:e,plan:n,server:r,results:s},o){let i=e-t,a=!n.strict&&i-(o.stalledMs??0)>Ch;if(o.since===void 0||o.run!==r.run)return{
     run:r.run,stalledMs:i,since:t};if(a&&o.pending===void 0)return{...o,stalledMs:i,since:t};let d=o.pending===void 0?void 0:s.get(o.pending);return d===void 0?o:d===
     "done"?{...o,pending:void 0,since:t}:{...o,role:void 0,pending:void 0,since:t+Lh}}function Fh(t,e,n){let{strict:r,me:s}=t.plan;return!r&&A(t)&&!Yt(e,s)&&!wo(t,e,
-    n)}function $h(t,e,n){let r=Math.max(n,t.now-Dh),s=x(t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Ln(t,r)}function vo(t,e){return t.pending===
+    n)}function $h(t,e,n){let r=Math.max(n,t.now-Dh),s=x(t,r);return s.answered>=T(t.plan.sentinels.length)&&s.epoch<=e&&!Cn(t,r)}function vo(t,e){return t.pending===
     void 0&&So(e,t.role)}function Uc(t,e,n){let r=E(t);if(!(!r||r.loading||!vo(e,n)))return me(t)>=(e.since??1/0)&&wo(t,r,n)?r:void 0}function wo(t,e,n){return n.kind===
     "follower"?e.master===L(t,n.master):n.kind==="leader"?n.isWritable===(e.role==="master"):n.staysMaster?e.role==="master":Yt(e,t.plan.me)}function So(t,e){return t.
     epoch!==e?.epoch?!1:t.kind==="sealed"?e.kind==="sealed"&&t.staysMaster===e.staysMaster:t.kind==="leader"?e.kind==="leader"&&t.isWritable===e.isWritable:e.kind===
     "follower"&&t.master===e.master}var Uh=100,Hh=150;function Hc(t,e){let{plan:n,agents:r,epochRecord:s}=t;if(!s)return;let o=ue(t);if(o.length<r.size&&ta(s,[...r.values()].map(({report:p})=>p)))
-    return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:p})=>p.coordinator!==""),d=Ls(i,a),c=p=>p.choice&&Ht(p.ballot,d),
+    return;let i=e.ballot.epoch>s.promised.epoch?e.ballot:s.promised,a=n.strict?o:o.filter(({ballot:p})=>p.coordinator!==""),d=Cs(i,a),c=p=>p.choice&&Ht(p.ballot,d),
     l=c(e)?e.choice:o.find(c)?.choice;return{ordinal:n.ordinal,size:n.servers.length,record:s,ballot:d,choice:l,peers:o}}function Bc(t,e,n,r,s){if(!n)return Vh(t,e,
     s);let{ballot:o,choice:i,record:a}=n,d=Wh(t,n),c=d.kind==="sealed"&&E(t)?.role==="master",l=c?s.add("demotion",Gh(t,n,e.replaced)):void 0,p=d.kind==="sealed"&&l?.
     staysMaster?{...d,staysMaster:!0}:d,u=s.add("role",$c(t,e.role,p,r.pausedAt,s.nextNumber)),f=p.kind==="sealed"?Yh(t,n,u,p):void 0,h=f?.stream&&s.add("scan",qh(t,
     n,e.scan,u,s));f&&h?.isDone&&(f={...f,hasReadFile:!0,file:sn(a,-1,en(t)).file});let g=s.add("adoption",Fc(t,n)),v=t.isSavingRecord?void 0:g??Kh(t,n,p,f);v&&s.add(
-    "record",Xh(t,a,v));let S=zh(t),R=S!=="down"&&S!=="unresponsive",w=p.kind==="leader"&&S!=="down"&&vo(u,p),I=i!==void 0&&Ke(n)&&(!f||_n(f,i.position)),j={ordinal:n.
+    "record",Xh(t,a,v));let S=zh(t),R=S!=="down"&&S!=="unresponsive",w=p.kind==="leader"&&S!=="down"&&vo(u,p),I=i!==void 0&&Ke(n)&&(!f||Nn(f,i.position)),j={ordinal:n.
     ordinal,size:n.size,address:t.plan.me,server:S,canServe:Jh(t,r),ballot:o,position:Bt(n)&&Bh(t,o)?f:void 0,choice:i,term:a.term,membership:a.membership,isLeading:w,
     isPreparing:I?R:p.kind==="leader"&&S!=="down"&&!w,hasCaughtUp:p.kind==="follower"&&Qh(t,a)},{replaced:U}=l??{};return{ballot:o,choice:i,role:u,scan:h,replaced:U,
     isDeposed:c,report:Vc(j,e.report)}}function Bh(t,e){return!e.isWritable&&t.incarnation?.isSaving?!1:e.isWritable===A(t)&&t.incarnation?.record?.phase!=="promoti\
@@ -732,7 +732,7 @@ data:
     o.epoch&&d>=T(s.sentinels.length),l=r-i.at;if(!c&&l<Uh&&!i.hasRedirected){let f={sentinels:a>=o.epoch?0:20};return{...m({staysMaster:!0,replaced:i},"waiting for\
      the announcement",f),again:20}}let p=t.isProxied===!0&&l<Hh;return{...m({staysMaster:p,replaced:{...i,hasRedirected:!0}},"redirecting the clients"),orders:p&&!i.
     hasRedirected?[{do:"drop-clients"}]:[],again:10}}function Yh(t,e,n,r){let{record:s,ordinal:o}=e,{state:i,run:a}=t.server,d=sn(s,o,en(t));if(i==="waiting")return d;
-    let c=Uc(t,n,r);if(!(!c||a===void 0||Jn(t)))return on(s,o,{run:a,info:c})??d}function qh(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.
+    let c=Uc(t,n,r);if(!(!c||a===void 0||Zn(t)))return on(s,o,{run:a,info:c})??d}function qh(t,{peers:e},n,{since:r},s){if(n&&n.sealedAt===r)return m({...n,isDone:n.
     isDone||t.results.get(n.number)==="done"},"reading the AOF");if(!e.some(({position:a})=>a?.wasMaster?!a.stream:a?.file)||!t.plan.syncsWrites||!E(t)?.isOnDisk)return m(
     void 0,"not needed");let i=s.nextNumber();return{...m({number:i,sealedAt:r},"reading the AOF"),orders:[{do:"read-position",number:i}]}}function Kh(t,e,n,r){if(n.
     kind!=="sealed")return Ji(e);let{plan:s,server:o}=t,i=E(t),a=Yi(e);if(a||!r||!i||o.run===void 0)return a;let d={run:o.run,info:i,position:r};return Xi(e,d,s.strict&&
@@ -742,18 +742,18 @@ data:
     coordinator!=="";if(s&&n.term.isWritable&&c){let{unusedId:l,record:p}=s;a.push({do:"save-incarnation",record:{phase:"active",id:l,site:p?.site}})}}return{...m(void 0,
     "writing to the volume"),orders:[...a,{do:"save-record",record:n}],log:d}}function Qh(t,e){let[n,{run:r}]=[E(t),t.server];return!n?.linkUp||r===void 0?!1:on(e,t.
     plan.ordinal,{run:r,info:n})?.epoch===e.term.epoch}function zh(t){let{server:e,now:n,data:r}=t;return e.state==="waiting"?r.there&&r.foreign?"incompatible":"sto\
-    pped":e.state==="absent"?"down":ra(t)?me(t)<e.since?"loading":"down":t.busySince!==void 0?Dn(t)?"busy":"unresponsive":K(N(t),n)?"unresponsive":E(t)?.loading===!1?
+    pped":e.state==="absent"?"down":ra(t)?me(t)<e.since?"loading":"down":t.busySince!==void 0?jn(t)?"busy":"unresponsive":K(N(t),n)?"unresponsive":E(t)?.loading===!1?
     "running":"loading"}function Jh(t,{isStopping:e}){let{strict:n,syncsWrites:r}=t.plan,s=n&&r&&E(t)?.isOnDisk===!1;return!e&&!s&&!t.isGatewayDown}function Vc(t,e){
-    if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var Zh=350,ey=yo+200,ty=3e3,Rr=50,ny=10,ry=200;function Wc(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return m(e,"node loss detection is off in thi\
+    if(!e)return t;for(let n in t){let r=n;if(t[r]!==e[r]&&JSON.stringify(t[r])!==JSON.stringify(e[r]))return t}return e}var Zh=350,ey=yo+200,ty=3e3,Ar=50,ny=10,ry=200;function Wc(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return m(e,"node loss detection is off in thi\
     s topology");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=r.holdsReplies?Wt+100:Zh,c=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==
-    e.master||s-o.renewedAt<d)return m({master:a,since:c},"the master is reachable",{lease:d});if(Ar(e))return m(e,"the master's node was reported as lost",Gc);if(e.
+    e.master||s-o.renewedAt<d)return m({master:a,since:c},"the master is reachable",{lease:d});if(Mr(e))return m(e,"the master's node was reported as lost",Gc);if(e.
     probeResult)return m(e,e.probeResult);let l=Math.max(o.steadySince,c??s);return o.renewedAt-l<ty?m(e,"the master's lease is too new to be used for node loss det\
     ection"):sy(t,e,a,s-o.renewedAt,n)}function sy(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:g})=>a.get(g)).find(g=>g!==void 0);if(c!==
     void 0){let g=c==="done"?"the master's node responds":"probing the master's node failed with a network error";return m({...e,probeResult:g},g)}let l=d.filter(({
     at:g})=>i-g>=ry).length;if(r>=ey&&l>=ny)return{memory:{...e,declaredLostAt:i},orders:[],needs:Gc,why:"the master's node is lost",log:[y("node-lost",{master:n,silentMs:Math.
-    round(r),attempts:d.length})],again:Rr};let p="probing the master's node",u=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-u<Rr)return{...m(e,p),again:Rr-(i-u)};let f=s(),
-    h=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:h,number:f}],needs:{},why:p,again:Rr}}var Gc={
-    sentinels:50,own:50};function Ar({declaredLostAt:t}){return t!==void 0}var oy=6e3,Yc=1e4,iy=500;function qc(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(Kc,"no server");let a=bo(t,e),d=E(t),c=n!==void 0&&d?.
+    round(r),attempts:d.length})],again:Ar};let p="probing the master's node",u=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-u<Ar)return{...m(e,p),again:Ar-(i-u)};let f=s(),
+    h=o.sentinels[o.servers.indexOf(n)]??n;return{memory:{...e,probes:[...d,{number:f,at:i}]},orders:[{do:"probe",machine:h,number:f}],needs:{},why:p,again:Ar}}var Gc={
+    sentinels:50,own:50};function Mr({declaredLostAt:t}){return t!==void 0}var oy=6e3,Yc=1e4,iy=500;function qc(t,e,n,r){let{now:s,plan:o,server:i}=t;if(i.state!=="running")return m(Kc,"no server");let a=bo(t,e),d=E(t),c=n!==void 0&&d?.
     role==="master";if(!c&&!a.mayBePaused)return m(a,"writes are not paused");let l=`writes are paused (${n??"resuming"})`,p=s-(a.orderedAt??-1/0)>=iy||!c&&a.pausedAt!==
     void 0;if(!d||a.pending||!p)return{...m(a,l),again:100};let u=r(),f={mayBePaused:!0,pending:{number:u,pauses:c},orderedAt:s};if(!c)return{...m(f,l),orders:[{do:"\
     unpause",number:u}]};let h=n==="fenced"?o.downAfter+oy:Math.max(Yc,o.grace-Yc),g=n==="switchover"&&!a.mayBePaused&&!t.isGatewayDown,v=[{do:"pause",ms:h,drains:g,
@@ -766,21 +766,21 @@ data:
     s)===JSON.stringify(r.site))return $(e);if(s.version!==(r.site?.version??0)+1)return $(e,"The state of the site was changed by another request.");let o=i=>({...C(
     i,`site-${s.role}`),memory:{}});return r.phase==="active"?s.role==="demoted"||s.role==="fenced"?o(Ro(r,s)):s.role==="active"&&!r.site?o({...r,site:s}):$(e,"An a\
     ctive site can only be demoted or fenced."):r.phase!=="receiving"||!n.isHead?$(e,"Only the agent of the head can change the role of a read-only site."):s.role===
-    "active"?ly(t,e)??o(cn(n,{...r,site:s})):{...o({...r,site:s}),...s.role===r.site?.role&&{log:[]}}}function ly(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.
+    "active"?ly(t,e)??o(ln(n,{...r,site:s})):{...o({...r,site:s}),...s.role===r.site?.role&&{log:[]}}}function ly(t,e){let{observed:n,memory:r,receivedAt:s}=t,{me:o}=n.
     plan,i=M(N(n),r.command?.sentAt??s);if(!(i?.master===o&&!i.loading))return r.command?Te(r,"detaching from the bridge"):!i||i.loading?tt(t,e,"The head is not run\
     ning, or is loading its data."):At(t,a=>({do:"set-feeder",number:a}))}function py(t,e){let{observed:n,record:r,memory:s}=t;if(r.phase!=="receiving")return $(e,"\
     The site is not read-only.");if(!s.command)return At(t,i=>({do:"keep-dump",file:e.file,number:i}));let o=n.results.get(s.command.number);return o===void 0?Te(s,
     "keeping the dump"):$(e,o==="done"?void 0:"The dump could not be saved to disk. See the agent's log.")}function Ro({id:t},e){return{phase:"receiving",id:t,hasReceived:!0,
-    site:e}}function cn({epochRecord:t},e){return{...e,phase:"promoting",promotedIn:t?.term.epoch}}var uy=500;function Qc(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,o=m(void 0,"waiting for another member to record the promotion",z);if(t.promoteOrdered)return{
+    site:e}}function ln({epochRecord:t},e){return{...e,phase:"promoting",promotedIn:t?.term.epoch}}var uy=500;function Qc(t,e){let{plan:n,incarnation:r,epochRecord:s}=t,o=m(void 0,"waiting for another member to record the promotion",z);if(t.promoteOrdered)return{
     ...o,orders:[{do:"forget-promote"}],again:20};if(r.isSaving)return o;if([...r.peers.values()].some(u=>u.record.phase==="active")||Fe(n).length===0)return C({...e,
     phase:"active"},"promoted");let{promotedIn:a=0,promotedOffset:d,...c}=e,l=s?.term.isWritable===!1&&s.term.epoch>a,p=$e([...r.peers.values()].map(u=>u.record));return!l||
     r.peers.size===0?o:C({...c,phase:"receiving",site:p},"promotion-superseded")}function zc(t,e){let{incarnation:n,now:r}=t;if(!t.promoteOrdered||n.isSaving||n.pending)
     return m(void 0,"not ordered");let s=M(N(t),r-uy),o={...m(void 0,"promoting",{own:20}),again:20};if(Re(t).some(({isLeading:d})=>d)||s?.linkUp||s?.syncing)return{
     ...o,orders:[{do:"forget-promote"}],log:[y("order-refused",{order:"promote"},"Either this pod is not the head, or it is still connected to the feeder (the proce\
     ss that imports data).")]};if(!t.isHead||!s||s.loading)return o;if(Pe(t,s))return{...o,orders:[{do:"set-feeder"}]};let{site:i}=e,a=i&&{version:i.version+1,role:"\
-    active",term:i.term+1,pair:i.pair,isForced:!0};return C(cn(t,{...e,site:a}),"manual-promotion")}function Jc(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.
+    active",term:i.term+1,pair:i.pair,isForced:!0};return C(ln(t,{...e,site:a}),"manual-promotion")}function Jc(t){let{sentinelState:e,sentinel:n,epochRecord:r}=t;if(n.
     state!=="waiting")return t;let s=r?.term??ue(t).find(({isLeading:i})=>i)?.term,o=L(t,s?.master);return!s||s.isWritable||o===void 0||e.configEpoch>=s.epoch?t:{...t,
-    sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Mt="/incarnation",Mr="x-signature";var Or=["new","receiving","promoting","active"];var Zc="The nonce is stale: another order was accepted, or the agent has restarted.";var fy=4e3,nl="The head has no link to the feeder (the process that imports data).";function rl(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
+    sentinelState:{...e,master:o,configEpoch:s.epoch}}}var Mt="/incarnation",Or="x-signature";var Pr=["new","receiving","promoting","active"];var Zc="The nonce is stale: another order was accepted, or the agent has restarted.";var fy=4e3,nl="The head has no link to the feeder (the process that imports data).";function rl(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)
     return m({},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=fy;if(o)return m(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===
     i.offset){let{epochRecord:p,sentinels:u}=t;return p?.term.isWritable&&u.get(t.plan.nearest)?.view?.epoch===p.term.epoch||d?$(i):{...m({},"promoting",{nearest:10}),
     again:100}}if(!t.isHead&&bt(t)===t.plan.ordinal&&s.phase==="receiving"&&!d&&i.order!=="migration")return Te({},"becoming the head");let c=my(t,s,r);if(c)return $(
@@ -788,7 +788,7 @@ data:
     let{order:r,hasCurrentNonce:s}=n;if(!(r.order==="migration"&&(e.phase==="active"||e.phase==="receiving"))&&!Eo(r)){if(e.phase!=="receiving")return`The topology \
     is ${e.phase}. Data can only be imported while its phase is 'receiving'.`;if(!t.isHead)return"Only the agent of the head accepts this order.";let[i]=[...t.incarnation.
     peers].find(([,d])=>xe(d.record))??[];if(i)return`The member at ${i} is active, so it may hold live data that an import would replace.`;let{site:a}=e;if(!a&&e.load?.
-    state==="complete"&&dn(t).length>1)return"Several members do not reply, so the topology may already have been promoted.";if(a&&!(r.order==="attach"&&a.role==="s\
+    state==="complete"&&cn(t).length>1)return"Several members do not reply, so the topology may already have been promoted.";if(a&&!(r.order==="attach"&&a.role==="s\
     tandby"&&r.source===a.follows))return"The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set."}return r.
     id!==e.id?"The order is for another data set of the topology.":s?void 0:Zc}function hy(t,e){if(Eo(e))return Xc(t,e);switch(e.order){case"attach":return yy(t,e);case"\
     record":return gy(t,e);case"promote":return Sy(t,e);case"migration":return JSON.stringify(e.record)===JSON.stringify(t.record.migration)?$(e):{...C({...t.record,
@@ -803,7 +803,7 @@ data:
     return sl(t,e)??$(e);if(e.load.state==="complete"&&r.load?.state!=="complete"){let o=M(N(n),s);if(!o||!Ao(o))return tt(t,e,nl)}return ol(r,e.load)}function Sy(t,e){
     let{observed:n,record:r,memory:s,receivedAt:o}=t;if(r.load?.state!=="complete")return $(e,"The load is not complete.");if(!s.command){let d=M(N(n),o),c=d&&Ao(d)?
     tl(n,d,e.offset,o):nl;return c?tt(t,e,c):At(t,l=>({do:"set-feeder",number:l}))}let i=M(N(n),s.command.sentAt);if(!i||Pe(n,i))return Te(s,"detaching from the fee\
-    der");let a=tl(n,i,e.offset,o);return a?$(e,a):{...C(cn(n,{...r,promotedOffset:e.offset}),"feeder-request"),memory:s}}function tl(t,e,n,r){let{plan:s}=t;if(e.loading||
+    der");let a=tl(n,i,e.offset,o);return a?$(e,a):{...C(ln(n,{...r,promotedOffset:e.offset}),"feeder-request"),memory:s}}function tl(t,e,n,r){let{plan:s}=t;if(e.loading||
     e.offset<n)return`The head has not reached offset ${n}.`;for(let o of he(t)){let i=M(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Ao(
     i)||i.offset<n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Ao({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}
     function ol(t,e){let n=[y("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"\
@@ -823,7 +823,7 @@ data:
     ceiving"?{feederOrder:p}:(r.add("manual-promotion",zc(l(),o)),{feederOrder:p,feederLostAt:r.add("feeder",My(c,e.feederLostAt))})}function pl({incarnation:t}){return t!==
     void 0&&(t.record?.phase??"new")==="new"&&ho({incarnation:t})}function Ay(t){return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function My(t,e=t.now){let n=E(
     t);if(!t.isHead||!Pe(t,n)||n?.linkUp||n?.syncing||t.incarnation.pending)return m(void 0,"no feeder is lost");if(t.now-e<Ry)return m(e,"waiting for the feeder");
-    let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Oy=1e3,Py=1e3,ul=3e4,xy=8,Pr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Ty();names=[];reasons=[];again=Oy;nextNumber=()=>(this.numbers++,
+    let r=[y("follow",{master:t.plan.me,reason:"feeder-lost"})];return{...m(void 0,"the feeder is lost"),orders:[{do:"set-feeder"}],log:r}}var Oy=1e3,Py=1e3,ul=3e4,xy=8,xr=class{constructor(e){this.numbers=e}numbers;orders=[];log=[];needs=Ty();names=[];reasons=[];again=Oy;nextNumber=()=>(this.numbers++,
     this.numbers);add(e,n){for(let s of n.orders)this.orders.push(s);if(n.log)for(let s of n.log)this.log.push(s);let{needs:r}=n;for(let s in r){let o=s,i=r[o],a=this.
     needs[o];i!==void 0&&(a===void 0||i<a)&&(this.needs[o]=i)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}logWaiting(e,n,r){if(r===void 0)return n.
@@ -835,15 +835,15 @@ data:
     this.names.map((e,n)=>[e,this.reasons[n]]))}};function Ty(){return{own:void 0,servers:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
     confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}var xo=5e3,Iy=1e4,_y=500;function fl(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<xo?
     {memory:e,orders:[],needs:{},why:"start requested",again:100}:r.master!==void 0?ml(t,e,r.master,r,[y("sentinel-state-restored",{master:r.master,epoch:r.configEpoch})]):
-    Ny(t,xr(e,{adoptingSince:o,startedAt:void 0}),o)}function Ny(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Dy(t,i?
+    Ny(t,Tr(e,{adoptingSince:o,startedAt:void 0}),o)}function Ny(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Dy(t,i?
     a:o??n);if(d.asking!==void 0)return i?Oo(e):Po(e,`querying ${d.asking}`,{sentinels:200});let c=x(t,i?a:o??a,s.nearest),l=c.answered===0?Ly(d):void 0;if(l!==void 0)
-    return Po(e,l,{sentinels:500});let p=ky(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(u||d.someUnreached);if(f&&i)return Oo(xr(e,{adopted:p,
-    seesDown:u}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,Iy)+1e3;return{...Oo(xr(e,{adopted:p,seesDown:u,heldUntil:r+h})),log:[y("sentinel-start-delayed",
-    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return Cy(t,xr(e,jy),p,c.answered)}function ky(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
+    return Po(e,l,{sentinels:500});let p=ky(e.sentinel.adopted,c),u=e.sentinel.seesDown===!0||d.seesDown,f=!s.strict&&(u||d.someUnreached);if(f&&i)return Oo(Tr(e,{adopted:p,
+    seesDown:u}));if(f&&o===void 0){let h=Math.min(s.failoverTimeout,Iy)+1e3;return{...Oo(Tr(e,{adopted:p,seesDown:u,heldUntil:r+h})),log:[y("sentinel-start-delayed",
+    {seconds:h/1e3,reason:"vote-record-may-be-lost"})]}}return Cy(t,Tr(e,jy),p,c.answered)}function ky(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,
     epoch:n}:t}function Ly({denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"this pod and the other Sentinels do not accept e\
     ach other's certificates":void 0}function Cy(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),
     currentEpoch:Math.max(i,s.currentEpoch)},d=n?[y("sentinel-state-adopted",{master:n.master,epoch:n.epoch,replying:r})]:[];return ml(t,e,n?.master??o.servers[0],a,
-    d)}function xr(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Po(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Oo(t){return Po(t,
+    d)}function Tr(t,e){return{...t,sentinel:{...t.sentinel,...e}}}function Po(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Oo(t){return Po(t,
     "delaying the start, so that this Sentinel cannot vote twice in one election",{sentinels:_y})}function Dy(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};
     for(let r of t.plan.sentinels){if(r===t.plan.nearest)continue;let s=t.sentinels.get(r),o=P(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if(K(
     s,t.now))n.someUnreached=!0;else if(fe(s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refu\
@@ -853,8 +853,8 @@ data:
     log:[...s,y("start-sentinel",{master:n,epoch:o})],again:100}}var Fy=1e4,$y=3e3;function hl(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?fl(t,e):Hy(t,e):{memory:e,orders:[],needs:{},why:"no Sentin\
     el in this pod"}}function Uy(t,e){let{now:n}=t,{killedAt:r}=e.sentinel;return r!==void 0&&n-r<xo?{memory:e,orders:[],needs:{nearest:1e3},why:"the local Sentinel\
      was killed",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,killedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"the local Sentinel hangs",log:[
-    y("sentinel-killed",{limitMs:Er,reason:"unresponsive"})]}}function Hy(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Er)return Uy(t,e);let d=P(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    y("sentinel-killed",{limitMs:Rr,reason:"unresponsive"})]}}function Hy(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Rr)return Uy(t,e);let d=P(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
     orders:[],needs:{nearest:200},why:"the local Sentinel does not reply yet"};let c=!!(o.hadData||e.sentinel.hadDataRecorded),l=c?{nearest:e.durable.patient?300:1e3}:
     {nearest:300,replicas:1e3},p={sentinel:e.sentinel,durable:e.durable,why:"the local Sentinel is running",orders:[],needs:l,log:[]};return!c&&d.hasLinkedReplica&&
     (p.orders.push({do:"set-fact",fact:"had-data",holds:!0}),p.sentinel={...p.sentinel,hadDataRecorded:!0}),p.durable.patient&&By(t,d,c,p),{memory:p.sentinel===e.sentinel&&
@@ -874,12 +874,12 @@ data:
     "absent"&&e.stopping.run!==o.run?{...e,stopping:void 0}:e,{current:c,results:l}=d,{own:p}=n,u=p?.isLeading===!0&&p.term.isWritable&&A(t),f=(S,R)=>{let w=p?.term.
     epoch??0;return Sl(t,d,{cause:S,request:R,phase:"preflight",since:i,epoch:w,elections:0},n)};if(r&&r.id!==c?.request?.id&&!l?.some(({id:S})=>S===r.id)){let S=rg(
     t,d,r,u,n.isFenced);return S===void 0?f("requested",r):ko(d,{id:r.id,outcome:"refused",reason:S})}if(c)return Sl(t,d,c,n);if(s!==void 0&&!d.stopping)return u?f(
-    "pod-stopping"):tg(t,d,p,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=p.server==="running"&&so(t,p.term.epoch)?d.downSince??
+    "pod-stopping"):tg(t,d,p,i-s);if(!u||n.isFenced||d.stopping||!t.plan.strict)return m(d,"no switchover");let g=p.server==="running"&&oo(t,p.term.epoch)?d.downSince??
     i:void 0,v=ng(t,p,g);return v?f(v):m(g===d.downSince?d:{...d,downSince:g},"no switchover")}function tg(t,e,n,r){return(!n||n.isPreparing||n.ballot.epoch>n.term.
     epoch&&n.server==="running")&&r<No?ge(e,"waiting for the election",{}):Al(t,m(e,"not master"))}function ng(t,e,n=t.now){let{plan:r,now:s,sentinels:o,isGatewayDown:i}=t;
     if(i&&Re(t).some(a=>a.canServe&&a.hasCaughtUp))return"gateway-down";for(let a of o.values()){let d=P(a,s-Zy);if(d?.isForced&&d.monitored===r.me&&d.master===r.me&&
     d.epoch>=e.term.epoch)return"sentinel-failover"}return s-n>=r.downAfter?"master-unreachable":void 0}function bl({current:t},e){if(!(!t||t.phase==="preflight"||e.
-    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function ln({current:t,stopping:e}){return t?.pausedAt!==
+    ballot.epoch!==t.epoch))return{reason:"switchover",preferred:t.chosen,isOwn:!0,isHeld:t.phase!=="election"}}function pn({current:t,stopping:e}){return t?.pausedAt!==
     void 0||e!==void 0}function rg({plan:t,realNow:e,stopRequestedAt:n},r,{to:s,madeAt:o},i,a){return n!==void 0?"the pod is stopping, which already triggers a swit\
     chover":r.current?"another switchover is in progress":a?"writes are paused on this server":e-o>5e3?"the request has expired":s!==void 0&&t.servers[s]===void 0?`\
     there is no server ${s}`:s===t.ordinal?`server ${s} cannot switch over to itself`:i?void 0:"this server is no longer the master"}function Sl(t,e,n,{own:r,hasVotes:s,
@@ -908,28 +908,28 @@ data:
     "aborted":"refused";if(e.request)return ko(n,{id:e.request.id,outcome:o,reason:r});if(e.cause!=="pod-stopping")return{...m(n,r),log:[y(`switchover-${o}`,{},r)]};
     let i=[y("switchover-failed",{},`${r}; the shutdown waits for the replicas`)];return Al(t,{...m(n,r),log:i})}function Al({server:t},e){return{...e,memory:{...e.
     memory,stopping:{run:t.run}},orders:[{do:"release-hook"}]}}function ko(t,e){let n=[e,...t.results??[]].slice(0,eg),r=e.outcome==="switched"?[]:[y(`switchover-${e.
-    outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function Ml(t,e){let n=new Pr(e.numbers),r={...e};r.receiving=ll(t,r.receiving,r.member.report,n);let s=pl(t);s||(t.plan.hasServer&&(ag(t,r,n),dg(t,r,n)),lg(t,r,
+    outcome}`,{},e.reason)];return{...m({...t,results:n},e.outcome),log:r,again:1}}function ge(t,e,n){return{...m(t,e,n),again:20}}function Ml(t,e){let n=new xr(e.numbers),r={...e};r.receiving=ll(t,r.receiving,r.member.report,n);let s=pl(t);s||(t.plan.hasServer&&(ag(t,r,n),dg(t,r,n)),lg(t,r,
     n));let o=s?n.reasonOf("phase"):pg(t,r,n);return r.waiting=n.logWaiting(t.now,r.waiting,o),r.numbers=n.numbers,n.finish(r)}function ag(t,e,n){let{nextNumber:r}=n,
     {report:s}=e.member;e.pause=bo(t,e.pause);let{pausedAt:o}=e.pause;e.nodeLoss=n.add("node-loss",Wc(t,e.nodeLoss,r));let i=e.failover.attempt?.votes?.outcome==="w\
     on",a={own:s,isFenced:e.durable.fenced,hasVotes:i,pausedAt:o};e.switchover=n.add("switchover",wl(t,e.switchover,a));let d=Hc(t,e.member);if(d&&s){let u={member:d,
-    own:s,switchover:bl(e.switchover,s),isNodeLost:Ar(e.nodeLoss)},{failover:f,ballot:h,choice:g}=n.add("failover",fc(t,e.failover,u,n));e.failover=f,(h||g)&&(d={...d,
+    own:s,switchover:bl(e.switchover,s),isNodeLost:Mr(e.nodeLoss)},{failover:f,ballot:h,choice:g}=n.add("failover",fc(t,e.failover,u,n));e.failover=f,(h||g)&&(d={...d,
     ballot:h??d.ballot,choice:g})}let c=t.stopRequestedAt!==void 0||e.switchover.stopping!==void 0;e.member=Bc(t,e.member,d,{pausedAt:o,isStopping:c},n),e.start=n.add(
     "start",cl(t,e.start)??yl(t,e.start,d));let{report:l}=e.member;if(!l)return;e.announcement=n.add("announcement",ec(t,e.announcement,l));let p=tc(t,e.sentinelPromotion,
     l,r);e.sentinelPromotion=n.add("sentinel-promotion",p)}function dg(t,e,n){let{nextNumber:r}=n,{report:s,isDeposed:o}=e.member;n.hasOrdered("start-server")&&(e.durable=
-    {...e.durable,seenAsMaster:!1,fenced:!1});let i=o===!0||ln(e.switchover);Object.assign(e,n.add("fence",gc(t,{fence:e.fence,durable:e.durable},!i)));let a=!i&&!e.
+    {...e.durable,seenAsMaster:!1,fenced:!1});let i=o===!0||pn(e.switchover);Object.assign(e,n.add("fence",gc(t,{fence:e.fence,durable:e.durable},!i)));let a=!i&&!e.
     durable.fenced,{lease:d,mustFence:c}=n.add("lease",Tc(t,e.lease,e.fence,a,r));e.lease=d,c&&(e.durable={...e.durable,fenced:!0}),e.pause=n.add("pause",qc(t,e.pause,
     cg(e),r));let l=e.pause.mayBePaused;l!==e.durable.paused&&(e.durable={...e.durable,paused:l});let p=s?.isLeading&&!l?s.term.epoch:void 0,u={maintenance:e.maintenance,
     durable:e.durable};Object.assign(e,n.add("maintenance",kc(t,u,p))),e.hang=n.add("hang",Rc(t,e.hang,e.durable.seenAsMaster,s?.server==="recovering")),!n.hasOrdered(
-    "save-incarnation")&&(e.incarnationId=n.add("incarnation-id",xc(t,e.incarnationId)))}function cg({switchover:t,member:e,durable:n}){return ln(t)?"switchover":e.
+    "save-incarnation")&&(e.incarnationId=n.add("incarnation-id",xc(t,e.incarnationId)))}function cg({switchover:t,member:e,durable:n}){return pn(t)?"switchover":e.
     isDeposed?"deposed":n.fenced?"fenced":void 0}function lg(t,e,n){if(!A(t)){let d=m(void 0,"no Sentinel runs while the topology is read-only");n.add("sentinel",t.
     sentinel.state==="running"?{...d,orders:[{do:"end-sentinel"}]}:d);return}e.clientRedirect=n.add("client-redirect",ic(t,e.clientRedirect));let r={sentinel:e.sentinel,
     durable:e.durable},s=e.clientRedirect.isSentinelStopped&&t.sentinel.state==="waiting"?m(r,"the local Sentinel stays stopped, because the other side of the parti\
-    tion may have a master"):hl(Jc(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,isNodeLost:Ar(e.nodeLoss)};
+    tion may have a master"):hl(Jc(t),r);Object.assign(e,n.add("sentinel",s));let{patient:o,seenAsMaster:i}=e.durable,a={isPatient:o,isMaster:i,isNodeLost:Mr(e.nodeLoss)};
     e.downAfter=n.add("down-after",ia(t,e.downAfter,a)),e.busyLoop=n.add("busy-loop",rc(t,e.busyLoop))}function pg(t,e,n){if(!t.plan.hasServer)return t.sentinel.state===
     "waiting"&&e.sentinel.startedAt===void 0&&A(t)?n.reasonOf("sentinel"):void 0;let r=t.server.state==="waiting"&&e.start.startedAt===void 0;if(r&&n.reasonOf("star\
-    t")!==Io)return n.reasonOf("start");if(!(!r&&!pn(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function pn({failover:t,switchover:e}){return!e.current&&
+    t")!==Io)return n.reasonOf("start");if(!(!r&&!un(e)))return n.reasonOf("recovery")??n.reasonOf("failover")}function un({failover:t,switchover:e}){return!e.current&&
     (t.sealedSince!==void 0||t.attempt!==void 0)}var ug=5e3;function Ol(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-ug,n??t.server.since),
-    o=me(t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=x(t,s);return i===t.plan.me&&a>=T(t.plan.sentinels.length)}var fg=250,Tr=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
+    o=me(t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=x(t,s);return i===t.plan.me&&a>=T(t.plan.sentinels.length)}var fg=250,Ir=class{constructor(e,n,r,s){this.host=e;this.observedState=n;this.now=r;this.changed=s;let{mayReceive:o,isSite:i,isFormerSite:a,stored:d}=e;this.nonce=
     e.randomId(),this.observed={mayReceive:o,isSite:i,isFormerSite:a,record:d,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;observedState;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
     let{record:e}=this.observed;if(!e)return;let n=this.observedState(),r=n.plan.hasSentinel&&n.sentinel.state!=="waiting",s={head:bt(n),attached:Pe(n,E(n)),lacksSentinel:r};
     return{version:1,...e,...e.phase==="receiving"&&s,nonce:this.nonce}}submit(e,n){if(this.observed.pending){n({...this.status,refusal:"Another order is being exec\
@@ -940,7 +940,7 @@ data:
     watches.clear(),this.peers.clear(),r;for(let s of Fe(this.observedState().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&
     (o.retryAt<=n?this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=
     !1,n.nonce=s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+fg),s){let{phase:o,id:i,load:a,promotedOffset:d,promotedIn:c,site:l}=s;this.peers.set(e,{record:{phase:o,
-    id:i,load:a,promotedOffset:d,promotedIn:c,site:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var Ir=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
+    id:i,load:a,promotedOffset:d,promotedIn:c,site:l},askedAt:r})}else this.peers.delete(e);this.changed()}})}};var _r=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.renewedAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.renewedAt+e?e:void 0}onRenewal(e){let{renewedAt:n=Number.NEGATIVE_INFINITY,
     steadySince:r=e}=this.lease??{};this.lease={renewedAt:e,steadySince:e-n>800?e:r}}};var Ot=5e3,Lo=200,mg=3,Pt=class{constructor(e){this.props=e;this.connection=e.connection({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     queries){let r=e.queries[n];this.polls.set(n,{query:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;connection;polls=new Map;open=[];silentSince;connectingSince;get seen(){
@@ -958,8 +958,8 @@ data:
     connectedOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.connectingSince!==void 0&&i-this.connectingSince<Ot){this.props.changed();return}}else
     r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=hg(r),d=r!=="same"||
     s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};
-    function hg(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var un=Number.NEGATIVE_INFINITY;function Pl(){return{contact:"unknown",askedAt:un,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:un}}function xl(){return{
-    contact:"unknown",askedAt:un,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:un,vote:void 0,replicas:void 0,replicasAt:un}}function Tl({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var gg=15e3,_r=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
+    function hg(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var fn=Number.NEGATIVE_INFINITY;function Pl(){return{contact:"unknown",askedAt:fn,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:fn}}function xl(){return{
+    contact:"unknown",askedAt:fn,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:fn,vote:void 0,replicas:void 0,replicasAt:fn}}function Tl({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var gg=15e3,Nr=class{constructor(e){this.props=e;let{plan:n}=e;this.serverPollers=n.servers.map(r=>this.addServer(r)),this.sentinelPollers=n.sentinels.map(r=>this.
     addSentinel(r)),this.nearest=this.sentinelPollers[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.serverPollers[n.servers.indexOf(n.me)],this.confirm=
     this.addConfirmation()),this.all=[...this.serverPollers,...this.sentinelPollers,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;serverPollers;sentinelPollers;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelReconnectMs;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
@@ -980,12 +980,12 @@ data:
     detectNodeLoss});return new Pt({connection:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,queries:{confirm:i},now:r,changed:s,unchanged:o,connectedOnly:!0,
     reconnectDelay:a=>this.localDelay(a)})}addSentinel(e){let{plan:n,transport:r,now:s,changed:o,unchanged:i}=this.props,a=xl();this.sentinels.set(e,a);let d=n.hasSentinel&&
     e===n.nearest;return new Pt({connection:c=>r.toSentinel(e,c),seen:a,queries:r.sentinelQueries(e,a),now:s,changed:o,unchanged:i,isRemote:!d,reconnectDelay:()=>this.
-    sentinelReconnectMs??(d?50:Lo)})}localDelay(e){return Tl(this.ownProcess,this.goneSince,e)}};function Il(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var Nr=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
-    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var kr=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Ga(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
-    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var Lr=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new Nr(
-    d,c),this.peers=new _r({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Tr(e.incarnation,()=>this.observed,
+    sentinelReconnectMs??(d?50:Lo)})}localDelay(e){return Tl(this.ownProcess,this.goneSince,e)}};function Il(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var kr=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}};var Lr=class{needs={};steady=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.steady=Ga(e,n),this.decideAt=Math.min(s,r+n)}get isSteadyState(){
+    return this.steady}onlyPolls(e,n){return this.steady&&!n&&e<this.decideAt}nextWakeAt(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):s}};var Cr=class{constructor(e){this.props=e;let{host:n,plan:r,transport:s,observed:o,savedMemory:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new kr(
+    d,c),this.peers=new Nr({plan:r,transport:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Ir(e.incarnation,()=>this.observed,
     d,c),this.observed={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,agents:this.agents,isSavingRecord:!1,confirmed:void 0,
-    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=to(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new kr;leases=new Ir;agents=new Map;isDue=!1;pollAt=Number.
+    confirmPendingSince:void 0,results:this.results.map,incarnation:this.incarnation?.observed},this.memory=no(i)}props;peers;results;observed;incarnation;memory;decision;scheduler=new Lr;leases=new _r;agents=new Map;isDue=!1;pollAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.defer(()=>this.runOnce()))}unchanged(){this.scheduler.isSteadyState?this.isDue||this.
     sleep(this.props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.onRenewal(e),n?this.isDue||
     this.sleep(e):this.changed()}reportReceived(e){let n=this.agents.get(e.ordinal)?.report!==e;this.agents.set(e.ordinal,{report:e,receivedAt:this.props.host.clock.
@@ -1001,56 +1001,56 @@ data:
     n.agents!==void 0,e)??Number.POSITIVE_INFINITY;this.pollAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.pollAt,
     this.leases.lateAt),s=Math.max(e+1,this.scheduler.nextWakeAt(e,r,this.peers.awaitsLocalReply));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.
     wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.scheduler.onlyPolls(e,this.peers.awaitsLocalReply)?this.poll(e):
-    this.runOnce()}};var Hl=require("node:crypto"),Br=require("node:fs"),Bl=require("node:http"),Vl=require("node:path");var Nl=require("node:events"),kl=require("node:http");function _l(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
-    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var vg=128,Cr=5e3,wg=15e3,bg=8192,Eg=/^(::ffff:)?127\.|^::1$/;async function Ll(t){let e={maxHeaderSize:bg,connectionsCheckingInterval:2*Cr},n=(0,kl.createServer)(
+    this.runOnce()}};var Hl=require("node:crypto"),Vr=require("node:fs"),Bl=require("node:http"),Vl=require("node:path");var Nl=require("node:events"),kl=require("node:http");function _l(t,e,n){let r=new Map;t.on("connection",s=>{if(r.set(s,s.remoteAddress),s.once("close",()=>r.delete(s)),r.size<=e)return;let o=new Map;for(let[a,d]of r)
+    n(a)||o.set(d,[...o.get(d)??[],a]);let[i=s]=[...o.values()].sort((a,d)=>d.length-a.length)[0]??[];r.delete(i),i.destroy()})}var vg=128,Dr=5e3,wg=15e3,bg=8192,Eg=/^(::ffff:)?127\.|^::1$/;async function Ll(t){let e={maxHeaderSize:bg,connectionsCheckingInterval:2*Dr},n=(0,kl.createServer)(
     e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=Rg(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&xt(s,a)});return _l(n,vg,r=>r.timeout===0),
-    n.headersTimeout=Cr,n.requestTimeout=Cr,n.timeout=Cr,await(0,Nl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function Rg({get:t,
+    n.headersTimeout=Dr,n.requestTimeout=Dr,n.timeout=Dr,await(0,Nl.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function Rg({get:t,
     signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(wg),e[r.path]?.(r);if(s==="POST"&&n)return Eg.
     test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
     let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function xt(t,{status:e,body:n,contentType:r}){
     t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function Dr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Cl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
-    function jr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Fr(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var fn=/^[\w-]{1,64}$/,Ag=/^[\w.:-]{1,253}$/,Mg=/^diverged-\w{1,32}\.rdb$/,Og=["loading","complete","failed"],Pg=1e8,xg=2*8192+1024;async function Tt(t){let e=Buffer.
+    `)}function jr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Cl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    function Fr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function $r(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var mn=/^[\w-]{1,64}$/,Ag=/^[\w.:-]{1,253}$/,Mg=/^diverged-\w{1,32}\.rdb$/,Og=["loading","complete","failed"],Pg=1e8,xg=2*8192+1024;async function Tt(t){let e=Buffer.
     alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>xg)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
-    parse(n)}}function Dl(t){let e=It(t),n={id:de(e,"id",fn),nonce:de(e,"nonce")},r=Ur(e,"order",["attach","record","promote","migration","site","allow-start","keep\
+    parse(n)}}function Dl(t){let e=It(t),n={id:de(e,"id",mn),nonce:de(e,"nonce")},r=Hr(e,"order",["attach","record","promote","migration","site","allow-start","keep\
     -dump"]);if(r==="site")return{...n,order:r,site:$l(e.site)};if(r==="allow-start")return{...n,order:r};if(r==="keep-dump")return{...n,order:r,file:de(e,"file",Mg)};
     if(r==="record")return{...n,order:r,load:Fl(e.load)};if(r==="migration")return{...n,order:r,record:Ul(e.record)};if(r==="promote")return{...n,order:r,offset:Ue(
     e,"offset",0)};let s={host:de(e,"host",Ag),port:Ue(e,"port",1,65535)};return{...n,order:r,...s,source:de(e,"source"),discard:e.discard===!0}}function Co(t){let e=It(
-    t);return{phase:Ur(e,"phase",Or),...e.id!==void 0&&{id:de(e,"id",fn)},...e.load!==void 0&&{load:Fl(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Ue(e,"\
+    t);return{phase:Hr(e,"phase",Pr),...e.id!==void 0&&{id:de(e,"id",mn)},...e.load!==void 0&&{load:Fl(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:Ue(e,"\
     promotedOffset",0)},...e.promotedIn!==void 0&&{promotedIn:Ue(e,"promotedIn",0)},...e.migration!==void 0&&{migration:Ul(e.migration)},...e.hasReceived===!0&&{hasReceived:!0},
-    ...e.site!==void 0&&{site:$l(e.site)}}}function jl(t){return{...Co(t),version:1,nonce:de(It(t),"nonce",fn)}}function Fl(t){let e=It(t),n={source:de(e,"source"),
-    state:Ur(e,"state",Og)};return e.problem===void 0?n:{...n,problem:de(e,"problem")}}function $l(t){let e=It(t);return{version:Ue(e,"version",1),role:Ur(e,"role",
-    Ac),term:Ue(e,"term",1,Pg),...e.pair!==void 0&&{pair:de(e,"pair",fn)},...e.follows!==void 0&&{follows:de(e,"follows",fn)},...e.syncedAt!==void 0&&{syncedAt:Ue(e,
+    ...e.site!==void 0&&{site:$l(e.site)}}}function jl(t){return{...Co(t),version:1,nonce:de(It(t),"nonce",mn)}}function Fl(t){let e=It(t),n={source:de(e,"source"),
+    state:Hr(e,"state",Og)};return e.problem===void 0?n:{...n,problem:de(e,"problem")}}function $l(t){let e=It(t);return{version:Ue(e,"version",1),role:Hr(e,"role",
+    Ac),term:Ue(e,"term",1,Pg),...e.pair!==void 0&&{pair:de(e,"pair",mn)},...e.follows!==void 0&&{follows:de(e,"follows",mn)},...e.syncedAt!==void 0&&{syncedAt:Ue(e,
     "syncedAt",0)},...e.isForced===!0&&{isForced:!0}}}function Ul(t){let e=It(t);return{...e,version:Ue(e,"version",0)}}function It(t){if(typeof t=="object"&&t!==null)
     return t;throw new Error("expected a JSON object")}function de(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(r))return r;throw new Error(`'${e}' is missin\
-    g or invalid`)}function Ur(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function Ue(t,e,n,r=Number.
-    MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Tg=3e3,Ig=1e3;function _t(t){let e=Wl(t);if((0,Br.existsSync)(e))try{return Co(JSON.parse((0,Br.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
-     is unreadable (${n.message}). Copy it from another server.`)}}function Wl(t){return(0,Vl.join)(t,"incarnation.json")}var Hr=class{constructor(e,n){this.context=
+    g or invalid`)}function Hr(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be one of ${n.join(", ")}`)}function Ue(t,e,n,r=Number.
+    MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(`'${e}' must be an integer from ${n} to ${r}`)}var Tg=3e3,Ig=1e3;function _t(t){let e=Wl(t);if((0,Vr.existsSync)(e))try{return Co(JSON.parse((0,Vr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
+     is unreadable (${n.message}). Copy it from another server.`)}}function Wl(t){return(0,Vl.join)(t,"incarnation.json")}var Br=class{constructor(e,n){this.context=
     e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.isSite=e.settings.isSite,this.isFormerSite=e.settings.isFormerSite,this.stored=_t(e.settings.dataDir)}context;enqueue;mayReceive;isSite;isFormerSite;stored;randomId(){
     return(0,Hl.randomBytes)(8).toString("hex")}save(e,n){let r=Wl(this.context.settings.dataDir),s=`${JSON.stringify(e)}
     `;this.enqueue(()=>Ge(r,s).then(()=>n(!0),o=>{this.context.log(y("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(_(r)===s),Ig)}))}fetch(e,n,r){
     this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{endpointOf:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?Mt:`${Mt}?a\
-    fter=${n}`,a=AbortSignal.timeout(Tg),d=await Fr((0,Bl.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return jl((await Tt(d)).value);
+    fter=${n}`,a=AbortSignal.timeout(Tg),d=await $r((0,Bl.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return jl((await Tt(d)).value);
     d.resume()}};var pp=require("node:fs"),$o=require("node:path");var Gl=require("node:timers/promises"),Do=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
     this.delayMs=Math.min(2*n,this.maxMs),await(0,Gl.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function Yl(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Do(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var ce=require("node:fs"),Vr=require("node:path");var mn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Vr.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
+    a)throw l;i?.(l,c)}await d.wait(o)}}var ce=require("node:fs"),Wr=require("node:path");var hn=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.pathPrefix=(0,Wr.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;pathPrefix;waiting;running;preparing;prepared;stamp="";get waitingRun(){
     return this.process.state==="waiting"?this.waiting:void 0}get runningToken(){return this.process.state==="running"?this.running:void 0}lastExit(){let e=/^(\S+) (\d+)$/m.
     exec(_(`${this.pathPrefix}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}poll(e){let n=`${Kl(`${this.pathPrefix}.waiting`)} ${Kl(`${this.pathPrefix}\
     .running`)}`;if(n!==this.stamp){this.stamp=n,this.waiting=ql(`${this.pathPrefix}.waiting`),this.running=ql(`${this.pathPrefix}.running`)?.token;let{waiting:r}=this;
     r&&r.token!==this.preparing&&(this.preparing=r.token,this.prepareFor(r))}this.updateState(e)}order(e,n){let r=(0,ce.openSync)(`${this.pathPrefix}.orders`,ce.constants.
     O_RDWR|ce.constants.O_NONBLOCK);try{(0,ce.writeSync)(r,`${e} ${n}
     `)}finally{(0,ce.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}updateState(e){let n=this.waiting?this.prepared===
-    this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,Vr.basename)(this.running):void 0;n===this.process.state&&r===this.process.
+    this.waiting.token?"waiting":"absent":this.running?"running":"absent",r=n==="running"?(0,Wr.basename)(this.running):void 0;n===this.process.state&&r===this.process.
     run||(this.process.run=r,this.process.state=n,this.process.since=e)}};function ql(t){let[e,n=""]=(_(t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function Kl(t){let e=(0,ce.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Jl=require("node:fs"),Wr=require("node:fs/promises"),hn=require("node:path");var Xl=require("node:net");var Ql={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function zl(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
+    `);return e?{token:e,version:n}:void 0}function Kl(t){let e=(0,ce.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Jl=require("node:fs"),Gr=require("node:fs/promises"),yn=require("node:path");var Xl=require("node:net");var Ql={canonical:t=>t,like:(t,e)=>e,isFormer:()=>!1};function zl(t,e,n,r={}){let s=new Map,o=new Map;for(let a of["servers","sentinels"])for(let[d,c]of n[a].entries()){
     let l=pe(t[a][d]);s.set(l,c).set(e[a][d],c),o.set(c,l)}let i=new Map(Object.entries(r).filter(([a])=>!s.has(a)));for(let[a,d]of i)s.set(a,s.get(pe(d))??a);return{
-    isFormer:a=>i.has(a),canonical:a=>s.get(pe(a))??a,like:(a,d)=>a!==void 0&&(0,Xl.isIP)(a)===0?o.get(d)??d:d}}function Zl(t,e,n,{canonical:r}=Ql){let s=(0,hn.join)(t,"sentinel"),{master:o,...i}=Gn(_((0,hn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:_g(o,
-    _(Tn(t)),n,r),...i,hadData:(0,Jl.existsSync)(be(t,"had-data"))}}function _g(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function ep(t){let e=(0,hn.join)(t,"sentinel");for(let n of await(0,Wr.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Wr.rm)((0,hn.join)(e,n),{force:!0})}var k=require("node:fs/promises"),q=require("node:path");function jo(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Ng(t)}:void 0}
+    isFormer:a=>i.has(a),canonical:a=>s.get(pe(a))??a,like:(a,d)=>a!==void 0&&(0,Xl.isIP)(a)===0?o.get(d)??d:d}}function Zl(t,e,n,{canonical:r}=Ql){let s=(0,yn.join)(t,"sentinel"),{master:o,...i}=Yn(_((0,yn.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:_g(o,
+    _(In(t)),n,r),...i,hadData:(0,Jl.existsSync)(be(t,"had-data"))}}function _g(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function ep(t){let e=(0,yn.join)(t,"sentinel");for(let n of await(0,Gr.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Gr.rm)((0,yn.join)(e,n),{force:!0})}var k=require("node:fs/promises"),q=require("node:path");function jo(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Ng(t)}:void 0}
     function Ng(t){let e=9;for(;t[e]===250;){let n=tp(t,e+1),r=n&&tp(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
     return`Valkey ${r.text}`;e=r.end}}function tp(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
     192];return r===void 0?void 0:{text:"",end:e+1+r}}function np(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
@@ -1061,7 +1061,7 @@ data:
     kg}var Dg=65536,Nt="dump.rdb",jg=/^temp-.*\.(rdb|aof|manifest)$/,Fg=255,$g=9,Lt=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
     dir=(0,q.join)(e,"redis")}dataDir;persistent;snapshots;dir;async ensureWritable(){await Fo(this.dir)}async inspect(e,n,r){let s=await this.removeLeftovers();return{
     ...await this.read(e,n,r),removed:s}}async read(e,n,r){if(this.snapshots)return this.inspectSnapshot(e,n);let s=(0,q.join)(this.dir,ze),o=(await(0,k.readdir)(s).
-    catch(()=>[])).sort(),i=await ip(s,o);if(!(this.persistent&&await ap(s,o)))return{data:{there:!1,position:Ze},fingerprint:i};let d=await Bs(s,o).catch(()=>{}),c=await(0,k.readFile)(
+    catch(()=>[])).sort(),i=await ip(s,o);if(!(this.persistent&&await ap(s,o)))return{data:{there:!1,position:Ze},fingerprint:i};let d=await Vs(s,o).catch(()=>{}),c=await(0,k.readFile)(
     be(this.dataDir,"outdated"),"utf8").catch(()=>{}),l=c!==void 0&&c===(d?.base??""),u=c!==void 0&&!l||!await kt(be(this.dataDir,"incomplete")),f=d?await op(s,d,e,
     sp(n,i)?n:void 0):{fault:"the manifest of the append-only files is missing or unreadable"},h=u&&d&&!f?await hd(s,d,r):Ze;return{data:{there:u,position:h,...l&&{
     outdated:l},...f},fingerprint:i}}async inspectSnapshot(e,n){let r=[Nt],s=await ip(this.dir,r);if(!await ap(this.dir,r))return{data:{there:!1,position:Ze},fingerprint:s};
@@ -1088,21 +1088,21 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-4e2fd823
+  name: secure-agent-99bdae16
 data:
   agent.cjs.part2: |
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
      not full, and that the pod sets fsGroup`)}finally{await(0,k.rm)(e,{force:!0}).catch(()=>{})}}function sp(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function op(t,e,n,r){
     let{base:s,increments:o,manifest:i}=e;for(let c of s===void 0?o:[s,...o])if(!await kt((0,q.join)(t,c)))return{fault:`${c} is missing, although ${i} lists it`};let a=s&&
     await Ug(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await Hg(t,s);if(d)return{fault:d};if(r)return{fault:`the data files could not be loaded (exit status ${r.
-    status}; see the log of the redis container)`}}async function Ug(t,e,n){let r=jo(await qn((0,q.join)(t,e),0,512)),s=np(n);return r&&s?rp(e,r,s):void 0}async function Hg(t,e){
-    let n=(0,q.join)(t,e),{size:r}=await(0,k.stat)(n);if(r===0)return`${e} is empty`;if(!(jo(await qn(n,0,512))!==void 0))return;let[o]=await qn(n,Math.max(0,r-$g),
+    status}; see the log of the redis container)`}}async function Ug(t,e,n){let r=jo(await Kn((0,q.join)(t,e),0,512)),s=np(n);return r&&s?rp(e,r,s):void 0}async function Hg(t,e){
+    let n=(0,q.join)(t,e),{size:r}=await(0,k.stat)(n);if(r===0)return`${e} is empty`;if(!(jo(await Kn(n,0,512))!==void 0))return;let[o]=await Kn(n,Math.max(0,r-$g),
     1);return o===Fg?void 0:`${e} is truncated`}async function ip(t,e){let n=[];for(let r of e){let s=await(0,k.stat)((0,q.join)(t,r)).catch(()=>{});s&&n.push(`${r}\
     :${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function ap(t,e){for(let n of e){let r=await(0,k.stat)((0,q.join)(t,n)).catch(()=>{});if(r&&r.size>
-    0)return!0}return!1}async function kt(t){return(0,k.access)(t).then(()=>!0,()=>!1)}var cp=require("node:path");var Gr=class{path;text;constructor(e){this.path=(0,cp.join)(e,"agent.json"),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(H(this.path,n),this.text=n)}};var Bg=5e3,lp="start",up=128,Vg=[4,6,7,8,11].map(t=>up+t),Yr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
-    settings:o,clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new Lt(o.dataDir,o.persistent,o.snapshots),this.redis=new mn(a,"redis",i.now(),c=>this.prepareServer(
-    c),d),this.sentinel=new mn(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Gr(a),this.saved=this.
+    0)return!0}return!1}async function kt(t){return(0,k.access)(t).then(()=>!0,()=>!1)}var cp=require("node:path");var Yr=class{path;text;constructor(e){this.path=(0,cp.join)(e,"agent.json"),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(H(this.path,n),this.text=n)}};var Bg=5e3,lp="start",up=128,Vg=[4,6,7,8,11].map(t=>up+t),qr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.isServerConnected=s;let{
+    settings:o,clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new Lt(o.dataDir,o.persistent,o.snapshots),this.redis=new hn(a,"redis",i.now(),c=>this.prepareServer(
+    c),d),this.sentinel=new hn(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new Yr(a),this.saved=this.
     stateFile.read()}context;facts;waiting;isServerConnected;redis;sentinel;volume;data={there:!1,position:Ze};sentinelState;stateFile;saved;startedHere;poll(e){this.
     redis.poll(e),this.sentinel.poll(e)}async readData(){let{since:e}=this.redis.process,{data:n}=await this.volume.read("",void 0,_t(this.context.settings.dataDir)?.
     id);this.redis.process.since===e&&(this.data=n)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.saved,server:{token:e,data:this.data,loaded:!1,
@@ -1118,30 +1118,30 @@ data:
     this.saved.server?.aside&&await this.restoreSetAside();let i=this.saved.blameless?void 0:o,a=i===void 0?this.saved.failure:{status:i},d=_t(n.dataDir)?.id,{data:c,
     fingerprint:l,removed:p}=await this.volume.inspect(e.version,a,d);i!==void 0&&this.write({...this.saved,failure:{status:i,fingerprint:l}}),p.length>0&&r(y("temp\
     -files-removed",{files:p.join(",")})),c.fault!==void 0&&r(y("data-unreadable",{},c.fault)),this.data=c})}exitedEarly(){let e=this.redis.lastExit(),{server:n}=this.
-    saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<up||Vg.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,pp.existsSync)(In(this.
+    saved;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&e.status<up||Vg.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,pp.existsSync)(_n(this.
     context.settings.runDir)))return this.isServerConnected()?void 0:e}async restoreSetAside(){let{server:e}=this.saved,n=await this.volume.restoreSetAside();e&&n!==
     void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.log(y("data-moved-back",{files:n,reason:"server-also-exits-without-them"})));let r={
     blameless:!0,failure:void 0};this.write({...this.saved,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){let{dataDir:e}=this.context.settings;await this.
     retryUntilSuccess("sentinel",async()=>{await Fo((0,$o.join)(e,"sentinel")),await ep(e),this.sentinelState=this.readSentinelState()})}async retryUntilSuccess(e,n){
     await Yl(n,{delayMs:Bg,onError:({message:s})=>this.waiting.set(e,s,"error")}),this.waiting.clear(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return Zl(e.dataDir,e.masterName,n.servers,r)}};var Wg=6e4,Gg=5e3,Yg=1e3,qg=500,Kg=1e3,qr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    context;return Zl(e.dataDir,e.masterName,n.servers,r)}};var Wg=6e4,Gg=5e3,Yg=1e3,qg=500,Kg=1e3,Kr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isSkewed=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
     return e>=this.dueAt&&(this.dueAt=ke(e,this.aheadMs===void 0?Gg:Wg),this.compare()),this.dueAt}async compare(){let{plan:e,log:n}=this.context,[r,...s]=await Promise.
     all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.query(i)));this.aheadMs=Xg(r,s);let o=Math.abs(this.aheadMs??0)>=Kg;o!==this.isSkewed&&n(o?y("clock-skew\
     ed",{aheadMs:Math.round(this.aheadMs??0)}):y("clock-in-sync")),this.isSkewed=o}query(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);
     let s=Date.now();r.ask(["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(We(a).get("server_time_usec"))/1e3,
     c=i>=s&&i-s<=qg;n(c&&Number.isFinite(d)?d-(s+i)/2:void 0)},Yg)})}};function Xg(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].
-    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var fp=require("node:http");var zg=250,Jg=1e4,Kr=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Jg,this.connect()}context;address;downAt;connect(){(0,fp.request)(
+    sort((i,a)=>i-a),[s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var fp=require("node:http");var zg=250,Jg=3e3,Xr=class{constructor(e,n){this.context=e;this.address=n;this.downAt=e.clock.now()+Jg,this.connect()}context;address;downAt;connect(){(0,fp.request)(
     {...this.address,path:ca,method:"POST",agent:!1},e=>{e.on("data",()=>this.expireIn(3500)).once("close",()=>this.expireIn(0))}).on("error",()=>{}).once("close",()=>setTimeout(
-    ()=>this.connect(),zg).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var mp=require("node:path");var Zg=6e4,eS=65536,Xr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new F(Zg);tick(e){return this.
+    ()=>this.connect(),zg).unref()).end()}expireIn(e){let n=this.context.clock.now(),r=n>=this.downAt;this.downAt=n+e,(r||e===0)&&this.context.changed()}};var mp=require("node:path");var Zg=6e4,eS=65536,Qr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;schedule=new F(Zg);tick(e){return this.
     schedule.startIfDue(e)&&this.check(),this.schedule.due}check(){let{settings:e,log:n}=this.context,r=_((0,mp.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,
     o=Number(r),i=o<=s-eS;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(y("memory-limit-l\
-    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var Ct=require("node:crypto"),yp=require("node:events"),zr=require("node:net");var tS=200,nS=1e3,rS=4e3,sS=16384,oS=256,hp=16,iS=/^[0-9a-f]{32}$/,Qr=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new F(
-    pt);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,zr.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=oS,await(0,yp.once)(
+    owered",{limitBytes:o,plannedBytes:s})),this.isLow=a;let d=this.redis.runningToken;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var Ct=require("node:crypto"),yp=require("node:events"),Jr=require("node:net");var tS=200,nS=1e3,rS=4e3,sS=16384,oS=256,hp=16,iS=/^[0-9a-f]{32}$/,zr=class{constructor(e){this.props=e}props;sessions=new Set;byOrdinal=new Map;heartbeats=new F(
+    pt);masterHeartbeats;payload="";isClosed=!1;server;async listen(e){this.server=(0,Jr.createServer)({noDelay:!0},n=>this.open(n)),this.server.maxConnections=oS,await(0,yp.once)(
     this.server.listen({port:this.props.port,host:e}),"listening")}start(){for(let e of this.props.hosts.keys())this.dial(e)}tick(e){return this.heartbeats.startIfDue(
     e)&&!this.masterHeartbeats&&this.heartbeat(pt),this.heartbeats.due}publish(e){this.payload=JSON.stringify(e),e.isLeading&&this.props.detectsNodeLoss?this.masterHeartbeats??=
     setInterval(()=>this.heartbeat(Wt),Wt).unref():(clearInterval(this.masterHeartbeats),this.masterHeartbeats=void 0);for(let n of this.sessions)n.send(this.payload)}close(){
     this.isClosed=!0,clearInterval(this.masterHeartbeats),this.server?.close();for(let{socket:e}of this.sessions)e.destroy()}heartbeat(e){for(let n of this.sessions)
-    n.heartbeat(e)}dial(e){if(this.isClosed)return;let n=(0,zr.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.
+    n.heartbeat(e)}dial(e){if(this.isClosed)return;let n=(0,Jr.connect)({host:this.props.hosts[e],port:this.props.port,noDelay:!0}),r=setTimeout(()=>n.connecting&&n.
     destroy(),nS).unref();n.once("close",()=>{clearTimeout(r),setTimeout(()=>this.dial(e),tS).unref()}),this.open(n,e)}open(e,n){let{props:r,byOrdinal:s}=this,o,i=new Uo(
     e,r,n!==void 0,()=>this.payload,a=>{if(a!==""&&(o=aS(a,c=>n===void 0?c>r.hosts.length:c===n)),!o)return;let d=s.get(o.ordinal);d!==i&&d?.socket.destroy(),s.set(
     o.ordinal,i),r.onReport(o)});this.sessions.add(i),e.once("close",()=>{this.sessions.delete(i),!(!o||s.get(o.ordinal)!==i)&&(s.delete(o.ordinal),r.onClosed(o.ordinal))})}},
@@ -1159,18 +1159,18 @@ data:
     batches.set(e,o)}return o.signatures[n-o.first]}hmacs(e,n,r){let s=this.isDialer?`${this.nonce} ${this.peerNonce}`:`${this.peerNonce} ${this.nonce}`,o=`agent-re\
     port/1 ${this.props.topology} ${s} ${e} ${n} ${r}`;return this.props.passwords().map(i=>(0,Ct.createHmac)("sha256",i).update(o).digest("base64url"))}};function aS(t,e){
     let n=JSON.parse(t),{ordinal:r,size:s,ballot:o,term:i,membership:a}=n,d=[s,...o.sizes,...a.proposed.map(c=>c.size)];if(![r,o.epoch,i.epoch,...d].every(Number.isSafeInteger)||
-    !e(r))throw new Error("the report is invalid");return n}var dS=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],cS=1e3,lS=1e4,Jr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    !e(r))throw new Error("the report is invalid");return n}var dS=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],cS=1e3,lS=1e4,Zr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new ne({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.connectedSince===void 0?
     cS:lS,r=ke(this.attemptAt,n);return e<r?r:(this.pinging&&this.link.abort(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),ke(e,n))}};
     function gp(t,e){let{settings:n,plan:r,sentinelPasswords:s,endpointOf:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:dt(n,s),endpointOf:o,
-    now:()=>i.now()};return new Jr(a,dS,e)}function Sp(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Jr(Oe(t,n.local,"lease-events"),[Jt],o=>{pS(o,r.servers,
-    s)&&e()})}function pS(t,e,n){let[,r,s]=t;return r===Jt&&typeof s=="string"&&e.includes(n.canonical(s))}var vp=require("node:path");var Zr=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
+    now:()=>i.now()};return new Zr(a,dS,e)}function Sp(t,e){let{settings:n,plan:r,memberNames:s}=t;return new Zr(Oe(t,n.local,"lease-events"),[Jt],o=>{pS(o,r.servers,
+    s)&&e()})}function pS(t,e,n){let[,r,s]=t;return r===Jt&&typeof s=="string"&&e.includes(n.canonical(s))}var vp=require("node:path");var es=class{constructor(e){this.context=e}context;cpu;links=new Map;reported=new Map;cpuBefore;connection(e,n){let{settings:r,sentinelPasswords:s,tlsStore:o,endpointOf:i,
     clock:a}=this.context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:dt(r,s),endpointOf:i,now:()=>a.now(),setup:o&&d?()=>uS(r.dataDir):void 0,onReady:d?
     ()=>this.setDebug():void 0},l=new yt(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}reportedBy(e){let n=this.reported.get(e);return n||
     (n={},this.reported.set(e,n)),n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}queries(e,n){let r=this.isOwn(e),s=this.reportedBy(e),{masterName:o}=this.
     context.settings,{canonical:i,isFormer:a}=this.context.memberNames,d=["SENTINEL","MASTER",o],c=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?
     [c,d]:[d],take:(p,u,[f])=>{let{master:h,configEpoch:g,failoverState:v,heardMs:S,downAfterMs:R}=le(p);if(h.host==="")return!1;let w=b=>h.flags.includes(b),I=l;if(l=
-    w("failover_in_progress"),l&&!I)return"again";s.master=Rn(f??null)?.host??h.host,s.port=h.port;let j={master:i(s.master),monitored:l?i(h.host):void 0,epoch:g,subjectivelyDown:w(
+    w("failover_in_progress"),l&&!I)return"again";s.master=An(f??null)?.host??h.host,s.port=h.port;let j={master:i(s.master),monitored:l?i(h.host):void 0,epoch:g,subjectivelyDown:w(
     "s_down"),objectivelyDown:w("o_down"),failoverInProgress:w("failover_in_progress"),elected:w("failover_in_progress")&&v!=="wait_start",met:h.id!=="",isForced:w(
     "force_failover"),heardMs:S,downAfter:R,hasLinkedReplica:n.view?.hasLinkedReplica},U=qa(j,n.view);return n.view=j,n.viewAt=u,U?"same":!0}},replicas:{commands:()=>[
     ["SENTINEL","REPLICAS",o]],take:(p,u)=>{if(!G(p))return!1;let f=at(p).toSorted((h,g)=>Number(a(g.host))-Number(a(h.host)));return s.replicas=f.map(({host:h})=>h),
@@ -1179,26 +1179,26 @@ data:
     links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(y("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}recordCpu(e){
     let n=We(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),
     i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*
-    100}),this.cpu!==void 0&&this.cpu.percent<no?"same":!0}};function Ho(t){let e=_((0,vp.join)(t,"sentinel","sentinel.conf"))??"";return Fn(/^tls-cert-file .*$/m.exec(
+    100}),this.cpu!==void 0&&this.cpu.percent<ro?"same":!0}};function Ho(t){let e=_((0,vp.join)(t,"sentinel","sentinel.conf"))??"";return $n(/^tls-cert-file .*$/m.exec(
     e)?.[0]??"")}function wp(t){let e=t.split(`
     `).filter(n=>/ user=(agent|default) /.test(n));return/ name=agent-tls\.([0-9a-f]{16}) /.exec(e.join(`
-    `))?.[1]}function uS(t){let e=Ho(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var es=class{constructor(e){this.context=e;this.servers=new Kn(e),this.sentinels=new Zr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
+    `))?.[1]}function uS(t){let e=Ho(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var ts=class{constructor(e){this.context=e;this.servers=new Xn(e),this.sentinels=new es(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.connection(
     e,n,r)}toSentinel(e,n){return this.sentinels.connection(e,n)}serverQueries(e,n){let{plan:r,memberNames:s,settings:o}=this.context,i=r.hasServer&&e===r.me;return{
     ...Ja(n,s,i?o:void 0),...i&&{clients:this.servers.clientsQuery()}}}confirmQuery(e){return Za(this.context.plan,e)}sentinelQueries(e,n){return this.sentinels.queries(
-    e,n)}};var fS=["failover-completed","promotion-announced"],ts=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
+    e,n)}};var fS=["failover-completed","promotion-announced"],ns=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({
     name:e,fields:n}){fS.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){
     let r=e===void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){
-    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Bo=require("node:crypto"),ss=require("node:fs"),os=require("node:path"),Op=require("node:timers/promises");function bp(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
-    rs that generated the manifests.`)}var ns=1;function Ep(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function rs(t){
-    return bp(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),ns)}var Rp=require("node:http"),Ap=require("node:stream/consumers");var mS=3e3;async function He({local:t,agentPort:e}){return(0,Ap.text)(await Fr((0,Rp.request)({host:t,port:e,path:"/status",timeout:mS})))}var Vo="switchover.json";async function Pp(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
-    n=0,r]=e.map(Number),s=(0,Bo.randomUUID)(),o=(0,os.join)(t.runDir,Vo);if(!Go(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier swit\
-    chover request is still pending"};let i=performance.now();for(;performance.now()-i<4e4;){await(0,Op.setTimeout)(250);let d=(await He(t).then(rs,()=>{}))?.switchovers?.
+    e!=="master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Bo=require("node:crypto"),os=require("node:fs"),is=require("node:path"),Op=require("node:timers/promises");function bp(t,e){if(t.version===e)return t;throw new Error(`the pod reports format version ${t.version}, but this CLI reads version ${e}. Use the release of cdk\
+    rs that generated the manifests.`)}var rs=1;function Ep(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}function ss(t){
+    return bp(JSON.parse(t,(n,r)=>r==="Infinity"||r==="-Infinity"?Number(r):r),rs)}var Rp=require("node:http"),Ap=require("node:stream/consumers");var mS=3e3;async function He({local:t,agentPort:e}){return(0,Ap.text)(await $r((0,Rp.request)({host:t,port:e,path:"/status",timeout:mS})))}var Vo="switchover.json";async function Pp(t,e){if(!/^\d{1,15}( \d{1,3})?$/.test(e.join(" ")))throw new Error("usage: agent.cjs switchover EPOCH [ORDINAL]");let[
+    n=0,r]=e.map(Number),s=(0,Bo.randomUUID)(),o=(0,is.join)(t.runDir,Vo);if(!Go(t.runDir,{id:s,epoch:n,to:r}))return{id:s,outcome:"refused",reason:"an earlier swit\
+    chover request is still pending"};let i=performance.now();for(;performance.now()-i<4e4;){await(0,Op.setTimeout)(250);let d=(await He(t).then(ss,()=>{}))?.switchovers?.
     find(c=>c.id===s);if(d)return d;if(performance.now()-i>5e3&&_(o)?.includes(s))return V(o),{id:s,outcome:"refused",reason:"the agent did not read the request in \
-    time"}}throw new Error(`The agent reported no result within ${4e4/1e3} s. It may have been restarted.`)}function xp(t,e){let n=(0,os.join)(t,Vo),r=(0,ss.existsSync)(
+    time"}}throw new Error(`The agent reported no result within ${4e4/1e3} s. It may have been restarted.`)}function xp(t,e){let n=(0,is.join)(t,Vo),r=(0,os.existsSync)(
     n)?_(n):void 0;if(r!==void 0)try{V(n);let s=JSON.parse(r);return Number.isSafeInteger(s.unixMs)?{...Wo(s),madeAt:e-Math.abs(Date.now()-s.unixMs)}:void 0}catch{return}}
     function Wo(t){let{id:e,epoch:n,to:r}=t??{};if(typeof e=="string"&&[n,r??0].every(Number.isSafeInteger))return{id:e,epoch:n,to:r};throw new Error("'id' must be \
-    a string, and 'epoch' and 'to' must be whole numbers")}function Go(t,e){let n=(0,os.join)(t,Vo),r=`${n}.${(0,Bo.randomUUID)()}`;ee(r,JSON.stringify({...e,unixMs:Date.
-    now()}));try{return(0,ss.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{V(r)}}var Lp=require("node:fs"),qo=require("node:net"),Cp=require("node:path");var Ip=5e3,Tp=1e4,yS=3e4,gS=6e4;function _p(){return{polledAt:Number.NEGATIVE_INFINITY}}function Np(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
+    a string, and 'epoch' and 'to' must be whole numbers")}function Go(t,e){let n=(0,is.join)(t,Vo),r=`${n}.${(0,Bo.randomUUID)()}`;ee(r,JSON.stringify({...e,unixMs:Date.
+    now()}));try{return(0,os.linkSync)(r,n),!0}catch(s){if(s.code!=="EEXIST")throw s;return!1}finally{V(r)}}var Lp=require("node:fs"),qo=require("node:net"),Cp=require("node:path");var Ip=5e3,Tp=1e4,yS=3e4,gS=6e4;function _p(){return{polledAt:Number.NEGATIVE_INFINITY}}function Np(t,e){let{current:n,polledAt:r,now:s}=t;if(e.settled===n&&!t.
     announcesAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.polledAt)return{memory:e,orders:[{do:"poll"}],why:"checking which processes use the certifica\
     te"};let o={...e,polledAt:r},i=[{do:"poll"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:
     t.sentinels[t.own];if(c===void 0||c.id===n&&!t.announcesAddresses)return d?{memory:{settled:n,polledAt:r},orders:[],log:[y("certificate-in-use",{id:n})],why:"in\
@@ -1209,57 +1209,57 @@ data:
     icate";return{memory:{...o,turnSince:void 0,killedAt:s},orders:[{do:"end-sentinel"},...i],log:[y("sentinel-killed",{reason:S,id:n})],why:"the local Sentinel is \
     restarting"}}function SS({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!kp(a)&&!s(d));if(o&&r)return`waiting un\
     til ${o.address} replies and reports no member as down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`the local Sentinel is waiting for ${i.
-    address} to restart first`}function kp({healthy:t,untrusted:e}){return t||e===!0}var is=class{constructor(e,n=Np){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=_p();schedule=new F(Ip);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    address} to restart first`}function kp({healthy:t,untrusted:e}){return t||e===!0}var as=class{constructor(e,n=Np){this.host=e;this.decide=n}host;decide;why="not checked yet";memory=_p();schedule=new F(Ip);isPolling=!1;polledAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.schedule.startIfDue(e)&&this.run(this.host.refresh(e)),this.schedule.due}run(e){let{host:n,polledAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&
     n.sentinelRuns?i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.announcesAddresses,{hasServer:c}=i,l={now:n.now(),current:e,polledAt:r,server:s,hasServer:c,
     sentinels:o,own:a,announcesAddresses:d},{memory:p,orders:u,log:f=[],why:h}=this.decide(l,this.memory);this.memory=p,this.why=h;for(let g of f)n.log(g);for(let g of u)
     this.execute(g)}execute(e){e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.killSentinel():this.poll()}poll(){if(this.isPolling)return;
-    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Ko=1e3,as=864e5,vS=14*as,ds=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
-    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new is(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
-    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/as*10)/10,...this.ignored!==void 0&&
+    this.isPolling=!0;let e=this.host.now();this.host.askCertificates((n,r)=>{this.isPolling=!1,this.server=n,this.sentinels=r,this.polledAt=e})}};var Ko=1e3,ds=864e5,vS=14*ds,cs=class{constructor(e,n,r,s,o){this.context=e;this.tlsStore=n;this.transport=r;this.isSentinelRunning=s;this.killSentinel=o;this.stamp=
+    this.readStamp()}context;tlsStore;transport;isSentinelRunning;killSentinel;driver=new as(this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.
+    why,expires:new Date(this.tlsStore.current.expiresAt).toISOString(),days:Math.floor((this.tlsStore.current.expiresAt-Date.now())/ds*10)/10,...this.ignored!==void 0&&
     {ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.isSentinelRunning()}get announcesAddresses(){
     let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.transport.sentinels.reportedBy(e.nearest);return(r===void 0?s:[r,...s]).some(i=>(0,qo.isIP)(
     i)!==0&&(0,qo.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}log(e){this.context.log(e)}refresh(e){return this.readFiles(),this.warn(e),this.tlsStore.
     current.id}readFiles(){let e=this.readStamp();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,log:r}=this.context,{tls:s}=n;if(!s)return;
     let{value:o,fault:i}=Ce(s.dir,De(n,s));if(!o){i!==this.ignored&&r(y("certificate-ignored",{reason:i},"; the previous certificate stays in use")),this.ignored=i;
     return}if(this.ignored=void 0,o.id!==this.tlsStore.current.id)try{this.tlsStore.activate(o),r(y("certificate-renewed",{id:o.id,expires:new Date(o.expiresAt).toISOString()}))}catch(a){
-    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>vS||e-this.warnedAt<as)return;this.
-    warnedAt=e;let s=Number((r/as).toFixed(1));this.context.log(y("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
-    context,r=Object.entries(Fs(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(y("error",{},`the server rejected the new certificate: ${o.message}`))};
+    this.stamp="",r(y("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.tlsStore.current,r=n-Date.now();if(r>vS||e-this.warnedAt<ds)return;this.
+    warnedAt=e;let s=Number((r/ds).toFixed(1));this.context.log(y("certificate-expiring",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){let{plan:e,log:n}=this.
+    context,r=Object.entries($s(this.tlsStore.config.dir)).flat(),s=o=>{o.kind==="error"&&n(y("error",{},`the server rejected the new certificate: ${o.message}`))};
     this.transport.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,Ko)}askCertificates(e){let{plan:n,settings:r}=this.context,s=n.hasSentinel?n.sentinels.indexOf(n.
     nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).then(([i,a,d])=>{let c=s<0?void 0:Ho(r.
     dataDir);e(i,a.map((l,p)=>p===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.transport.servers.link(e.me):void 0,
-    r=n&&await Yo(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&G(r.reply)?Fn(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
+    r=n&&await Yo(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&G(r.reply)?$n(String(r.reply[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
     endpointOf:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await ye(s,["PING"],Ko,ae)).kind!=="untrusted"}async askSentinel(e){
     let n=this.transport.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([Yo(n,["SENTINEL","MASTER",this.context.settings.masterName]),
     Yo(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=le(
     r.reply).master,a=wp(s.kind==="reply"?String(s.reply):"");return{address:e,id:a,healthy:o!==""&&i.join(",")==="master"}}readStamp(){let e=this.context.settings.
     tls?.dir??"";return Object.values(B).map(n=>{let r=(0,Lp.statSync)((0,Cp.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function Yo(t,e){
-    return new Promise(n=>t.ask(e,n,Ko))}var bS=2e3,Dp=5e3,ES=100,RS=1e3,cs=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
-    passwords:l,sentinelPasswords:p,log:u}=e;this.clock=i,this.transport=new es(e);let{servers:f,sentinels:h}=this.transport,g=new ur(s.dataDir);this.lifecycle=new Yr(
+    return new Promise(n=>t.ask(e,n,Ko))}var bS=2e3,Dp=5e3,ES=100,RS=1e3,ls=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,tlsStore:a,userPasswords:d,accounts:c,
+    passwords:l,sentinelPasswords:p,log:u}=e;this.clock=i,this.transport=new ts(e);let{servers:f,sentinels:h}=this.transport,g=new fr(s.dataDir);this.lifecycle=new qr(
     e,g,n,()=>this.driver.peers.isLocalConnected);let{redis:v,sentinel:S,volume:R}=this.lifecycle,w=i.now();this.fileCheck.startIfDue(w)&&this.lifecycle.poll(w);let I=this.
     lifecycle.loadState(),{data:j,sentinelState:U}=this.lifecycle;this.recordFile=new vt(s.dataDir);let b={agentId:(0,jp.randomBytes)(8).toString("hex"),epochRecord:this.
-    recordFile.read(),server:v.process,sentinel:S.process,data:j,sentinelState:U,promoteOrdered:!1},Z=new Hr(e,se=>this.executor.enqueueWrite("save-incarnation",se));
-    this.driver=new Lr({host:this,plan:o,transport:this.transport,observed:b,savedMemory:I,incarnation:Z});let{peers:Se,results:Ou}=this.driver,li=new sr(e,h,Se.sentinels,
-    b.agentId),Pu=new Qn(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let xu=new zn(e,v,S,R,se=>this.lifecycle.started(
-    se));this.executor=new er(e,f,li,xu,g,Ou,Pu,()=>this.lifecycle.readData(),se=>Se.expireServer(se)),this.passwordRotations=zd(e).map(se=>new gr(e,se,this.transport,
-    Se.sentinels,li));let pi=()=>S.process.state==="running",vn=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new ds(e,a,this.transport,pi,vn),this.
-    userPasswordRotation=d&&new Sr(e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new pr(e,h,pi,vn)),o.hasServer&&(this.clockSkew=new qr(
-    e,f),this.memoryLimit=new Xr(e,s.memory,v)),this.settingsGuard=new ar(e,this.transport,{lastView:()=>Se.sentinels.get(o.nearest)?.view,killSentinel:vn,downAfter:()=>this.
+    recordFile.read(),server:v.process,sentinel:S.process,data:j,sentinelState:U,promoteOrdered:!1},Z=new Br(e,se=>this.executor.enqueueWrite("save-incarnation",se));
+    this.driver=new Cr({host:this,plan:o,transport:this.transport,observed:b,savedMemory:I,incarnation:Z});let{peers:Se,results:Ou}=this.driver,li=new or(e,h,Se.sentinels,
+    b.agentId),Pu=new zn(e,()=>this.observed.epochRecord?.term.epoch??0);this.peerNetwork=this.createPeerNetwork();let xu=new Jn(e,v,S,R,se=>this.lifecycle.started(
+    se));this.executor=new tr(e,f,li,xu,g,Ou,Pu,()=>this.lifecycle.readData(),se=>Se.expireServer(se)),this.passwordRotations=zd(e).map(se=>new Sr(e,se,this.transport,
+    Se.sentinels,li));let pi=()=>S.process.state==="running",wn=()=>this.executor.execute({do:"end-sentinel"});this.renewal=a&&new cs(e,a,this.transport,pi,wn),this.
+    userPasswordRotation=d&&new vr(e,d,c,this.transport),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new ur(e,h,pi,wn)),o.hasServer&&(this.clockSkew=new Kr(
+    e,f),this.memoryLimit=new Qr(e,s.memory,v)),this.settingsGuard=new dr(e,this.transport,{lastView:()=>Se.sentinels.get(o.nearest)?.view,killSentinel:wn,downAfter:()=>this.
     memory.downAfter.isConfirmed?this.memory.downAfter.ms:void 0,restoreDownAfter:()=>this.driver.reapply("down-after"),wasWritable:()=>{E(this.observed)?.role==="r\
     eplica"&&(this.driver.observed.divergedRun=this.observed.server.run)},log:se=>this.log(se)});let Tu=[this.peerNetwork,gp(e,()=>Se.expireNearest()),ot(o)&&o.hasServer&&
-    Sp(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new mr(s,l,p,u),this.renewal,s.gatewayPort!==void 0&&new Vn(e),this.staleVotes,
-    this.clockSkew,this.memoryLimit,this.settingsGuard,xi(s.runDir)&&new On(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:vn,reapplyRole:()=>this.
-    driver.reapply("role")})];this.tasks=Tu.filter(se=>!!se)}context;whenDecided;clock;counters=new ts;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new F(
+    Sp(e,()=>this.driver.leaseRenewed()),...this.passwordRotations,this.userPasswordRotation,new hr(s,l,p,u),this.renewal,s.gatewayPort!==void 0&&new Wn(e),this.staleVotes,
+    this.clockSkew,this.memoryLimit,this.settingsGuard,xi(s.runDir)&&new Pn(e,this.transport,{isChangingMaster:()=>this.isChangingMaster,restartSentinel:wn,reapplyRole:()=>this.
+    driver.reapply("role")})];this.tasks=Tu.filter(se=>!!se)}context;whenDecided;clock;counters=new ns;passwordRotations;renewal;staleVotes;clockSkew;memoryLimit;userPasswordRotation;settingsGuard;decidedAt=-1/0;driver;transport;lifecycle;executor;recordFile;peerNetwork;gateway;rolePasswords;tasks;fileCheck=new F(
     1e3);proxyCheckedAt=-1/0;stalledAt;timer;get observed(){return this.driver.observed}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordRotations.map(({of:n,status:r})=>[n,
     r]);return{...Object.fromEntries(e),...this.userPasswordRotation?.states}}mayAdmitClients(e){return e==="sentinel"?this.observed.sentinel.state==="running":Ol(this.
     observed,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}createPeerNetwork(){let{settings:e,plan:n,passwords:r,
-    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new Qr({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
+    endpointOf:s}=this.context,o=n.hasServer?n.servers.slice(0,n.ordinal):n.servers;return new zr({topology:`${e.namespace}/${e.topology}`,port:e.peerPort,hosts:o.map(
     i=>s?.(i,e.peerPort).host??i),detectsNodeLoss:n.holdsReplies&&n.detectNodeLoss,passwords:()=>[r.used??"",...r.accepted===void 0?[]:[r.accepted]],onReport:i=>this.
     driver.reportReceived(i),onClosed:i=>this.driver.agentDisconnected(i)})}async start(){let{hasServer:e,bind:n,local:r,gatewayPort:s}=this.context.settings;s!==void 0&&
-    (this.gateway=new Kr(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
-    "*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new F(ES)};try{(0,yn.watch)(
+    (this.gateway=new Xr(this.context,{host:r,port:s})),this.peerNetwork.start(),this.watchFiles(),this.driver.runOnce(),e&&await this.peerNetwork.listen(n.startsWith(
+    "*")?void 0:n.split(" ")[0])}watchFiles(){let{settings:e,log:n}=this.context,r=({message:s})=>{n(y("polling-files",{},s)),this.fileCheck=new F(ES)};try{(0,gn.watch)(
     e.runDir,{persistent:!1},()=>{this.fileCheck.makeDue(),this.changed()}).on("error",r)}catch(s){r(s)}}changed(){this.driver.changed()}onProxyCheck(){this.proxyCheckedAt=
     this.clock.now()}defer(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}observe(e,n){this.fileCheck.startIfDue(n)&&this.
     pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;
@@ -1269,25 +1269,25 @@ data:
     "save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),RS),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){
     this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.
     servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(M(n,e.now-Dp)?.role)}this.whenDecided()}get isChangingMaster(){let{observed:e,
-    memory:n}=this,{failoverInProgress:r}=x(e,e.now-Dp);return r||n.switchover.current!==void 0||pn(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.
-    poll(n);let s=(0,yn.existsSync)((0,Xo.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=xp(r,e.realNow)??e.switchover,e.promoteOrdered=
-    (0,yn.existsSync)((0,Xo.join)(r,"promote"))}};var Qo=require("node:path");var Dt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Qo.join)(e,"user-passwords"),this.stored=AS(_(this.path))}dir;users;path;stored;hashesOf(e){
+    memory:n}=this,{failoverInProgress:r}=x(e,e.now-Dp);return r||n.switchover.current!==void 0||un(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.
+    poll(n);let s=(0,gn.existsSync)((0,Xo.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=xp(r,e.realNow)??e.switchover,e.promoteOrdered=
+    (0,gn.existsSync)((0,Xo.join)(r,"promote"))}};var Qo=require("node:path");var Dt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Qo.join)(e,"user-passwords"),this.stored=AS(_(this.path))}dir;users;path;stored;hashesOf(e){
     return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=J((0,Qo.join)(this.dir,r));if(s===void 0)return{user:r,
     changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=we(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});
-    return n.some(({changed:r})=>r)&&(H(this.path,JSON.stringify(e)),this.stored=e),n}};function AS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Up=require("node:crypto"),ls=require("node:fs"),gn=require("node:path");var Fp="cli-password.",MS=6e4;function Hp(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
+    return n.some(({changed:r})=>r)&&(H(this.path,JSON.stringify(e)),this.stored=e),n}};function AS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Up=require("node:crypto"),ps=require("node:fs"),Sn=require("node:path");var Fp="cli-password.",MS=6e4;function Hp(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\
     redis"?t.hasServer:t.hasSentinel))throw new Error(`Pod ${t.podName} runs no ${e==="redis"?"server":"Sentinel"}.`);let r=n??(t.users?.default==="closed"?"exporte\
-    r":"default"),s=OS(t,e,r);for(let{path:a,modifiedAt:d}of Bp(t.runDir,new RegExp(`^${Fp}`)))Date.now()-d>MS&&V(a);let o=(0,gn.join)(t.runDir,`${Fp}${(0,Up.randomUUID)()}`);
+    r":"default"),s=OS(t,e,r);for(let{path:a,modifiedAt:d}of Bp(t.runDir,new RegExp(`^${Fp}`)))Date.now()-d>MS&&V(a);let o=(0,Sn.join)(t.runDir,`${Fp}${(0,Up.randomUUID)()}`);
     ee(o,`${s??""}
     `);let i=[...PS(t,e),...r==="default"?[]:["--user",r]];return{user:r,passwordFile:o,options:i}}function OS(t,e,n){let{users:r,usersDir:s}=t,o=s===void 0?[]:ct(t);
-    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=J((0,gn.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
+    if(s!==void 0&&o.includes(n)){let{value:c,fault:l}=J((0,Sn.join)(s,n));if(c===void 0)throw new Error(`The password of user '${n}' is not available: ${l}.`);return c}
     let i=r?.default!=="closed";if(n==="default"&&i)return $p(t,e);let a=r&&$t.find(c=>c===n);if(a)return oe($p(t,e)??"",a);let d=[...i?["default"]:[],...o,...r?["e\
     xporter"]:[]];throw new Error(`User '${n}' cannot log in. Use one of: ${d.join(", ")}.`)}function $p({passwordFile:t,sentinelPassword:e,passwordsDir:n},r){let s=r===
     "sentinel"?e:"same",o=typeof s=="object"?s.file:t;if(s==="none"||o===void 0)return;let i=Q.load(n,J(o),s==="same"?"passwords":"sentinel-passwords");if(!i)throw new Error(
-    "The topology's Secret has no valid password. Run status to see why.");return i.used}function PS(t,e){let n=Hn(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
+    "The topology's Secret has no valid password. Run status to see why.");return i.used}function PS(t,e){let n=Bn(t,e)?.plain,r=n??(e==="redis"?t.redisPort:t.sentinelPort),
     s=["-h",t.local,"-p",String(r)];if(!t.tls||n!==void 0)return s;let[o]=Bp(t.runDir,/^tls\.[0-9a-f]+$/).sort((a,d)=>d.modifiedAt-a.modifiedAt);if(!o)throw new Error(
-    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,gn.join)(o.path,B[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
-    ey",i("key")]}function Bp(t,e){return(0,ls.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,gn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ls.statSync)(n,{throwIfNoEntry:!1})?.
-    mtimeMs??0}))}var ps=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
+    "The pod has no valid certificate yet. Run status to see why.");let i=a=>(0,Sn.join)(o.path,B[a]);return[...s,"--tls","--cacert",i("ca"),"--cert",i("cert"),"--k\
+    ey",i("key")]}function Bp(t,e){return(0,ps.readdirSync)(t).filter(n=>e.test(n)).map(n=>(0,Sn.join)(t,n)).map(n=>({path:n,modifiedAt:(0,ps.statSync)(n,{throwIfNoEntry:!1})?.
+    mtimeMs??0}))}var us=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.detectStall(
     this.real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}detectStall(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.
     stalledMs+=n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Gp=require("node:net");function Vp(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
     {host:r,port:s}:void 0}function Wp({host:t,port:e}){return t.includes(":")?`[${t}]:${e}`:`${t}:${e}`}var Jo=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Yp(t,e){let n=new Zo(t),r=e(n);if(n.problems.
@@ -1323,9 +1323,9 @@ data:
     hasServer?$S(t):[],...FS(e.incarnation?.record),O("sentinels_reachable","Number of Sentinels that have reported a master in the last five seconds.",a.answered),
     O("sentinels_agreeing","Number of Sentinels that report the same master in the newest configuration epoch.",a.master===void 0?0:a.votes),O("config_epoch","The n\
     ewest configuration epoch that any Sentinel reports.",Math.max(0,a.epoch)),...Jp(HS(t)),O("last_switchover_seconds","How long writes were paused in the last swi\
-    tchover.",fs(n.switchover.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("last_fai\
+    tchover.",ms(n.switchover.lastMs)),Be("failovers_total","Number of failovers that this agent performed, or announced to the Sentinels.",r.failovers),O("last_fai\
     lover_timestamp_seconds","Unix time of the last failover counted in failovers_total, with its reason as a label.",r.lastFailover?[[{reason:r.lastFailover.reason},
-    r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",fs(n.failover.lastCrashMs)),Be("s\
+    r.lastFailover.at/1e3]]:[]),O("last_failover_seconds","Time from the last crash of this master to the promotion of a replica.",ms(n.failover.lastCrashMs)),Be("s\
     etting_changes_total","Number of times that the agent found a guarded setting (one that it enforces) changed.",(r.decisions.get("setting-restored")??0)+(r.decisions.
     get("setting-not-restored")??0)),Be("stalls_total","Number of times that the agent process was stalled.",s.stalls),Be("stalled_seconds_total","Total time that t\
     he agent was stalled. This time does not count towards timeouts.",s.stalledMs/1e3),O("longest_stall_seconds","Duration of the longest stall of the agent.",s.longestStallMs/
@@ -1334,16 +1334,16 @@ data:
      is ignored because it is invalid.",o&&_e(o.ignored!==void 0)),O("resident_memory_bytes","Resident memory of the agent.",process.memoryUsage.rss())])}function Qp(t,e){
     return ei("redis_sentinel_agent_",[zp(),...Jp([...t].map(Zp(e)))])}function zp(){return O("build_info","Always 1. The label holds the Node.js version of the age\
     nt.",[[{node:process.version},1]])}function FS(t){return[O("phase","1 for the topology's current phase (such as active), otherwise 0. Read from this pod's volum\
-    e.",Or.map(e=>[{phase:e},_e(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",_e(t?.phase==="receiving"&&t.load?.state==="fai\
+    e.",Pr.map(e=>[{phase:e},_e(t?.phase===e)])),O("load_failed","Whether importing the topology's data has failed.",_e(t?.phase==="receiving"&&t.load?.state==="fai\
     led"))]}function $S({observed:t,memory:e,counters:n,diskUsage:r,clockAheadMs:s,memoryLimit:o,now:i}){let a=M(N(t),i-Kp);return[O("server_up","Whether the server\
      of this pod replies.",_e(a!==void 0)),O("server_role","1 if this pod's server has the role in the role label, otherwise 0.",[[{role:"master"},_e(a?.role==="mas\
     ter")],[{role:"replica"},_e(a?.role==="replica")]]),O("server_master_since_timestamp_seconds","Unix time at which this agent first observed the server of this p\
-    od as master.",fs(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",_e(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
+    od as master.",ms(n.masterSince)),O("server_link_up","Whether the replica is connected to its master.",_e(a?.role==="replica"&&a.linkUp)),O("server_offset_bytes",
     "The replication offset of the server.",a?.offset),...US(t,a),Be("server_unresponsive_total","Number of times that the server was unresponsive for at least half\
      a second.",n.silences),O("server_longest_unresponsive_seconds","The longest period for which the server was unresponsive.",n.longestSilenceMs/1e3),Be("server_c\
     lients_disconnected_total","Number of clients that the server has disconnected or rejected, by the limit that was exceeded.",Object.entries(t.clientsDisconnected??
     {}).map(([d,{count:c}])=>[{limit:d},c])),O("fenced","Whether writes are paused because the master is isolated.",_e(e.durable.fenced)),O("server_clock_ahead_seco\
-    nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",fs(s)),O("server_memory_limit_bytes","Memory limit of the server \
+    nds","Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",ms(s)),O("server_memory_limit_bytes","Memory limit of the server \
     container.",o),O("volume_size_bytes","Size of the data volume.",r?.size),O("volume_available_bytes","Free space on the data volume.",r?.available)]}function US({
     plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),o=r.filter(({online:i,
     lagMs:a})=>i&&a<=(t.maxLag||jS));return[O("replicas_in_sync","Number of connected replicas whose lag is within the limit.",o.length),O("replica_lag_seconds","Ti\
@@ -1351,60 +1351,60 @@ data:
      acknowledged.",s(i=>Math.max(0,n-i.offset)))]}function Jp(t){return[O("waiting","1 for each component of this pod that is waiting, with the reason as a label.",
     t.map(([e])=>[e,1])),O("waiting_seconds","How long a component of this pod has been waiting. A change of reason does not reset it.",t)]}function HS({decision:t,
     waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["server",t.waiting]),r.map(Zp(n))}function Zp(t){return([e,{reason:n,since:r}])=>[{process:e,reason:n},
-    Math.max(0,t-r)/1e3]}function fs(t){return t===void 0?void 0:t/1e3}var ms=5e3,ti=["redis","sentinel","master","replica"];function eu(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return BS(t,e);
+    Math.max(0,t-r)/1e3]}function ms(t){return t===void 0?void 0:t/1e3}var hs=5e3,ti=["redis","sentinel","master","replica"];function eu(t,e,n,r){let s=e.incarnation?.record?.phase;if(s==="receiving"||s==="promoting")return BS(t,e);
     if(t==="sentinel")return rt(GS(e,r));let o=rt(WS(e,r));if(o)return{...o,certain:e.servers.get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?
     YS(e,n,r):qS(e,r)}function BS(t,e){let{plan:n,servers:r}=e;if(t==="sentinel"||t==="replica"&&VS(e))return;if(t!=="redis")return nt("the topology is receiving da\
     ta");let s=r.get(n.me)?.contact??"unknown";return s==="answered"?void 0:rt(`the server does not reply (${s})`)}function VS(t){let{contact:e,info:n}=t.servers.get(
     t.plan.me)??{};return t.incarnation?.record?.site?.syncedAt===void 0||e!=="answered"||!n?!1:!n.loading&&(id(n)||et(t))}function WS({plan:t,servers:e},n){if(!t.hasServer)
     return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not reply (${r?.contact??"unknown"})`;let{info:s,
-    infoAt:o}=r;if(n-o>ms)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full \
+    infoAt:o}=r;if(n-o>hs)return`the server has not replied for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the server is loading data from disk or from a full \
     sync";if(s.role!=="master")return s.linkUp?s.syncing?"the replica is receiving a full sync":void 0:`the replica has no link to its master ${s.master}`}function GS({
     plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||r.contact!=="answered"?`the Sentinel do\
-    es not reply (${r?.contact??"unknown"})`:n-r.viewAt>ms?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel rep\
+    es not reply (${r?.contact??"unknown"})`:n-r.viewAt>hs?`the Sentinel has not replied for ${Math.round((n-r.viewAt)/1e3)} s`:r.view.master===""?"the Sentinel rep\
     orts no master":void 0}function YS(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return nt("the server is a replica");if(e.durable.fenced)return nt(
-    "the master is isolated, and its writes are paused");if(ln(e.switchover))return nt("a switchover is in progress");if(e.member.isDeposed)return nt("another maste\
-    r is being elected");let s=x(t,n-ms),o=T(r.sentinels.length);if(s.answered<o)return rt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are req\
+    "the master is isolated, and its writes are paused");if(pn(e.switchover))return nt("a switchover is in progress");if(e.member.isDeposed)return nt("another maste\
+    r is being elected");let s=x(t,n-hs),o=T(r.sentinels.length);if(s.answered<o)return rt(`${s.answered} of ${r.sentinels.length} Sentinels reply, and ${o} are req\
     uired`);if(s.master===void 0)return rt("the Sentinels report two masters");if(s.master!==r.me)return nt(`the Sentinels report ${s.master} as master`);if(!(s.votes>=
     o))return rt(`only ${s.votes} of ${r.sentinels.length} Sentinels report this server as master`)}function qS(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.
-    role!=="replica")return nt("the server is the master");let s=x(t,e-ms).master;return s===r.master?void 0:rt(`the replica replicates from ${r.master}, but the Se\
+    role!=="replica")return nt("the server is the master");let s=x(t,e-hs).master;return s===r.master?void 0:rt(`the replica replicates from ${r.master}, but the Se\
     ntinels report ${s} as master`)}function nt(t){return{reason:t,certain:!0}}function rt(t){return t===void 0?void 0:{reason:t,certain:!1}}var KS=3e4,XS={reason:"the pod does not accept clients yet",certain:!1};function tu(t,e,{start:n,volume:r,listeners:s,transition:o},i){let a=()=>e.reasons.get("\
     agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>KS?`no decision for ${Math.round(c/1e3)} s`:void 0},startedz:()=>n.
     hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=eu(d,c.observed,c.memory,t.now()),p=s.find(u=>u.of===(d==="sentinel"?d:"redis"));
     return l??(p?.isOpen===!1?XS:void 0)},incarnation:()=>i()?.incarnation,switchover:()=>i()?.context,onProxyCheck(d){d==="master"&&i()?.onProxyCheck()},metrics(){
     let d=i(),c=r?.read();if(!d)return Qp(e.reasons,t.realNow());let{observed:l,memory:p,decision:u,counters:f,renewal:h}=d,g=h?.status;return Xp({observed:l,memory:p,
     decision:u,counters:f,clock:t,certificate:g,clockAheadMs:d.clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,diskUsage:c,now:t.now()})},
-    status(){let d=i();if(!d)return{version:ns,waiting:e.all()};let{observed:c,memory:l,decision:p}=d,{why:u,needs:f,waiting:h}=p??{},g=d.passwordRotations.map(v=>v.
-    status.text).join("; ")||"no password";return{version:ns,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(h),fenced:l.durable.
-    fenced,isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:pn(l),why:{...u,password:g,staleVotes:d.staleVotes?.why},transition:o,
+    status(){let d=i();if(!d)return{version:rs,waiting:e.all()};let{observed:c,memory:l,decision:p}=d,{why:u,needs:f,waiting:h}=p??{},g=d.passwordRotations.map(v=>v.
+    status.text).join("; ")||"no password";return{version:rs,canTestConnections:!0,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(h),fenced:l.durable.
+    fenced,isSwitchingOver:l.switchover.current!==void 0,switchovers:l.switchover.results,isCandidate:un(l),why:{...u,password:g,staleVotes:d.staleVotes?.why},transition:o,
     ...s.length>0&&{listeners:Object.fromEntries(s.map(v=>[v.of,v.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,clockAheadMs:d.
     clockSkew?.aheadMs,memoryLimit:d.memoryLimit?.status,settingChanges:d.settingsGuard.status,needs:f,known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.
     fromEntries(c.sentinels)},memory:l}}}}function nu(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"failing";case"NOLB":return"stoppi\
-    ng";case"DOWN":return"down";default:return}}function ru(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var hs=class{waiting=new Set;get size(){
+    ng";case"DOWN":return"down";default:return}}function ru(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var ys=class{waiting=new Set;get size(){
     return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}recheck(){
-    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var ys=require("node:crypto");function ni(t,e){return(0,ys.createHmac)("sha256",e).update(t).digest("hex")}function su(t,e,n){return ni(`switchover ${t} ${e}`,n)}
-    function gs(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,ys.timingSafeEqual)(n,r)}var QS=2e3;async function ou({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};var gs=require("node:crypto");function ni(t,e){return(0,gs.createHmac)("sha256",e).update(t).digest("hex")}function su(t,e,n){return ni(`switchover ${t} ${e}`,n)}
+    function Ss(t,e){let[n,r]=[Buffer.from(t),Buffer.from(e)];return n.length===r.length&&(0,gs.timingSafeEqual)(n,r)}var QS=2e3;async function ou({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
     POST")return zS(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,QS))}),jr(s.status)}async function zS(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
-    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await Tt(t);if(!JS(r,String(t.headers[Mr]),n))return{status:401,body:"The signature is invalid. Sign th\
-    e request body with the topology's password."};let o=Dl(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...jr(i),status:409}:{...jr(i),status:i.
+    r.hold(d,a,QS))}),Fr(s.status)}async function zS(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`The request body \
+    must not exceed ${8192} bytes.`};try{let{text:r,value:s}=await Tt(t);if(!JS(r,String(t.headers[Or]),n))return{status:401,body:"The signature is invalid. Sign th\
+    e request body with the topology's password."};let o=Dl(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...Fr(i),status:409}:{...Fr(i),status:i.
     phase==="promoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function JS(t,e,{used:n,accepted:r}){let s=[n,r].filter(i=>i!==
-    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,oe(i,"replication")])).some(i=>gs(e,ni(t,i)))}async function iu(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Tt(t);return ZS(n,String(t.headers[Mr]),e)?Go(e.settings.
+    void 0);return(s.length===0?[""]:s.flatMap(i=>[i,oe(i,"replication")])).some(i=>Ss(e,ni(t,i)))}async function iu(t,e){if(!e)return{status:503,body:"The agent is starting."};try{let{text:n,value:r}=await Tt(t);return ZS(n,String(t.headers[Or]),e)?Go(e.settings.
     runDir,Wo(r))?{status:202,body:"The result will appear in /status."}:{status:409,body:"An earlier switchover request is still pending."}:{status:401,body:"The s\
     ignature is invalid. Check the Job's password. With ACL users, deploy the drill with the topology."}}catch(n){return{status:400,body:`The request was not accept\
     ed: ${n.message}.`}}}function ZS(t,e,{settings:n,passwords:r,userPasswords:s}){let{used:o="",accepted:i=o}=r,a=n.users?.drillUser,d=a===void 0?[]:s?.hashesOf(a)??
-    [];return[we(o),we(i),...d].some(l=>gs(e,su(n.topology,t,l)))}function au({port:t,bind:e,endpoints:n,longPolls:r}){let s=i=>{ou(i,n.incarnation(),r).then(a=>xt(i.response,a))},o=({request:i,response:a})=>{iu(i,n.switchover()).
-    then(d=>xt(a,d))};return Ll({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[Mt]:s,[gl]:o},get:{[Mt]:s,"/livez":()=>Dr(n.livez()),"/startedz":()=>Dr(
+    [];return[we(o),we(i),...d].some(l=>Ss(e,su(n.topology,t,l)))}function au({port:t,bind:e,endpoints:n,longPolls:r}){let s=i=>{ou(i,n.incarnation(),r).then(a=>xt(i.response,a))},o=({request:i,response:a})=>{iu(i,n.switchover()).
+    then(d=>xt(a,d))};return Ll({port:t,host:e.startsWith("*")?void 0:e.split(" ")[0],signedPost:{[Mt]:s,[gl]:o},get:{[Mt]:s,"/livez":()=>jr(n.livez()),"/startedz":()=>jr(
     n.startedz()),"/readyz":i=>nv(i,n,r),"/metrics":()=>Cl(n.metrics()),"/status":()=>({status:200,body:Ep(n.status()),contentType:"application/json"})}})}function nv({
     query:t,request:e,response:n},r,s){let o=ti.find(p=>p===t.get("of"));if(!o)return{status:400,body:`'of' must be one of ${ti.join(", ")}, got '${t.get("of")??""}\
-    '`};let i=()=>Dr(r.readyz(o)?.reason),a=nu(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let p=r.
+    '`};let i=()=>jr(r.readyz(o)?.reason),a=nu(e.headers["x-haproxy-server-state"]);if(!a)return i();r.onProxyCheck(o);let d=t.get("unsure")==="404",c=()=>{let p=r.
     readyz(o),u=ru(a,p&&{...p,certain:p.certain||d});return u!==void 0&&xt(n,{status:u,body:p?.reason??"ok"}),u!==void 0};if(c())return;let l=s.hold(c,()=>xt(n,i()),
-    d?4e3:250);e.socket.once("close",l)}var du=require("node:fs/promises"),Ss=class{constructor(e){this.folder=e}folder;last;isMeasuring=!1;read(){return this.isMeasuring||this.measure(),this.last}async measure(){
+    d?4e3:250);e.socket.once("close",l)}var du=require("node:fs/promises"),vs=class{constructor(e){this.folder=e}folder;last;isMeasuring=!1;read(){return this.isMeasuring||this.measure(),this.last}async measure(){
     this.isMeasuring=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,du.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isMeasuring=
     !1}};function cu(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...hi(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
     e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],sentinelIds:n.map((d,c)=>Ta(r,s,c)),quorum:t.quorum,persistent:t.persistent}}var lu=require("node:fs"),ri=require("node:path");var rv=1e3;async function pu(t,e){let{runDir:n,passwordsDir:r,podName:s,redisPort:o}=t,i=_t(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await ov(
-    t,e==="--incomplete");let d=new vt(t.dataDir).read()===void 0,c=await He(t).then(g=>rs(g).isCandidate,()=>!1),l=xs(t);if(!l)throw new Error("The pod's agent has\
+    t,e==="--incomplete");let d=new vt(t.dataDir).read()===void 0,c=await He(t).then(g=>ss(g).isCandidate,()=>!1),l=Ts(t);if(!l)throw new Error("The pod's agent has\
      not resolved the members' addresses yet, so nothing was done. See its log.");let p=t.passwordFile,u=p===void 0?Q.none():Q.load(r,J(p));if(!u)throw new Error("T\
-    he pod has no password yet, so nothing was done. See the agent's log.");let f=iv(t,l);for(let g of $n(t,l).servers){let v=u.accepted===void 0?[u.used]:[u.used,u.
+    he pod has no password yet, so nothing was done. See the agent's log.");let f=iv(t,l);for(let g of Un(t,l).servers){let v=u.accepted===void 0?[u.used]:[u.used,u.
     accepted];for(let S of v){let R=await ye({...f(g,o),...D(t,"agent",S)},["INFO","replication"],rv,ae);if(R.kind==="reply"&&it(String(R.reply))?.role==="master"&&
     !d&&!c)throw new Error(`${g} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`);if(R.kind!=="denied")break}}let h=(0,lu.existsSync)(
     (0,ri.join)(n,"redis.waiting"));if(!a&&!h&&!c)throw new Error("Nothing was done, because this pod's server is neither waiting to start nor a candidate for promo\
@@ -1418,14 +1418,14 @@ data:
     To detach either instead, remove 'migrateFrom' or 'restore' from the topology, and wait 30 s.");let{load:s}=n;if(s&&s.state!=="complete"&&!e){let o=s.problem===
     void 0?"":` (${s.problem})`;throw new Error(`The copy of ${s.source} is incomplete${o}. Run 'promote --incomplete' to use the partial data anyway.`)}}function iv(t,e){
     let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({host:c,port:l});if(!n)return o;let{value:i,fault:a}=Ce(n.dir,De(t,n));if(!i)throw new Error(`tls: ${a}. Nothing was don\
-    e.`);return Bn(t,new ft({tls:n,runDir:r,local:s},i),e)??o}var fu=require("node:net");var uu=6381;async function mu(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=ii(t),d=(u,...f)=>ye({...u,tls:a},f,2500,ae),c=async(u,f)=>si(u,f,await d(
-    {host:u,port:f},"PING")),l=async u=>{let f={host:u,port:i,...D(t,"agent",dv(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=h.kind==="reply"?Rn(h.reply):
+    e.`);return Vn(t,new ft({tls:n,runDir:r,local:s},i),e)??o}var fu=require("node:net");var uu=6381;async function mu(t,e){let{servers:n,sentinels:r,redisPort:s,masterName:o}=t,i=26379,a=ii(t),d=(u,...f)=>ye({...u,tls:a},f,2500,ae),c=async(u,f)=>si(u,f,await d(
+    {host:u,port:f},"PING")),l=async u=>{let f={host:u,port:i,...D(t,"agent",dv(t))},h=await d(f,"SENTINEL","GET-MASTER-ADDR-BY-NAME",o),g=h.kind==="reply"?An(h.reply):
     void 0;return g?{...si(u,i,await d(g,"PING")),master:Wp(g)}:si(u,i,h)},p=n[0]?.replace(/^[^.]*/,"")??"";return Promise.all([...n.map(u=>c(u,s)),...t.gatewayPort===
     void 0?[]:n.map(u=>c(u,uu)),...r.map(l),...e.map(u=>u.split(":")).map(([u,f])=>c(`${u}${p}`,Number(f)))])}function si(t,e,n){let r=(0,fu.isIP)(t)===0?t.replace(
-    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:bn(n)}}function dv({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
+    /\..*/,""):t,s=n.kind==="reply"||n.kind==="denied";return{service:r,port:e,problem:s?void 0:En(n)}}function dv({passwordsDir:t,sentinelPassword:e}){if(e!=="none")
     return Q.load(t,{},e==="same"?"passwords":"sentinel-passwords")?.used}function ii(t){if(!t.tls||!Me(t))return;let{value:e,fault:n}=Ce(t.tls.dir,De(t,t.tls));if(!e)
     throw new Error(`tls: ${n}`);return{ca:e.ca,cert:e.cert,key:e.key,checkServerIdentity:()=>{}}}function hu(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var cv=3e4,lv=32,pv=hu("agent",process.stderr);function re(t){pv({event:t.name,...t.fields,message:vi(t)})}var vs=class{constructor(e,n=re){this.now=e;this.emit=
+    `)}}var cv=3e4,lv=32,pv=hu("agent",process.stderr);function re(t){pv({event:t.name,...t.fields,message:vi(t)})}var ws=class{constructor(e,n=re){this.now=e;this.emit=
     n}now;emit;reasons=new Map;loggedAt=new Map;set(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
     since??s}),s-(this.loggedAt.get(n)??Number.NEGATIVE_INFINITY)<cv)return;this.loggedAt.delete(n),this.loggedAt.set(n,s);let[i]=this.loggedAt.keys();this.loggedAt.
     size>lv&&i!==void 0&&this.loggedAt.delete(i),this.emit(y(r,{},n))}clear(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var yu=require("node:crypto"),gu=require("node:path");async function Su(t,e){let{passwordFile:n,sentinelPassword:r,passwordsDir:s,usersDir:o=""}=t;if(n===void 0)throw new Error("The topology has no password.");let i=o===
@@ -1433,10 +1433,10 @@ data:
     ld not use ${p}: ${f}.`);return u}),c=["passwords","sentinel-passwords"].map(p=>Q.load(s,{},p)),l=new Dt(s,o,i);return{acceptedFor:await uv(t,i,e),isCurrent:d.includes(
     e)||c.some(p=>p?.used===e),isRotating:c.some(p=>p?.accepted)||i.some(p=>l.hashesOf(p).length>1)}}async function uv(t,e,n){let{local:r,hasServer:s,hasSentinel:o,
     redisPort:i,sentinelPort:a}=t,d=ii(t),c=new Set;for(let l of[...s?[i]:[],...o?[a]:[]]){let p=async(f,h)=>{let g=await ye({host:r,port:l,tls:d},["AUTH",f,h],2500,
-    ae);if(g.kind==="reply")return!0;if(g.kind==="denied"&&g.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${bn(
+    ae);if(g.kind==="reply")return!0;if(g.kind==="denied"&&g.message.startsWith("WRONGPASS"))return!1;throw new Error(`The login on port ${l} could not be tested: ${En(
     g)}.`)},u=l===a&&await p("default",(0,yu.randomUUID)());for(let f of u?e:["default",...e])await p(f,n)&&c.add(f);t.users&&await p("agent",oe(n,"agent"))&&c.add(
     "agent")}return[...c]}var vu=require("node:net");function wu(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var fv=5e3,mv=2e3,hv=1024,yv=/^\n{1,64}$/,
-    ws=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,vu.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
+    bs=class{constructor(e){this.role=e}role;listeners=new Set;server;lastSent="unsure";async serve(e,n){let r=(0,vu.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},
     s=>this.accept(s));r.maxConnections=mv,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(
     ()=>this.send(),fv).unref(),this.server=r}update(){this.listeners.size>0&&this.role()!==this.lastSent&&this.send()}close(){this.server?.close();for(let e of this.
     listeners)e.destroy()}send(){if(this.listeners.size!==0){this.lastSent=this.role();for(let e of this.listeners)e.writableLength>hv?e.destroy():e.write(`${this.lastSent}\
@@ -1447,25 +1447,25 @@ data:
     if(e===void 0)return Q.none();for(;;){let s=J(e),o=Q.load(t.passwordsDir,s,n);if(o)return o;r.set("agent",s.missing?Qd:`password: ${s.fault}`,s.missing?"waiting":
     "error"),await new Promise(i=>setTimeout(i,bu))}}async function Ru(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=Ce(n.dir,De(
     t,n));if(o)return t.exporter!==void 0&&Me(t)&&!ya(o,s)&&re(y("error",{},`certificate: it does not include ${s}, so this pod's exporter cannot connect to the ser\
-    ver`)),new ft({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,bu))}}var Sn=require("node:net");var gv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},Sv=22,vv=3e5,wv=4,bv=511,bs=class{constructor(e){this.props=e;this.limits=
+    ver`)),new ft({tls:n,runDir:r,local:s},o);e.set("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,bu))}}var vn=require("node:net");var gv={connections:2e3,firstByteMs:1e4,bufferedBytes:24*1024*1024,lingerMs:1e4,retryMs:50},Sv=22,vv=3e5,wv=4,bv=511,Es=class{constructor(e){this.props=e;this.limits=
     {...gv,...e.limits},this.heartbeat=setInterval(()=>this.closeIfStalled(),e.staleMs/wv)}props;server;limits;pairs=new Set;bufferedBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();heartbeat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.heartbeat),this.close()}closeIfStalled(){let e=performance.now(),n=e-this.ranAt>this.
     props.staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.
     mayOpen()&&await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.retryMs)))}open(){let{
-    port:e,bind:n}=this.props,s=(0,Sn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:vv},o=>this.admit(o));return s.maxConnections=this.
+    port:e,bind:n}=this.props,s=(0,vn.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:vv},o=>this.admit(o));return s.maxConnections=this.
     limits.connections,this.server=s,new Promise(o=>{s.on("error",a=>{this.logError(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith(
     "*")?{}:{host:n.split(" ")[0]};s.listen({port:e,backlog:bv,...i},()=>{this.fault=void 0,o()})})}logError(e){e!==this.fault&&this.props.log(y("error",{},`${this.
     props.of} listener: ${e}`)),this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.
     pairs)n.destroy()}admit(e){let{inside:n}=this.props,r=new di(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.checkEngine(),closeIfStalled:()=>this.
     closeIfStalled(),addBuffered:s=>{this.bufferedBytes+=s},isFull:()=>this.bufferedBytes>this.limits.bufferedBytes});this.pairs.add(r)}async checkEngine(){await this.
     engineListens()||!this.server||(this.close(),await this.tryToOpen())}engineListens(){return this.probing??=Ev(this.props.inside).finally(()=>{this.probing=void 0}),
-    this.probing}};function Ev({host:t,plain:e}){return new Promise(n=>{let r=(0,Sn.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
+    this.probing}};function Ev({host:t,plain:e}){return new Promise(n=>{let r=(0,vn.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(
     !0),1e3);r.once("connect",()=>s(!0)),r.once("error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var di=class{constructor(e,n,r,s){this.outer=e;this.inside=
     n;this.limits=r;this.events=s;this.timer=setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once(
     "end",()=>{this.inner||this.destroy()}),e.once("data",o=>this.route(o))}outer;inside;limits;events;inner;timer;bufferedBytes=0;isDestroyed=!1;isClosing=!1;destroy(){
     this.isDestroyed||(this.isDestroyed=!0,clearTimeout(this.timer),this.outer.destroy(),this.inner?.destroy(),this.events.addBuffered(-this.bufferedBytes),this.events.
-    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===Sv?s:r,a=(0,Sn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
+    ended())}route(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.inside,{outer:o}=this,i=e[0]===Sv?s:r,a=(0,vn.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});
     this.inner=a,a.on("error",()=>this.onEngineClosed()),a.once("end",()=>this.onEngineClosed()),a.once("close",()=>this.onEngineClosed()),this.forward(a,e,o),o.on(
     "data",d=>this.forward(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.forward(o,d,a))}forward(e,n,r){if(this.events.closeIfStalled()||e.write(n))return;r.
     pause();let s=e.writableLength;if(this.bufferedBytes+=s,this.events.addBuffered(s),this.events.isFull()){this.destroy();return}e.once("drain",()=>{this.isDestroyed||
@@ -1476,16 +1476,16 @@ data:
     `,()=>process.exit(0));return}if(t[0]==="switchover")return ci(()=>Pp(e,t.slice(1)));if(t[0]==="cli-login")return ci(async()=>Hp(e,t.slice(1)));if(t[0]==="test-\
     password")return ci(()=>Su(e,(0,Au.readFileSync)(0,"utf8")));if(!["promote","promote --incomplete","promote --empty","status"].includes(t.join(" ")))throw new Error(
     `${Rv}, got '${t.join(" ")}'`);t[0]==="promote"?re(await pu(e,t[1])):process.stdout.write(await He(e))}async function ci(t){try{console.log(JSON.stringify(await t()))}catch(e){
-    console.error(e.message),process.exitCode=1}}async function Mv(t){Ud(t,re);let e=new ps,n=new vs(()=>e.realNow()),r=new hs,s,o={hasNames:!1},i=[],a=t.hasServer&&
-    t.persistent?new Ss(t.dataDir):void 0,d=tu(e,n,{start:o,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>s);await au({port:t.agentPort,bind:t.bind,
-    endpoints:d,longPolls:r});let c=new ws(()=>wu(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>Ai({settings:t,waiting:Se=>n.set("agent",Se)}),
-    p=t.tls&&await l();p&&Mi(t,p),o.hasNames=!0;let u=await ai(t,t.passwordFile,"passwords",n),f=await Eu(t,u,n),h=await Ru(t,n),g=p??await l();n.clear("agent");let v=$n(
-    t,g),S=cu(t,v),R=zl(t,g,v,Mn(t.runDir)),w=Bn(t,h,g),{usersDir:I,passwordsDir:j}=t,U=I===void 0?void 0:new Dt(j,I,ct(t)),b=new Pn(t,u,U);s=new cs({settings:t,plan:S,
+    console.error(e.message),process.exitCode=1}}async function Mv(t){Ud(t,re);let e=new us,n=new ws(()=>e.realNow()),r=new ys,s,o={hasNames:!1},i=[],a=t.hasServer&&
+    t.persistent?new vs(t.dataDir):void 0,d=tu(e,n,{start:o,volume:a,listeners:i,transition:t.tls?.transition?.stage},()=>s);await au({port:t.agentPort,bind:t.bind,
+    endpoints:d,longPolls:r});let c=new bs(()=>wu(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>Ai({settings:t,waiting:Se=>n.set("agent",Se)}),
+    p=t.tls&&await l();p&&Mi(t,p),o.hasNames=!0;let u=await ai(t,t.passwordFile,"passwords",n),f=await Eu(t,u,n),h=await Ru(t,n),g=p??await l();n.clear("agent");let v=Un(
+    t,g),S=cu(t,v),R=zl(t,g,v,On(t.runDir)),w=Vn(t,h,g),{usersDir:I,passwordsDir:j}=t,U=I===void 0?void 0:new Dt(j,I,ct(t)),b=new xn(t,u,U);s=new ls({settings:t,plan:S,
     passwords:u,sentinelPasswords:f,tlsStore:h,endpointOf:w,memberNames:R,accounts:b,userPasswords:U,clock:e,log:re,changed:()=>s?.changed()},n,()=>{r.recheck(),c.update()}),
     re(y("agent-started",{address:S.me,ordinal:S.ordinal,components:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),await s.start(),i.push(...Ov(t,s));
     for(let Se of i)Se.start();let Z=await _i({settings:t},g);re(y("addresses-changed",{names:Object.keys(Z).join(","),to:Object.values(Z).join(",")})),process.exit(
     0)}function Ov(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,log:re,stalled:()=>e.stalled()},c=(l,p)=>{
-    let u=Hn(t,l);return u?[new bs({...d,of:l,port:p,inside:u,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Mu(t){
+    let u=Bn(t,l);return u?[new Es({...d,of:l,port:p,inside:u,mayOpen:()=>e.mayAdmitClients(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}function Mu(t){
     let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);re(y("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",Mu);process.
     on("unhandledRejection",Mu);Av(process.argv.slice(2)).catch(t=>{re(y("error",{},t.message)),process.exit(1)});

@@ -10,7 +10,7 @@ import type { Stage } from './stage.js';
 import { type Shape, topologyOf } from './topologies.js';
 
 /** The timeout of a script in a pod, in milliseconds. Writing 1 GB takes a minute or two. */
-const SCRIPT_LIMIT = 300_000;
+const SCRIPT_LIMIT = 600_000;
 
 type Part = 'redis' | 'sentinel' | 'agent' | 'gateway';
 

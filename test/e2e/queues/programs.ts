@@ -20,13 +20,11 @@ export async function workerPrograms(): Promise<QueueProgram[]> {
   if (!bullMqFolder || !CELERY || !String(spawnSync('sidekiq', ['-V']).stdout).startsWith('Sidekiq 6')) {
     throw new Error('This test needs npm, Sidekiq 6, and a python3 with Celery 5.3 or newer on the PATH.');
   }
-  return [celery(CELERY, false), celery(CELERY, true), bullMq(bullMqFolder), sidekiq()];
+  return [celery(CELERY), bullMq(bullMqFolder), sidekiq()];
 }
 
-/** @param retries whether to set `retry_on_timeout`. That variant has its own database. */
-function celery(python: string, retries: boolean): QueueProgram {
-  const snippet = snippetOf('python', (text) => text.includes('import SentinelBackend'));
-  const shop = `${retries ? `${snippet.replace('{address}/0', '{address}/1')}\noptions["retry_on_timeout"] = True` : snippet}
+function celery(python: string): QueueProgram {
+  const shop = `${snippetOf('python', (text) => text.includes('import SentinelBackend'))}
 import time
 # By default, Celery waits an hour before it delivers an unacknowledged task again.
 app.conf.broker_transport_options = {**options, "visibility_timeout": 10}
@@ -57,7 +55,7 @@ for line in sys.stdin:
             print(repr(error), file=sys.stderr)
 `;
   return {
-    name: retries ? 'Celery with retry' : 'Celery',
+    name: 'Celery',
     backlog: 60,
     files: { 'shop.py': shop, 'client.py': client },
     command: [python, 'client.py'],

@@ -123,6 +123,22 @@ describe('the relay', () => {
     expect(await script).toMatchObject({ message: expect.stringContaining('killed') });
   });
 
+  it('lets an operator look up a running function and kill it', async () => {
+    const { master, connection, client } = await relayedMaster();
+    await master.ask('CONFIG', 'SET', 'busy-reply-threshold', '10');
+    await master.ask(
+      'FUNCTION',
+      'LOAD',
+      `#!lua name=slow\nredis.register_function('spin', function() ${busyFor(20_000)} end)`,
+    );
+    const call = connection.send(['FCALL', 'spin', '0']);
+    await until(() => expect(master.ask('PING')).rejects.toThrow('BUSY'));
+    const operator = client();
+    expect(JSON.stringify(await operator.send(['FUNCTION', 'STATS']))).toContain('spin');
+    expect(await operator.send(['FUNCTION', 'KILL'])).toMatchObject({ reply: 'OK' });
+    expect(await call).toMatchObject({ message: expect.stringContaining('killed') });
+  });
+
   it('holds the reply to a write that is sent together with a login', async () => {
     const { replica, ports } = await relayedMaster();
     const socket = connect({ host, port: ports.master });

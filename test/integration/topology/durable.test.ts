@@ -91,6 +91,14 @@ it('moves the master away from a hung gateway, past a replica whose gateway has 
   expect(await writer.report()).toMatchObject({ lost: 0 });
 });
 
+it('moves the master soon after its agent has restarted beside a dead gateway', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  await rehearsal.container(master, 'agent').kill();
+  await rehearsal.container(master, 'gateway').kill();
+  rehearsal.container(master, 'agent').start();
+  await rehearsal.masterOtherThan(master, 9000);
+});
+
 it('runs a slow script once, although ioredis resends commands after a disconnection', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal(DURABLE);
   const { addressOf, password } = rehearsal.endpoints;

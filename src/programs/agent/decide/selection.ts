@@ -1,3 +1,4 @@
+import { FIRST_EPOCH } from '../protocol/local-position.js';
 import { isMajority, sizesInForce } from '../protocol/membership.js';
 import { compareFiles, type Position } from '../protocol/position.js';
 import { isElectable } from '../protocol/rules.js';
@@ -183,10 +184,10 @@ function compare(one: Promised, other: Promised, { preferred, prompt }: Selectio
   return (
     compareData(one.position, other.position) ||
     by(({ ordinal }) => ordinal === preferred) ||
-    by(({ canServe }) => canServe) ||
+    // A new topology always starts with server 0, even if its pod is the slowest.
+    by(({ canServe, ballot }) => ballot.epoch > FIRST_EPOCH && canServe) ||
     by(({ position }) => position.wasMaster) ||
     by(({ position }) => !position.mayHaveLostWrites) ||
-    // A new topology always starts with server 0.
     by(({ ordinal, term }) => term.epoch > 0 && prompt?.includes(ordinal)) ||
     other.ordinal - one.ordinal
   );

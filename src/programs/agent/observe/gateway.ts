@@ -4,8 +4,11 @@ import type { Address } from '../../../redis/address.js';
 import type { AgentContext } from '../agent-context.js';
 
 const RECONNECT_MS = 250;
-/** How long a gateway may take to start after the agent. Until then, it is assumed to be about to serve. */
-const STARTUP_MS = 10_000;
+/**
+ * How long a gateway may take to start after the agent. Until then, it is assumed to be about to serve, so a dead
+ * gateway stops writes for this long after a restart of the agent.
+ */
+const STARTUP_MS = 3000;
 
 /** Monitors the pod's gateway through one open HTTP response, on which the gateway sends a heartbeat every second. */
 export class GatewayMonitor {

@@ -362,7 +362,8 @@ export class Relay {
       if (!oldest) return;
       const waitedMs = this.host.now() - oldest.since;
       const limitMs = Math.max(MAX_STALL_MS, this.access.timeoutMs);
-      if (waitedMs >= limitMs) this.fail('unconfirmed', `the server was busy or paused for ${limitMs} ms`);
+      if (waitedMs >= limitMs)
+        this.fail('unconfirmed', `the server was busy, paused or at maxclients for ${limitMs} ms`);
       else if (waitedMs >= STALL_MS && this.term?.role === 'master') this.findNewMaster(this.term);
       this.watch();
     });

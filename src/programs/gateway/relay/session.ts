@@ -17,7 +17,9 @@ const ECHO_BYTES = 16 * 1024;
 
 /** The errors with which a server refuses commands during a script. They depend on no data. */
 const BUSY_ERRORS = /^(-((EXECABORT [\w ]+: )?BUSY \w+ is busy running|UNKILLABLE Sorry the script) .*\r\n)+$/;
-const ERROR_PREFIX = '-'.charCodeAt(0);
+/** Exactly one reply to `FUNCTION STATS` during a function. It shows an operator which function to kill. */
+const RUNNING_FUNCTION =
+  /^(\*4|%2)\r\n\$14\r\nrunning_script\r\n(\*6|%3)\r\n((?!functions_count).)*functions_count\r\n:\d+\r\n$/s;
 
 export interface SessionOwner {
   readonly budget: BufferBudget;
@@ -33,7 +35,7 @@ export interface SessionOwner {
  * replies are held. No byte is changed or decrypted, so every protocol feature and TLS work.
  *
  * Nothing can be confirmed during a script. So that a client can still log in and send `SCRIPT KILL`, the replies to
- * the login and `BUSY` errors are not held. They cannot be recognized with TLS.
+ * the login, `BUSY` errors and `FUNCTION STATS` are not held. They cannot be recognized with TLS.
  */
 export class Session implements RelaySession {
   /** Whether the client is a replica or runs `MONITOR`, and so receives a copy of the relay's own commands. */
@@ -117,7 +119,7 @@ export class Session implements RelaySession {
 
   private hold(chunk: Buffer): void {
     const isFirst = this.held.push(chunk) === 1;
-    if (isFirst && (this.isLoggingIn || (chunk[0] === ERROR_PREFIX && BUSY_ERRORS.test(chunk.toString('latin1'))))) {
+    if (isFirst && (this.isLoggingIn || isFromBusyServer(chunk))) {
       this.release(1);
       return;
     }
@@ -144,6 +146,12 @@ export class Session implements RelaySession {
     this.serverEnded = true;
     if (this.held.length === 0) this.close();
   }
+}
+
+function isFromBusyServer(replies: Buffer): boolean {
+  const start = replies.toString('latin1', 0, 32);
+  if (start.startsWith('-')) return BUSY_ERRORS.test(replies.toString('latin1'));
+  return start.includes('running_script') && RUNNING_FUNCTION.test(replies.toString('latin1'));
 }
 
 /** Whether `request` is exactly one `AUTH` or `HELLO` command. */

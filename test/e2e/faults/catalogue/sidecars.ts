@@ -54,15 +54,13 @@ export const SIDECARS: readonly CatalogueFault[] = [
   },
   {
     name: 'gateway hangs',
-    does: "Suspends the gateway process in the master's pod with SIGSTOP until another server is the master.",
+    does: "Suspends the gateway process in the master's pod with SIGSTOP until the kubelet restarts it.",
     needs: 'agents',
     promises: withoutGateway,
     async inject(target) {
       await target.signal('STOP', 'gateway', target.master);
       await target.replaced();
-      await target.lasts(5);
     },
-    heal: (target) => target.signal('CONT', 'gateway', target.master),
   },
   {
     name: 'agent hangs then master killed',
