@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-f8f8083c
-      ConfigMap/application-agent-99bdae16
+      ConfigMap/application-agent-fddc43cb
+      ConfigMap/application-agent-6d95f75f
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-f8f8083c
+                  name: application-agent-fddc43cb
               - configMap:
-                  name: application-agent-99bdae16
+                  name: application-agent-6d95f75f
         - name: auth
           secret:
             defaultMode: 288

@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-f8f8083c
-      ConfigMap/development-agent-99bdae16
+      ConfigMap/development-agent-fddc43cb
+      ConfigMap/development-agent-6d95f75f
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-364191e5
       ConfigMap/development-verify-7cdfe6dc
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-f8f8083c
+                  name: development-agent-fddc43cb
               - configMap:
-                  name: development-agent-99bdae16
+                  name: development-agent-6d95f75f
         - name: auth
           secret:
             defaultMode: 288

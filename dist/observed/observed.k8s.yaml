@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-f8f8083c
-      ConfigMap/observed-agent-99bdae16
+      ConfigMap/observed-agent-fddc43cb
+      ConfigMap/observed-agent-6d95f75f
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-364191e5
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-f8f8083c
+                  name: observed-agent-fddc43cb
               - configMap:
-                  name: observed-agent-99bdae16
+                  name: observed-agent-6d95f75f
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-f8f8083c
-      ConfigMap/production-agent-99bdae16
+      ConfigMap/production-agent-fddc43cb
+      ConfigMap/production-agent-6d95f75f
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-364191e5
       ConfigMap/production-verify-7cdfe6dc
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-f8f8083c
+                  name: production-agent-fddc43cb
               - configMap:
-                  name: production-agent-99bdae16
+                  name: production-agent-6d95f75f
         - name: auth
           secret:
             defaultMode: 288

@@ -24,7 +24,7 @@ export interface AnnouncementMemory {
  *
  * | Condition | Action |
  * |---|---|
- * | This server has just been promoted | Announce it once enough replicas have joined its term, or after 50 ms |
+ * | This server has just been promoted | Announce it once enough replicas have joined its term, or after 50 ms. In `durable`, announce it at once |
  * | A Sentinel reports an older epoch | Announce the master every 500 ms |
  */
 export function decideAnnouncement(
@@ -43,7 +43,9 @@ export function decideAnnouncement(
   if (isLeading && announcedAt === undefined) {
     // A replica that has joined the term connects while the Sentinels inform the clients.
     const joined = peerReports(observed).filter((peer) => peer.term.epoch === epoch).length;
-    if (joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
+    // A relay lets new clients wait for the replicas, so they get no errors.
+    const hasRelay = observed.isGatewayDown !== undefined;
+    if (!hasRelay && joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
       return { ...idle(memory, 'waiting for the replicas to join'), again: since + REPLICAS_WAIT_MS - now };
     }
   } else {
