@@ -11,7 +11,7 @@ import type {
   WaitResult,
 } from './host.js';
 
-/** How long replies wait for a busy or paused server. An agent stops a script long before that. */
+/** How long replies wait for a busy or paused server, or for slow replicas. An agent stops a script long before that. */
 const MAX_STALL_MS = 30_000;
 /** A longer wait for the server counts as a stall. During a stall, the relay looks for a new master this often. */
 const STALL_MS = 250;
@@ -193,13 +193,17 @@ export class Relay {
 
   private waitForMajority(link: RelayLink, marker: Marker): void {
     const { access, host } = this;
+    let acknowledged = 0;
     const wait = (command: WaitCommand, replicas: number, leftMs: number) => {
       const since = host.now();
       const done = (result: WaitResult) => {
         const next = nextWait(result, access, marker.offset);
-        // The time for which the server stalled does not count against the replicas.
+        if (!next) return this.release(result, this.batches.indexOf(marker.batch) + 1);
+        // The timeout does not include stalls of the server, and restarts while the replicas work through a backlog.
         const waitedMs = Math.min(host.now() - since, STALL_MS);
-        if (!next) this.release(result, this.batches.indexOf(marker.batch) + 1);
+        const before = acknowledged;
+        acknowledged = Math.min(majorityOffset(result, access), marker.offset);
+        if (acknowledged > before) wait(...next, access.timeoutMs);
         else if (waitedMs < leftMs) wait(...next, leftMs - waitedMs);
         else this.fail('unconfirmed', `too few servers had the writes on disk within ${access.timeoutMs} ms`);
       };
@@ -363,7 +367,10 @@ export class Relay {
       const waitedMs = this.host.now() - oldest.since;
       const limitMs = Math.max(MAX_STALL_MS, this.access.timeoutMs);
       if (waitedMs >= limitMs)
-        this.fail('unconfirmed', `the server was busy, paused or at maxclients for ${limitMs} ms`);
+        this.fail(
+          'unconfirmed',
+          `the server was busy, paused, at maxclients or ahead of its replicas for ${limitMs} ms`,
+        );
       else if (waitedMs >= STALL_MS && this.term?.role === 'master') this.findNewMaster(this.term);
       this.watch();
     });
@@ -381,6 +388,12 @@ export class Relay {
     for (const session of this.sessions) session.suspend(ms > 0);
     if (suspension) this.host.after(ms, () => this.suspension === suspension && this.suspend(0));
   }
+}
+
+/** Returns the highest offset that the required number of peers has acknowledged. */
+function majorityOffset({ replicas }: ReplicationView, { peers, required }: RelayAccess): number {
+  const offsets = replicas.filter(({ host }) => peers.includes(host)).map(({ offset }) => offset);
+  return offsets.sort((one, other) => other - one)[required - 1] ?? 0;
 }
 
 function isSameTerm(one: ReplicationView, other: ReplicationView): boolean {
