@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-fddc43cb
-      ConfigMap/application-agent-6d95f75f
+      ConfigMap/application-agent-1adc2cb5
+      ConfigMap/application-agent-99bdae16
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-fddc43cb
+                  name: application-agent-1adc2cb5
               - configMap:
-                  name: application-agent-6d95f75f
+                  name: application-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

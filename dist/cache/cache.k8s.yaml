@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-fddc43cb
-      ConfigMap/cache-agent-6d95f75f
+      ConfigMap/cache-agent-1adc2cb5
+      ConfigMap/cache-agent-99bdae16
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-364191e5
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-fddc43cb
+                  name: cache-agent-1adc2cb5
               - configMap:
-                  name: cache-agent-6d95f75f
+                  name: cache-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-fddc43cb
-      ConfigMap/development-agent-6d95f75f
+      ConfigMap/development-agent-1adc2cb5
+      ConfigMap/development-agent-99bdae16
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-364191e5
       ConfigMap/development-verify-7cdfe6dc
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-fddc43cb
+                  name: development-agent-1adc2cb5
               - configMap:
-                  name: development-agent-6d95f75f
+                  name: development-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

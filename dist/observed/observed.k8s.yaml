@@ -602,8 +602,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-fddc43cb
-      ConfigMap/observed-agent-6d95f75f
+      ConfigMap/observed-agent-1adc2cb5
+      ConfigMap/observed-agent-99bdae16
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-364191e5
@@ -1023,9 +1023,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-fddc43cb
+                  name: observed-agent-1adc2cb5
               - configMap:
-                  name: observed-agent-6d95f75f
+                  name: observed-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-fddc43cb
-      ConfigMap/production-agent-6d95f75f
+      ConfigMap/production-agent-1adc2cb5
+      ConfigMap/production-agent-99bdae16
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-364191e5
       ConfigMap/production-verify-7cdfe6dc
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-fddc43cb
+                  name: production-agent-1adc2cb5
               - configMap:
-                  name: production-agent-6d95f75f
+                  name: production-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

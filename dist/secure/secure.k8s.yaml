@@ -580,8 +580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-fddc43cb
-      ConfigMap/secure-agent-6d95f75f
+      ConfigMap/secure-agent-1adc2cb5
+      ConfigMap/secure-agent-99bdae16
       ConfigMap/secure-config-b79c4504
       ConfigMap/secure-verify-364191e5
       ConfigMap/secure-verify-7cdfe6dc
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: secure-config-b79c4504
               - configMap:
-                  name: secure-agent-fddc43cb
+                  name: secure-agent-1adc2cb5
               - configMap:
-                  name: secure-agent-6d95f75f
+                  name: secure-agent-99bdae16
         - name: auth
           secret:
             defaultMode: 288

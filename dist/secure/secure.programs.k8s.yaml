@@ -12,10 +12,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-fddc43cb
+  name: secure-agent-1adc2cb5
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program d4ccf51b, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 47158d26, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -509,9 +509,9 @@ data:
     pending[e]){let o=this.accounts.userPasswordCommand(s);r?.ask(o,({kind:i})=>{i==="reply"&&o.join()===this.accounts.userPasswordCommand(s).join()&&this.pending[e].
     delete(s)},Sm)}}};var Jd=50,Zd=500,vm=3e3;function ec(t,e,{term:n,ballot:r,isLeading:s,isPreparing:o}){let{now:i,plan:a}=t,{epoch:d}=n,c=L(t,n.master);if(c===void 0||d<r.epoch||o||
     !n.isWritable||!A(t))return m(e,"there is no master to announce");let l=e.epoch===d?e:{epoch:d,since:i},{since:p=i,announcedAt:u}=l;if(s&&u===void 0){let h=ue(t).
-    filter(v=>v.term.epoch===d).length;if(!(t.isGatewayDown!==void 0)&&h<a.minReplicas&&i-p<Jd)return{...m(l,"waiting for the replicas to join"),again:p+Jd-i}}else{
-    let h=(u??p)+Zd,g=!1;for(let v of t.sentinels.values())g||=(P(v,h)?.epoch??d)<d;if(!g)return m(l,"the Sentinels report the current epoch")}return{...m({...l,announcedAt:i},
-    "announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function tc(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
+    filter(g=>g.term.epoch===d).length;if(!a.holdsReplies&&h<a.minReplicas&&i-p<Jd)return{...m(l,"waiting for the replicas to join"),again:p+Jd-i}}else{let h=(u??p)+
+    Zd,g=!1;for(let v of t.sentinels.values())g||=(P(v,h)?.epoch??d)<d;if(!g)return m(l,"the Sentinels report the current epoch")}return{...m({...l,announcedAt:i},"\
+    announcing the master",{sentinels:0}),orders:[{do:"announce",master:c,epoch:d}]}}function tc(t,e,{term:n},r){let{plan:s,now:o,sentinels:i}=t;if(s.strict||n.master===
     s.ordinal)return eo;if(E(t)?.role!=="master"){for(let g of i.values())if(P(g,o-Zd)?.failoverInProgress)return{...eo,needs:{own:50}};return eo}let{since:a,number:d}=e,
     c={allReplicas:100};if(a===void 0){let g={since:o,number:r()};return{...m(g,"reading the Sentinels' votes",c),orders:[{do:"ask-given-votes",number:g.number}]}}if(d===
     void 0||o-a>vm)return m(e,"left to the Sentinels");let l=[...i.values()].flatMap(({vote:g})=>g?.order===d?[g]:[]),p=l.find(({leader:g,epoch:v})=>l.filter(S=>S.leader===
@@ -1089,7 +1089,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-agent-6d95f75f
+  name: secure-agent-99bdae16
 data:
   agent.cjs.part2: |
     let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()} (${r}), so nothing was started. Check that the volume is writable and\
@@ -1266,13 +1266,13 @@ data:
     pollFiles(e,n);let r=this.fileCheck.due;for(let i of this.tasks)r=Math.min(r,i.tick(n));let s=`${this.context.passwords.used} ${this.context.passwords.accepted}`;
     s!==this.rolePasswords&&this.memory.member.role.role?.kind==="leader"&&this.driver.reapply("role"),this.rolePasswords=s,e.sentinelCpu=this.transport.sentinels.cpu,
     e.clientsDisconnected=this.transport.servers.disconnected,e.isProxied=n-this.proxyCheckedAt<bS,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState;
-    let o=this.gateway?.downAt??1/0;return e.isGatewayDown=this.gateway&&n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.
-    executor.enqueueWrite("save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),RS),r}n(!0)})}publish(e){this.peerNetwork.publish(
-    e)}persist(e,n){this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.
-    hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(M(n,e.now-Dp)?.role)}this.whenDecided()}get isChangingMaster(){
-    let{observed:e,memory:n}=this,{failoverInProgress:r}=x(e,e.now-Dp);return r||n.switchover.current!==void 0||un(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;
-    this.lifecycle.poll(n);let s=(0,gn.existsSync)((0,Xo.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=xp(r,e.realNow)??e.
-    switchover,e.promoteOrdered=(0,gn.existsSync)((0,Xo.join)(r,"promote"))}};var Qo=require("node:path");var Dt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Qo.join)(e,"user-passwords"),this.stored=AS(_(this.path))}dir;users;path;stored;hashesOf(e){
+    let o=this.gateway?.downAt??1/0;return e.isGatewayDown=n>=o,e.isGatewayDown?r:Math.min(r,o)}execute(e){this.executor.execute(e)}saveRecord(e,n){this.executor.enqueueWrite(
+    "save-record",async()=>{try{await this.recordFile.write(e)}catch(r){throw setTimeout(()=>n(!1),RS),r}n(!0)})}publish(e){this.peerNetwork.publish(e)}persist(e,n){
+    this.lifecycle.saveState(e,n)}log(e){this.context.log(e),this.counters.count(e)}decided(){let{observed:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.
+    servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(M(n,e.now-Dp)?.role)}this.whenDecided()}get isChangingMaster(){let{observed:e,
+    memory:n}=this,{failoverInProgress:r}=x(e,e.now-Dp);return r||n.switchover.current!==void 0||un(n)}pollFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.
+    poll(n);let s=(0,gn.existsSync)((0,Xo.join)(r,"hand-over.asked"));e.stopRequestedAt=s?e.stopRequestedAt??n:void 0,e.switchover=xp(r,e.realNow)??e.switchover,e.promoteOrdered=
+    (0,gn.existsSync)((0,Xo.join)(r,"promote"))}};var Qo=require("node:path");var Dt=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,Qo.join)(e,"user-passwords"),this.stored=AS(_(this.path))}dir;users;path;stored;hashesOf(e){
     return this.stored[e]??[]}refresh(){let e={...this.stored},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=J((0,Qo.join)(this.dir,r));if(s===void 0)return{user:r,
     changed:!1,fault:o?"its key is not in the Secret":i};let[a]=this.hashesOf(r),d=we(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});
     return n.some(({changed:r})=>r)&&(H(this.path,JSON.stringify(e)),this.stored=e),n}};function AS(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Up=require("node:crypto"),ps=require("node:fs"),Sn=require("node:path");var Fp="cli-password.",MS=6e4;function Hp(t,[e,n]){if(e!=="redis"&&e!=="sentinel")throw new Error("usage: agent.cjs cli-login redis|sentinel [USER]");if(!(e==="\

@@ -312,7 +312,7 @@ export class Agent implements DriverHost {
     observed.data = this.lifecycle.data;
     observed.sentinelState = this.lifecycle.sentinelState;
     const gatewayDownAt = this.gateway?.downAt ?? Infinity;
-    observed.isGatewayDown = this.gateway && now >= gatewayDownAt;
+    observed.isGatewayDown = now >= gatewayDownAt;
     return observed.isGatewayDown ? due : Math.min(due, gatewayDownAt);
   }
 

@@ -81,6 +81,25 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
     }
   });
 
+  it('waits for the only intact copy instead of returning to a deposed master', () =>
+    survives(profile, (topology) => {
+      const { ledger } = topology.world;
+      topology.isolate(0, 15_000);
+      topology.until(
+        'server 0 lacks a confirmed write',
+        () => ledger.missing(topology.server(0).dataset).confirmed.length > 0,
+      );
+      const [master, replica] = topology.server(1).role === 'master' ? [1, 2] : [2, 1];
+      topology.pod(master).volume.damaged = true;
+      topology.kill(master);
+      topology.crash(replica, 40_000);
+      topology.run(39_000);
+      expect(topology.logged('promotes'), 'the first start and one failover').toBe(2);
+      topology.run(10_000);
+      // If the replica's file has no mark of the new epoch yet, it proves nothing, and an operator must decide.
+      topology.pod(replica).run.promoteOrdered = true;
+    }));
+
   it('does not promote a lagging replica when the master crashes during the replacement of the other', () =>
     survives(profile, (topology) => {
       letServer2Lag(topology);

@@ -44,8 +44,7 @@ export function decideAnnouncement(
     // A replica that has joined the term connects while the Sentinels inform the clients.
     const joined = peerReports(observed).filter((peer) => peer.term.epoch === epoch).length;
     // A relay lets new clients wait for the replicas, so they get no errors.
-    const hasRelay = observed.isGatewayDown !== undefined;
-    if (!hasRelay && joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
+    if (!plan.holdsReplies && joined < plan.minReplicas && now - since < REPLICAS_WAIT_MS) {
       return { ...idle(memory, 'waiting for the replicas to join'), again: since + REPLICAS_WAIT_MS - now };
     }
   } else {

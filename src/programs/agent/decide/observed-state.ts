@@ -273,7 +273,7 @@ export interface ObservedState {
   readonly switchover?: ReceivedSwitchover;
   /** Whether a proxy polls this agent to find the master. */
   readonly isProxied?: boolean;
-  /** Whether the pod's relay has exited or hangs, so that the pod serves no clients. Undefined without a relay. */
+  /** Whether the pod's relay has exited or hangs, so that the pod serves no clients. Only `durable` has a relay. */
   readonly isGatewayDown?: boolean;
   /** The server process that a client has made a writable replica. Its offset does not reflect that client's writes. */
   readonly divergedRun?: string;
