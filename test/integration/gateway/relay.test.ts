@@ -335,6 +335,8 @@ describe('the relay', () => {
     const admin = Connection.open(master.endpoint);
     onTestFinished(() => admin.close());
     await admin.ready;
+    // A server that gets no CPU for 5 s during the script would otherwise reply BUSY.
+    await admin.send(['CONFIG', 'SET', 'busy-reply-threshold', '60000']);
     // The busy server reads the write and the confirmation together, and replies in reverse order.
     void admin.send(['EVAL', busyFor(200), '0']);
     await sleep(20);
