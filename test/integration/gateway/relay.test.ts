@@ -335,10 +335,9 @@ describe('the relay', () => {
     const admin = Connection.open(master.endpoint);
     onTestFinished(() => admin.close());
     await admin.ready;
-    // A server that gets no CPU for 5 s during the script would otherwise reply BUSY.
-    await admin.send(['CONFIG', 'SET', 'busy-reply-threshold', '60000']);
     // The busy server reads the write and the confirmation together, and replies in reverse order.
-    void admin.send(['EVAL', busyFor(200), '0']);
+    // The loop takes over 100 ms. In Redis 8, TIME does not advance in a script until the server starts to reply BUSY.
+    void admin.send(['EVAL', 'for i = 1, 3e7 do end', '0']);
     await sleep(20);
     const write = connection.send(['SET', 'key', '1']);
     await sleep(20);
