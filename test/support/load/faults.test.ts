@@ -132,7 +132,9 @@ describe('the fault catalogue', () => {
   });
 
   it('guarantees in the strict profile that there is no split brain', () => {
-    for (const fault of CATALOGUE) expect(fault.promises(strict)?.twoMasters ?? 'never').toBe('never');
+    // Only durable has a relay, so the gateway's faults do not apply.
+    const faults = CATALOGUE.filter(({ name }) => !name.startsWith('gateway '));
+    for (const fault of faults) expect(fault.promises(strict)?.twoMasters).toBe('never');
   });
 
   it('is shuffled by the seed, with each fault equally often', () => {
