@@ -1,6 +1,14 @@
 import type { LogEvent } from './log.js';
 
-export const MOVER_PHASES = ['starting', 'copying', 'following', 'moved', 'independent', 'waiting'] as const;
+export const MOVER_PHASES = [
+  'starting',
+  'copying',
+  'following',
+  'moved',
+  'independent',
+  'waiting',
+  'no-writer',
+] as const;
 
 export const MOVER_STATUS_VERSION = 1;
 
@@ -18,6 +26,7 @@ export interface MoverStatus {
    * - `moved`: the cutover is done. The target accepts writes, and the source is kept in sync with it.
    * - `independent`: the topology has its own data, so the mover is idle.
    * - `waiting`: the mover cannot copy data, for the reason in `text`.
+   * - `no-writer`: both sides are read-only.
    */
   readonly phase: (typeof MOVER_PHASES)[number];
   /** A human-readable summary. */

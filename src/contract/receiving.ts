@@ -4,9 +4,9 @@
  *
  * A topology that receives data consists only of replicas. The agents elect one server, the head, which replicates from
  * the feeder. The other servers replicate from the head. No Sentinel runs until the topology is promoted, after which
- * the agents elect a master. A promotion is final, except in a topology with `standbyOf`; see `site.ts`.
+ * the agents elect a master. The topology receives data again if its writes move to another side; see `writer.ts`.
  */
-import type { SiteRecord } from './site.js';
+import type { WriterRecord } from './writer.js';
 
 /**
  * The agent's HTTP path for loading data into a topology and then making the topology writable (promoting it).
@@ -55,14 +55,6 @@ export interface LoadRecord {
   readonly problem?: string;
 }
 
-/**
- * The state of a migration. An agent stores this record on behalf of the migration pod, and does not copy it to other
- * agents.
- */
-export interface MigrationRecord {
-  readonly version: number;
-}
-
 /** The ID and state of a topology's current data set. Each agent keeps this record on its volume. */
 export interface IncarnationRecord {
   readonly phase: Phase;
@@ -78,12 +70,10 @@ export interface IncarnationRecord {
   readonly promotedOffset?: number;
   /** The epoch in which the head recorded the order to become writable. */
   readonly promotedIn?: number;
-  /** The state of a migration into this topology. It is dropped when `id` changes. */
-  readonly migration?: MigrationRecord;
   /** Whether this volume has ever been in the phase `receiving` (in a migration or restore, or as a read-only site). */
   readonly hasReceived?: boolean;
-  /** The topology's role as an active or standby site. Undefined unless the topology has ever had `standbyOf`. */
-  readonly site?: SiteRecord;
+  /** Which side may accept writes. Undefined unless the topology has ever had `standbyOf` or a cutover. */
+  readonly writer?: WriterRecord;
 }
 
 /** An agent's stored record of the topology's data, together with the current state of any load. */
@@ -133,11 +123,9 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
       /** Lets this load overwrite data from a completed load of another source. Set only if the user asks for it. */
       readonly discard?: boolean;
     }
-  /** Stores the state of a migration. Any server's agent accepts this order, in the phases `receiving` and `active`. */
-  | { readonly order: 'migration'; readonly record: MigrationRecord }
   | { readonly order: 'record'; readonly load: LoadRecord }
-  /** Stores a new version of the `SiteRecord`, and makes the site writable or read-only to match its role. */
-  | { readonly order: 'site'; readonly site: SiteRecord }
+  /** Stores a new version of the `WriterRecord`, and makes the topology writable or read-only to match its role. */
+  | { readonly order: 'writer'; readonly writer: WriterRecord }
   /**
    * Lets an active site's server start after all its servers were down. The bridge sends this order once it has checked
    * that the other site is not active.
@@ -157,7 +145,7 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
 
 /** Whether the topology is a standby that has had a complete copy of the active site's data at least once. */
 export function isSyncedStandby(record: IncarnationRecord | undefined): boolean {
-  return record?.site?.role === 'standby' && record.site.syncedAt !== undefined;
+  return record?.writer?.role === 'standby' && record.writer.syncedAt !== undefined;
 }
 
 /**

@@ -2,57 +2,10 @@
  * The protocol between two topologies that name each other in `standbyOf`. Each of them is a site.
  *
  * At most one site is active. The other site is read-only, and replicates through its own bridge pod. The two bridges
- * are the only pods that connect across sites.
+ * are the only pods that connect across sites. `writer.ts` defines which site is active.
  */
 import type { LogEvent } from './log.js';
-
-export const SITE_ROLES = ['active', 'standby', 'demoted', 'fenced'] as const;
-
-/**
- * The role of a site, which is one of two topologies that name each other in `standbyOf`.
- *
- * - `active`: the site accepts writes.
- * - `standby`: the site is read-only, and replicates from the other site.
- * - `demoted`: a planned switch has made the site read-only, and it does not replicate from the other site yet.
- * - `fenced`: the site is read-only because the other site was promoted more recently (it has a higher `term`). It may
- *   hold writes that the other site lacks.
- */
-export type SiteRole = (typeof SITE_ROLES)[number];
-
-/** A topology's role as an active or standby site. Agents keep it on their volumes; no configuration sets it. */
-export interface SiteRecord {
-  /**
-   * The record's version, which increases with each change. Agents copy the newest record from each other. 0 means
-   * that there is no record yet.
-   */
-  readonly version: number;
-  readonly role: SiteRole;
-  /** A counter that increases with each promotion of a site, and never decreases. */
-  readonly term: number;
-  /**
-   * The ID that two sites share once one of them has replicated from the other. The `term` values of two sites are
-   * compared only if the sites have the same ID.
-   */
-  readonly pair?: string;
-  /** The ID of the other site's data set. Only data with that ID may replace this site's data. */
-  readonly follows?: string;
-  /**
-   * A time in milliseconds since 1970. This site has every write that the active site accepted before that time. Saved
-   * every 10 s.
-   */
-  readonly syncedAt?: number;
-  /** Whether the site was promoted without proof that it had received all of the other site's writes. */
-  readonly isForced?: boolean;
-}
-
-/**
- * Returns a positive number if `one` is the newer record. The term comes first, because a head that was cut off may have
- * stored versions that no other agent has seen. Those versions must not undo a later promotion.
- */
-export function compareSites(one: SiteRecord, other: SiteRecord): number {
-  const isActive = ({ role }: SiteRecord) => Number(role === 'active');
-  return one.term - other.term || one.version - other.version || isActive(one) - isActive(other);
-}
+import type { WriterClaim, WriterRecord } from './writer.js';
 
 /** A point in a replication stream. */
 export interface SitePosition {
@@ -87,12 +40,18 @@ export const SITE_STATUS_VERSION = 1;
 /** The read-only command with which a client asks a bridge pod for its {@link SiteStatus}. The reply is JSON. */
 export const SITE_COMMAND = 'SITE';
 
+/**
+ * The command that returns a site's `WriterClaim` as JSON. It needs no login, so that a site learns of the other site's
+ * promotion even after that site has changed its password.
+ */
+export const CLAIM_COMMAND = 'CLAIM';
+
 /** The state of a site, as observed by its bridge, the pod that connects it to the other site. */
 export interface SiteStatus {
   readonly version: typeof SITE_STATUS_VERSION;
   /** The ID of the site's data set. */
   readonly id: string;
-  readonly record: SiteRecord;
+  readonly record: WriterRecord;
   /** The number of servers that reply. */
   readonly servers: number;
   readonly hasMaster: boolean;
@@ -121,6 +80,10 @@ export interface SiteStatus {
     readonly usedMemory: number;
     readonly databases: number;
   };
+}
+
+export function claimOf({ id, record: { role, term, pair }, keys }: SiteStatus): WriterClaim {
+  return { id, record: { role, term, pair }, hasData: keys > 0 };
 }
 
 export const BRIDGE_STATES = [
@@ -160,6 +123,8 @@ export interface BridgeStatus {
   readonly site?: SiteStatus;
   /** The status of the other site. Undefined if that site cannot be reached. */
   readonly peer?: SiteStatus;
+  /** Whether the other site refuses this site's password or certificate. */
+  readonly isLoginRefused?: boolean;
   /**
    * The replication lag: the oldest write that this site lacks is at most this many seconds old. Undefined if the site
    * has never been in sync.
@@ -204,7 +169,7 @@ export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | u
   }
   if (site.keys === 0 && peer.keys === 0) return undefined;
   if (role !== 'demoted' || peerRole !== 'standby' || site.keys === 0) {
-    return "It is unknown which site has the newest data. Choose one with 'cdkrs promote --force'.";
+    return "It is unknown which site has the newest data. Run 'cdkrs status' on both.";
   }
   const isDraining = site.commonPosition !== undefined && !includesPosition(site.commonPosition, site.position);
   return isDraining ? 'Some servers of this site still lack the latest writes.' : undefined;

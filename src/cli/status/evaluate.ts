@@ -1,4 +1,5 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
+import { isSiteRecord } from '../../contract/writer.js';
 import { type AgentView, type CombinedInfo, infoOf, NO_REPORT, viewOf } from './agent-views.js';
 import { backupFindings, describeBackups } from './backup-findings.js';
 import type { Evaluation, Finding, SentinelRow, ServerRow, StatusVerdict, Wait } from './evaluation.js';
@@ -77,9 +78,9 @@ export function evaluate(observation: Observation): Evaluation {
     ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
     ...asSymptomsOf(NO_SERVERS, connectionFindings(observation.connections, objects, masterPod)),
     ...clientFindings(agents),
-    ...transferFindings(observation.transfer),
-    ...siteFindings(topology, observation.bridge, incarnation?.site),
-    ...(isReceiving(incarnation) && !incarnation?.site
+    ...transferFindings(observation.transfer, incarnation),
+    ...siteFindings(topology, observation.bridge, incarnation?.writer),
+    ...(isReceiving(incarnation) && !isSiteRecord(incarnation?.writer)
       ? []
       : backupFindings(topology, observation.backups, incarnation?.id)),
     ...switchedServiceFindings(observation.topology, observation.revertedServices),

@@ -1,8 +1,9 @@
 import type { PasswordStatus } from '../../contract/agent-status.js';
 import type { MoverStatus } from '../../contract/mover.js';
 import type { IncarnationStatus } from '../../contract/receiving.js';
-import type { BridgeStatus, SiteRecord } from '../../contract/site.js';
+import type { BridgeStatus } from '../../contract/site.js';
 import type { Verdict } from '../../contract/verification.js';
+import type { WriterRecord } from '../../contract/writer.js';
 
 /**
  * The overall health of a topology. `degraded` means that clients are served normally, but the backups or the standby
@@ -82,12 +83,12 @@ export interface Evaluation {
    * The ID, phase (such as `receiving` or `active`) and loading progress of the topology's data.
    * @default - no agent reports them
    */
-  readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'head' | 'site'>;
+  readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'head' | 'writer'>;
   /**
    * The topology's disaster recovery role (such as active or standby) and its lag behind the other site.
    * @default - the topology has no bridge pod to another site, or that pod does not reply
    */
-  readonly site?: Pick<BridgeStatus, 'state' | 'text' | 'lagSeconds'> & Partial<Pick<SiteRecord, 'role' | 'term'>>;
+  readonly site?: Pick<BridgeStatus, 'state' | 'text' | 'lagSeconds'> & Partial<Pick<WriterRecord, 'role' | 'term'>>;
   /** The pod whose server reports the master role. @default - there is no master, or more than one */
   readonly master?: string;
   /** The earliest expiry among the pods' certificates, in ISO 8601 format. @default - the topology does not use TLS */

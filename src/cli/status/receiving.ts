@@ -1,4 +1,5 @@
 import type { IncarnationStatus } from '../../contract/receiving.js';
+import { isSiteRecord, newestWriter } from '../../contract/writer.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
@@ -9,7 +10,10 @@ import type { ObservedPod } from './observe.js';
  * While data is loading, uses the agent of the head, which has the newest state.
  */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
-  const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
+  const all = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
+  // An agent that has missed a demotion still reports the phase `active`.
+  const newest = newestWriter(all);
+  const statuses = newest && newest.role !== 'active' ? all.filter(({ phase }) => phase !== 'active') : all;
   const inPhase = (phase: IncarnationStatus['phase']) => statuses.filter((status) => status.phase === phase);
   const heads = pods.flatMap(({ agent }) =>
     agent?.incarnation && agent.known?.plan.hasServer && agent.incarnation.head === agent.known?.plan.ordinal
@@ -18,8 +22,8 @@ export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarna
   );
   const [status] = [...inPhase('active'), ...inPhase('promoting'), ...heads, ...inPhase('receiving'), ...statuses];
   if (!status) return undefined;
-  const { phase, id, load, attached, head, site } = status;
-  return { phase, id, load, attached, head, site };
+  const { phase, id, load, attached, head, writer } = status;
+  return { phase, id, load, attached, head, writer };
 }
 
 /**
@@ -51,7 +55,7 @@ export function* receivingFindings(
       message: 'no server has been elected to receive the data',
       fix: "Start a majority of the servers. The agents' logs name the servers that the election is waiting for",
     };
-  } else if (phase === 'receiving' && !attached && !incarnation?.site) {
+  } else if (phase === 'receiving' && !attached && !isSiteRecord(incarnation?.writer)) {
     yield {
       kind: 'warning',
       message: 'no mover or restore Job is connected, so no data is being loaded and the topology stays read-only',

@@ -1,6 +1,7 @@
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS, type SiteRecord } from '../../contract/site.js';
+import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS } from '../../contract/site.js';
+import { isSiteRecord, type WriterRecord } from '../../contract/writer.js';
 import { BridgePod } from '../shared/bridge-pod.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
@@ -39,11 +40,11 @@ export function siteOf(bridge: ObservedBridge | undefined): Evaluation['site'] {
 export function* siteFindings(
   topology: string,
   bridge: ObservedBridge | undefined,
-  record?: SiteRecord,
+  record?: WriterRecord,
 ): Generator<Finding> {
   const fix = `kubectl logs deployment/${new Names(topology).bridge}`;
   if (!bridge) {
-    if (!record || record.role === 'active') return;
+    if (!isSiteRecord(record) || record.role === 'active') return;
     const restore = `add 'standbyOf' again, or see docs/disaster-recovery.md#promote-a-site-by-hand`;
     yield {
       kind: 'error',
@@ -53,12 +54,20 @@ export function* siteFindings(
   } else if ('error' in bridge) yield { kind: 'degraded', message: bridge.error, fix };
   else if (['blocked', 'split-brain', 'no-active-site'].includes(bridge.state)) {
     yield { kind: 'error', message: 'the two sites are in conflict, which you must resolve', fix: bridge.text };
+  } else if (bridge.isLoginRefused) {
+    yield {
+      kind: 'error',
+      message: "the other site refuses this site's password or certificate, so no data is replicated",
+      fix: "Give both sites the same password, or correct 'standbyOf.password' and 'standbyOf.tls'",
+    };
   } else if (!bridge.peer) {
     yield {
       kind: 'degraded',
       message: 'the other site cannot be reached',
       fix: `check 'standbyOf' and the network; ${fix}`,
     };
+  } else if (bridge.state !== 'active' && !bridge.peer.hasMaster) {
+    yield { kind: 'degraded', message: 'the active site has no master', fix: "Run 'cdkrs status' on the other site" };
   } else if (bridge.state !== 'active' && !(Number(bridge.lagSeconds) <= MAX_HEALTHY_LAG_SECONDS)) {
     yield { kind: 'degraded', message: 'the standby is not in sync', fix };
   }

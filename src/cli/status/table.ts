@@ -47,7 +47,7 @@ export function evaluationText(evaluation: Evaluation): string {
 
 function roleText({ master, incarnation }: Evaluation): string {
   if (!isReceiving(incarnation)) return master === undefined ? 'no single master found' : `${master} is master`;
-  if (incarnation?.site) return `${incarnation.site.role}, read-only`;
+  if (incarnation?.writer && incarnation.writer.term > 0) return `${incarnation.writer.role}, read-only`;
   const load = incarnation?.load;
   return `receiving data, read-only (${load ? `${load.source}: ${load.state}` : 'nothing is loaded yet'})`;
 }

@@ -3,9 +3,11 @@ import { COMPONENT } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
 import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
+import { hasCutOver } from '../../contract/writer.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
-import type { Finding } from './evaluation.js';
+import type { Evaluation, Finding } from './evaluation.js';
+import { isReceiving } from './receiving.js';
 
 /** The observed state of a migration or restore. */
 export interface ObservedTransfer extends Pick<MoverStatus, 'phase' | 'text'> {
@@ -39,14 +41,30 @@ export async function observeTransfer(
   return mover && queryMover(mover.metadata.name, query);
 }
 
-/** Reports a stalled migration or restore as a warning. It is not an error, because the servers are not affected. */
-export function* transferFindings(seen: ObservedTransfer | undefined): Generator<Finding> {
-  if (seen?.phase !== 'waiting') return;
-  yield {
-    kind: 'warning',
-    message: `data is not being copied: ${seen.text}`,
-    fix: `The pod keeps retrying. For earlier errors, run kubectl logs ${seen.pod}`,
-  };
+/**
+ * Reports a stalled migration or restore. That is only a warning while the topology accepts writes. Otherwise, it is
+ * possible that no side does.
+ */
+export function* transferFindings(
+  seen: ObservedTransfer | undefined,
+  incarnation: Evaluation['incarnation'],
+): Generator<Finding> {
+  const writer = incarnation?.writer;
+  if (!seen && writer && writer.role !== 'active' && hasCutOver(writer)) {
+    yield {
+      kind: 'error',
+      message: `the topology is read-only, because a cutover has moved its writes to ${writer.migration?.external}`,
+      fix: 'Uninstall the topology, or see docs/migration.md#make-the-topology-writable-again',
+    };
+  } else if (seen?.phase === 'no-writer') {
+    yield { kind: 'error', message: 'no side of the migration accepts writes', fix: seen.text };
+  } else if (seen?.phase === 'waiting') {
+    yield {
+      kind: isReceiving(incarnation) ? 'degraded' : 'warning',
+      message: `data is not being copied: ${seen.text}`,
+      fix: `The pod keeps retrying. For earlier errors, run kubectl logs ${seen.pod}`,
+    };
+  }
 }
 
 async function queryMover(pod: string, query: Query): Promise<ObservedTransfer> {

@@ -40,10 +40,10 @@ export function policyOf(settings: TopologySettings): Policy {
 
 /**
  * Whether a new topology starts read-only, and waits for data from a migration, a restore or the active site of an
- * active-standby pair.
+ * active-standby pair. With `migrateTo`, a topology that has lost its volumes may have been cut over already.
  */
-export function mayReceive({ migrateFrom, restore, standbyOf }: TopologySettings): boolean {
-  return (migrateFrom ?? restore ?? standbyOf) !== undefined;
+export function mayReceive({ migrateFrom, migrateTo, restore, standbyOf }: TopologySettings): boolean {
+  return (migrateFrom ?? migrateTo ?? restore ?? standbyOf) !== undefined;
 }
 
 export function agentFacts(settings: TopologySettings): AgentFacts {

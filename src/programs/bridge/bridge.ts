@@ -1,9 +1,7 @@
 import { EventEmitter, once } from 'node:events';
-import { checkVersion } from '../../contract/log.js';
 import {
   type BridgeEvent,
   type BridgeStatus,
-  SITE_COMMAND,
   SITE_STATUS_VERSION,
   type SiteRequest,
   type SiteStatus,
@@ -18,7 +16,7 @@ import { decideRequest, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
 import { LocalSite, type ObservedSite } from './local-site.js';
 import { PeerServer } from './peer-server.js';
-import { PolledConnection } from './polled-connection.js';
+import { PeerSite } from './peer-site.js';
 import type { ReplicationOptions } from './replicate.js';
 import { Replication } from './replication.js';
 import { replicatedPosition } from './summary.js';
@@ -35,11 +33,6 @@ const SITE_POLL_MS = 500;
  * while the sites switch roles.
  */
 const REQUEST_POLL_MS = 10;
-/**
- * The timeout for a status request to the other site's bridge. That bridge needs an extra second to reply if one of its
- * site's pods is down.
- */
-const PEER_TIMEOUT_MS = 3000;
 /**
  * How long a user's command may go without progress before it fails. The timeout keeps a command from taking effect
  * long after the user has given up.
@@ -61,14 +54,12 @@ interface OpenRequest {
 export class Bridge {
   private readonly local: LocalSite;
   private readonly peerServer: PeerServer;
-  private readonly peerConnection: PolledConnection;
+  private readonly peer: PeerSite;
   private readonly replication: Replication;
   private readonly wakeUps = new EventEmitter();
   private summary: Pick<BridgeStatus, 'state' | 'text'> = { state: 'starting', text: 'Connecting to both sites.' };
   private site?: SiteStatus;
   private lastHead?: number;
-  private peer?: SiteStatus;
-  private peerFailure = 'It has not replied yet.';
   private heartbeatFailure?: string;
   private lag: LagMemory = { pending: [] };
   private open?: OpenRequest;
@@ -79,16 +70,17 @@ export class Bridge {
     private readonly log: Logger<BridgeEvent>,
   ) {
     this.local = new LocalSite(options.topology);
-    this.peerServer = new PeerServer(options.listener, this.local);
-    this.peerConnection = new PolledConnection(options.peer, PEER_TIMEOUT_MS);
+    this.peerServer = new PeerServer(options.listener, this.local, () => this.site);
+    this.peer = new PeerSite(options.peer);
     this.replication = new Replication(options, this.local.topology, log);
   }
 
   get status(): BridgeStatus {
-    const { site, peer } = this;
+    const { site } = this;
+    const { status: peer, isLoginRefused } = this.peer;
     const syncedAt = site?.record.role === 'active' ? undefined : (this.lag.syncedAt ?? site?.record.syncedAt);
     const lagSeconds = syncedAt === undefined ? undefined : Math.max(0, Math.ceil((Date.now() - syncedAt) / 100) / 10);
-    return { version: SITE_STATUS_VERSION, ...this.summary, site, peer, lagSeconds };
+    return { version: SITE_STATUS_VERSION, ...this.summary, site, peer, isLoginRefused, lagSeconds };
   }
 
   async run(): Promise<void> {
@@ -97,7 +89,7 @@ export class Bridge {
       this.repeat('poll', () => this.pollPeer()),
       this.repeat('heartbeat', () => this.beat()),
     ]);
-    for (const part of [this.peerServer, this.peerConnection, this.local]) part.close();
+    for (const part of [this.peerServer, this.peer, this.local]) part.close();
     this.replication.stop();
   }
 
@@ -144,18 +136,9 @@ export class Bridge {
 
   private async pollPeer(): Promise<void> {
     const askedAt = Date.now();
-    try {
-      const reply: SiteStatus = JSON.parse(await this.peerConnection.ask(SITE_COMMAND));
-      const peer = checkVersion(reply, SITE_STATUS_VERSION);
-      if (peer.id === this.site?.id) throw new Error("standbyOf.server is this site's own address.");
-      const { record, position, isSettled } = peer;
-      const hasAllWrites = record.role === 'active' || (record.role === 'demoted' && isSettled);
-      if (position && hasAllWrites) this.lag = withSample(this.lag, { askedAt, position });
-      this.peer = peer;
-    } catch (error) {
-      this.peer = undefined;
-      this.peerFailure = (error as Error).message;
-    }
+    const peer = await this.peer.poll(this.site?.id);
+    const hasAllWrites = peer?.record.role === 'active' || (peer?.record.role === 'demoted' && peer.isSettled);
+    if (peer?.position && hasAllWrites) this.lag = withSample(this.lag, { askedAt, position: peer.position });
     this.wakeUps.emit('step');
   }
 
@@ -194,7 +177,7 @@ export class Bridge {
   }
 
   private async advance(open: OpenRequest, observed: ObservedSite): Promise<RequestStep> {
-    const step = decideRequest(open.request, observed.status, this.peer, Date.now());
+    const step = decideRequest(open.request, observed.status, this.peer.status, Date.now());
     if (step.do === 'finish') open.outcome.resolve(step.text);
     if (step.do === 'refuse') open.outcome.reject(new Error(step.text));
     if (step.do !== 'save' || this.open !== open) return step;
@@ -211,11 +194,13 @@ export class Bridge {
   }
 
   private async runRoutine(observed: ObservedSite): Promise<void> {
-    const { peer, replication } = this;
+    const { replication } = this;
+    const { status: peer, claim, failure } = this.peer;
     const { syncedAt } = this.lag;
     const { version, ...record } = observed.status.record;
-    const { state, text, save, action } = decideRoutine(observed.status, peer);
-    if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${this.peerFailure}` });
+    const isPeerLost = this.peer.isLost || this.open?.request.command === 'force-promote';
+    const { state, text, save, action } = decideRoutine(observed.status, peer, { claim, isPeerLost, now: Date.now() });
+    if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${failure}` });
     else if (state === 'syncing' && lacksHead(observed)) this.describe({ state, text: `${text} ${NO_HEAD}` });
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });
     if (lacksHead(observed)) return;

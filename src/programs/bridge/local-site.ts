@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DATA_DIR } from '../../contract/paths.js';
 import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
-import { compareSites, type SiteStatus } from '../../contract/site.js';
+import type { SiteStatus } from '../../contract/site.js';
+import { compareWriters } from '../../contract/writer.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Info } from '../../redis/info.js';
 import { within } from '../../redis/timer.js';
@@ -93,16 +94,20 @@ export class LocalSite {
   async save({ agents, infos, status, head = -1 }: ObservedSite, change: SiteChange): Promise<void> {
     const { version, role } = status.record;
     const isCurrent = (ordinal: number) =>
-      agents[ordinal] && compareSites(recordOf(agents[ordinal]), status.record) === 0;
+      agents[ordinal] && compareWriters(recordOf(agents[ordinal]), status.record) === 0;
     // The master's agent comes first, because it is the one that stops the writes.
     const ordinal = (role === 'active' ? [masterIn(infos), ...agents.keys()] : [head]).find(isCurrent);
     if (ordinal === undefined) throw new Error("No agent is ready to store this site's role.");
-    const site = { ...change, version: version + 1 };
-    await this.topology.order(ordinal, agents[ordinal] as IncarnationStatus, { order: 'site', site });
+    const writer = { ...change, version: version + 1 };
+    await this.topology.order(ordinal, agents[ordinal] as IncarnationStatus, { order: 'writer', writer });
   }
 
-  async allowStart({ agents }: ObservedSite): Promise<void> {
-    const orders = agents.map((agent, at) => agent && this.topology.order(at, agent, { order: 'allow-start' }));
+  /** Allows the stopped servers of an active site to start. */
+  async allowStart({ agents, infos }: ObservedSite): Promise<void> {
+    const orders = agents.map(
+      (agent, at) =>
+        agent?.phase === 'active' && !infos[at] && this.topology.order(at, agent, { order: 'allow-start' }),
+    );
     await Promise.allSettled(orders);
   }
 

@@ -1,4 +1,4 @@
-import { SITE_COMMAND } from '../../contract/site.js';
+import { CLAIM_COMMAND, claimOf, SITE_COMMAND, type SiteStatus } from '../../contract/site.js';
 import type { Info } from '../../redis/info.js';
 import { canResume, includesHistory } from '../mover/decide/sync-plan.js';
 import { MirrorSync } from '../mover/sync/mirror-sync.js';
@@ -24,9 +24,11 @@ export class PeerServer {
   private feed?: { readonly server: FeedServer; readonly task: Task; readonly certificate: string };
   private session?: Task;
 
+  /** @param lastStatus returns the site's last status. A client that has not logged in must not cause a poll. */
   constructor(
     private readonly options: FeedServerOptions,
     private readonly local: LocalSite,
+    private readonly lastStatus: () => SiteStatus | undefined,
   ) {}
 
   /** Starts listening, or starts again if the certificate has been renewed. */
@@ -35,8 +37,13 @@ export class PeerServer {
     if (this.feed?.certificate === certificate && !this.feed.task.signal.aborted) return;
     this.close();
     const status = async () => JSON.stringify((await this.local.observe()).status);
+    const claim = () => {
+      const site = this.lastStatus();
+      return JSON.stringify(site ? claimOf(site) : null);
+    };
+    const commands = { queries: { [SITE_COMMAND]: status }, publicQueries: { [CLAIM_COMMAND]: claim } };
     const task = new Task();
-    const server = task.own(await FeedServer.listen({ ...this.options, queries: { [SITE_COMMAND]: status } }));
+    const server = task.own(await FeedServer.listen({ ...this.options, ...commands }));
     this.feed = { server, task, certificate };
     task.spawn(this.accept(server, task));
   }

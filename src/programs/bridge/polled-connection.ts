@@ -1,6 +1,16 @@
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import { describe } from '../../redis/outcome.js';
+import { describe, type Failure } from '../../redis/outcome.js';
+
+/** The error of a command that was not sent, got no reply, or got an error reply. */
+export class CommandFailed extends Error {
+  constructor(
+    message: string,
+    readonly kind: Failure['kind'],
+  ) {
+    super(message);
+  }
+}
 
 /** A connection for frequent requests. It is opened on demand, and again after any failure. */
 export class PolledConnection {
@@ -14,7 +24,7 @@ export class PolledConnection {
 
   /**
    * Sends a command, and returns its reply as text.
-   * @throws Error - if there is no reply in time, or the reply is an error
+   * @throws CommandFailed - if there is no reply in time, or the reply is an error
    */
   async ask(...command: string[]): Promise<string> {
     if (!this.connection || this.connection.state === 'closed') {
@@ -24,7 +34,10 @@ export class PolledConnection {
     const outcome = await connection.send(command, this.timeoutMs);
     if (outcome.kind === 'reply') return String(outcome.reply);
     connection.close();
-    throw new Error(`${connection.endpoint.host}:${connection.endpoint.port}: ${describe(outcome)}`);
+    throw new CommandFailed(
+      `${connection.endpoint.host}:${connection.endpoint.port}: ${describe(outcome)}`,
+      outcome.kind,
+    );
   }
 
   close(): void {

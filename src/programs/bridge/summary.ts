@@ -1,13 +1,12 @@
 import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
 import {
-  compareSites,
   lastSecond,
   SITE_STATUS_VERSION,
   type SiteHeartbeat,
   type SitePosition,
-  type SiteRecord,
   type SiteStatus,
 } from '../../contract/site.js';
+import { compareWriters, type WriterRecord } from '../../contract/writer.js';
 import type { Info } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
@@ -35,7 +34,7 @@ export function summarize(
   const records = agents.flatMap((agent) =>
     agent?.phase === 'active' || agent?.phase === 'receiving' ? [recordOf(agent)] : [],
   );
-  const [record] = records.toSorted((a, b) => compareSites(b, a));
+  const [record] = records.toSorted((a, b) => compareWriters(b, a));
   // The other agents adopt a new ID later than the master's agent does.
   const id = master ? agents[infos.indexOf(master)]?.id : agents.find((agent) => agent?.id !== undefined)?.id;
   if (!record || id === undefined) return undefined;
@@ -67,11 +66,11 @@ export function summarize(
  * Returns the site's role and term (promotion counter) as stored by an agent. Until the bridge has stored them, the
  * role is derived from the topology's phase: `standby` while it is receiving data, and `active` otherwise.
  */
-export function recordOf({ site, phase }: IncarnationStatus): SiteRecord {
-  return site ?? { version: 0, role: phase === 'receiving' ? 'standby' : 'active', term: 0 };
+export function recordOf({ writer, phase }: IncarnationStatus): WriterRecord {
+  return writer ?? { version: 0, role: phase === 'receiving' ? 'standby' : 'active', term: 0 };
 }
 
-function isActive({ role }: SiteRecord): boolean {
+function isActive({ role }: WriterRecord): boolean {
   return role === 'active';
 }
 
@@ -81,7 +80,7 @@ function isActive({ role }: SiteRecord): boolean {
  *
  * Always false for a demoted site, because waiting for its Sentinels would delay the promotion of the other site.
  */
-function needsSentinel({ role }: SiteRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
+function needsSentinel({ role }: WriterRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
   return role === 'standby' && lacksSentinel;
 }
 

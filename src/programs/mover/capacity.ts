@@ -11,8 +11,7 @@ import type { Roles } from './roles.js';
  */
 export async function assertCapacity(roles: Roles, writer: Info, follower: Endpoint): Promise<void> {
   const needs = { usedMemory: dataMemory(writer), databases: Math.max(0, ...keyCounts(writer).keys()) + 1 };
-  const isTopology = roles.ownership.record.writer === 'external';
-  const problems = await (isTopology
+  const problems = await (roles.ownership.isReceiving
     ? checkCapacity(needs, follower)
     : externalProblems(roles.followerName, needs, follower));
   if (problems.length > 0) throw new Error(problems.join(' '));

@@ -3,7 +3,7 @@ import { isRelaySource } from '../../contract/relay.js';
 import { isList } from '../../redis/outcome.js';
 import { USER_PREFIX } from './fence.js';
 import { nullIfUnavailable } from './refusal.js';
-import type { ServerConnection, SideConnection } from './side.js';
+import { onEachServer, type ServerConnection, type SideConnection } from './side.js';
 
 /** How long after a cutover a Service may still route new connections to the side that used to accept writes. */
 const SERVICE_DELAY_MS = 3000;
@@ -31,7 +31,7 @@ export async function clientAddresses(side: SideConnection): Promise<string[]> {
       (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.get('addr')));
     }
   };
-  await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEach(sentinels, collect))]);
+  await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEachServer(sentinels, collect))]);
   return [...addresses].filter((address) => !ownAddresses.has(address) && !isRelaySource(address)).sort();
 }
 
@@ -39,8 +39,13 @@ export async function clientAddresses(side: SideConnection): Promise<string[]> {
 export async function disconnectClients(side: SideConnection): Promise<void> {
   await Promise.all([
     side.onServers((server) => disconnect(server, () => true)),
-    side.sentinels().then((sentinels) => onEach(sentinels, (sentinel) => disconnect(sentinel, queriesMaster))),
+    side.sentinels().then((sentinels) => onEachServer(sentinels, (sentinel) => disconnect(sentinel, queriesMaster))),
   ]);
+}
+
+/** Closes the connections of all applications to the given servers, and then the mover's own. */
+export function disconnectFrom(servers: readonly ServerConnection[]): Promise<void> {
+  return onEachServer(servers, (server) => disconnect(server, () => true));
 }
 
 /**
@@ -63,23 +68,12 @@ export async function disconnectWriters(side: SideConnection, signal: AbortSigna
   };
   await Promise.allSettled([
     side.onMaster(atMaster),
-    side.sentinels().then((sentinels) => onEach(sentinels, (sentinel) => repeat(sentinel, queriesMaster))),
+    side.sentinels().then((sentinels) => onEachServer(sentinels, (sentinel) => repeat(sentinel, queriesMaster))),
   ]);
 }
 
 function queriesMaster(client: Client): boolean {
   return (client.get('flags') ?? '').includes('P') || MASTER_QUERY.test(client.get('cmd') ?? '');
-}
-
-/**
- * Runs `work` on all servers concurrently, and closes their connections. Failures are ignored, so that an unreachable
- * server does not affect the others.
- */
-async function onEach(
-  servers: readonly ServerConnection[],
-  work: (server: ServerConnection) => Promise<void>,
-): Promise<void> {
-  await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
 }
 
 async function disconnect(server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> {

@@ -6,18 +6,18 @@ import type { CutoverStep, StepResult } from './decide/cutover.js';
 import { committed, type ResolvedOwnership } from './decide/ownership.js';
 import type { StreamPosition } from './decide/sync-plan.js';
 import { assertSameKeyCounts } from './key-counts.js';
-import type { Ledger } from './ledger.js';
 import { MARKER_KEY } from './marker.js';
 import { Roles } from './roles.js';
 import { ServerConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
 import { type Task, withTimeout } from './task.js';
 import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
+import type { WriterStore } from './writer-store.js';
 
 export interface CutoverContext {
   /** The side that accepts writes and the side that holds the copy, before the cutover. */
   readonly roles: Roles;
-  readonly ledger: Ledger;
+  readonly store: WriterStore;
   readonly request?: CutoverRequest;
   /**
    * The running sync. Undefined while an interrupted cutover is being recovered, or if a cutover is forced without a
@@ -70,8 +70,8 @@ export class CutoverSteps {
   }
 
   private async prepare(): Promise<void> {
-    const { ledger, request, log } = this.context;
-    this.ownership = await ledger.begin(this.ownership);
+    const { store, request, log } = this.context;
+    this.ownership = await store.begin(this.ownership);
     await this.connect().catch((error: Error) => {
       if (!request?.force) throw error;
       log({ event: 'warning', message: error.message });
@@ -137,6 +137,8 @@ export class CutoverSteps {
     if (!position) throw new Error('The replication position of the copy is unknown.');
     await hold.disconnect();
     await hold.unpause();
+    // A topology that takes over the copy needs no checkpoint, because it receives a full sync.
+    if (!this.ownership.isReceiving) return;
     await query(
       hold.bypass,
       'SET',
@@ -146,25 +148,24 @@ export class CutoverSteps {
   }
 
   private async commit(): Promise<void> {
-    const { ledger, session, offset = 0 } = this.context;
+    const { store, session, offset = 0 } = this.context;
     this.isFrozen = true;
     session?.sync.freeze();
     const position = this.position ?? (await session?.follower.position());
-    await ledger.commit(this.ownership, position?.offset ?? offset);
+    await store.commit(this.ownership, position?.offset ?? offset, this.position?.replicationId);
   }
 
   private async resolve(): Promise<boolean> {
-    const resolved = await this.context.ledger.resolve();
-    const isCommitted = resolved.record.writer !== this.ownership.record.writer;
+    const resolved = await this.context.store.resolve();
+    const isCommitted = resolved.isReceiving !== this.ownership.isReceiving;
     if (!isCommitted) this.ownership = resolved;
     return isCommitted;
   }
 
   private async open(): Promise<void> {
     const { writer, writerName, fence } = this.rolesAfterCommit;
-    const { isReceiving } = this.ownership;
     const open = async (master: ServerConnection) => {
-      if (!isReceiving) await fence.lift(master);
+      await fence.lift(master);
       // This write also proves that the master accepts writes.
       await master.ask('DEL', MARKER_KEY);
       return master.address;
@@ -182,10 +183,10 @@ export class CutoverSteps {
   }
 
   private async undo(): Promise<void> {
-    const { roles, ledger } = this.context;
+    const { roles, store } = this.context;
     const { ownership } = this;
     // If this fails, the cutover stays pending, and the mover resolves it later.
-    const cancelled = ownership.record.isPending ? ledger.cancel(ownership).catch(() => {}) : undefined;
+    const cancelled = ownership.record.isPending ? store.cancel(ownership).catch(() => {}) : undefined;
     const unpause = async (master: ServerConnection) => {
       await roles.fence.lift(master);
       // The pause expires by itself, and a managed service refuses the command.
@@ -198,7 +199,12 @@ export class CutoverSteps {
   }
 
   private get rolesAfterCommit(): Roles {
-    return new Roles(this.context.roles.options, { ...this.ownership, record: committed(this.ownership.record) });
+    const { record, isReceiving } = this.ownership;
+    return new Roles(this.context.roles.options, {
+      ...this.ownership,
+      record: committed(record),
+      isReceiving: !isReceiving,
+    });
   }
 
   private get connected() {

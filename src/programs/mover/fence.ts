@@ -32,8 +32,7 @@ export class Fence {
   private readonly owner: string;
 
   /**
-   * @param id the ID of the topology's data set. It is part of the ACL users' names, so that migrations share no
-   * users.
+   * @param id the ID of the migration. It is part of the ACL users' names, so that migrations share no users.
    */
   constructor(id: string) {
     this.owner = `${USER_PREFIX}${id}`;
@@ -82,17 +81,23 @@ export class Fence {
     await server.ask('ACL', 'DELUSER', ...own.map(({ name }) => name));
   }
 
+  /** Returns the IDs of the other migrations that have made the server read-only, or are about to. */
+  async others(server: ServerConnection): Promise<string[]> {
+    const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);
+    const isForeign = (name: string) => name.startsWith(USER_PREFIX) && !name.startsWith(this.owner);
+    const foreign = isList(names) ? names.map(String).filter(isForeign) : [];
+    return [...new Set(foreign.map((name) => name.split(':')[1] ?? ''))];
+  }
+
   /**
    * Throws if another migration has made the server read-only, or is about to. That migration moves the writes to its
    * own target. If this migration did the same, two targets would accept writes.
    */
   async assertNoOther(server: ServerConnection): Promise<void> {
-    const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);
-    const isForeign = (name: string) => name.startsWith(USER_PREFIX) && !name.startsWith(this.owner);
-    const other = isList(names) ? names.map(String).find(isForeign) : undefined;
+    const [other] = await this.others(server);
     if (other === undefined) return;
     throw new Error(
-      `Another migration has cut over, or is cutting over, from ${server.address} (its ACL user ${other} exists there). Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
+      `Another migration has cut over, or is cutting over, from ${server.address} (its ACL user ${USER_PREFIX}${other} exists there). Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
     );
   }
 }

@@ -1,20 +1,17 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { Migration, Party } from './decide/ownership.js';
+import type { RecordedMigration } from '../../contract/writer.js';
 import type { Checkpoint } from './decide/sync-plan.js';
 
 /**
  * The Redis key in which the mover stores its checkpoint, the position from which copying resumes. The key is on the
- * master that holds the copy, and is written in the same transaction as the data. If a failover or restart loses data,
+ * external master, and is written in the same transaction as the data. If a failover or restart loses data,
  * the checkpoint is therefore rolled back with it.
  */
 export const MARKER_KEY = 'cdk8s-redis-sentinel:checkpoint';
 
-/** The values that are signed together with a checkpoint, so that it is valid for only one migration and side. */
-export interface MarkerScope extends Migration {
-  /** The ID of the topology's data set, which changes when the topology is recreated. */
-  readonly topology: string;
-  readonly follower: Party;
-  readonly epoch: number;
+/** The values that are signed together with a checkpoint, so that it is valid for only one migration and term. */
+export interface MarkerScope extends RecordedMigration {
+  readonly term: number;
 }
 
 /**
@@ -29,15 +26,25 @@ export class Marker {
     private readonly secret: () => string,
   ) {}
 
+  /** The value of `MARKER_KEY` while the initial copy is running. */
+  get incomplete(): string {
+    return `copying ${this.scope.id}`;
+  }
+
+  /** Whether this migration has written the value, even if with an earlier password or in an earlier term. */
+  isOwn(value: unknown): boolean {
+    return value === this.incomplete || String(value).includes(`{"id":"${this.scope.id}",`);
+  }
+
   encode(checkpoint: Checkpoint): string {
-    const { topology, direction, external, follower, epoch } = this.scope;
-    const body = JSON.stringify({ topology, direction, external, follower, epoch, checkpoint });
+    const { id, direction, external, term } = this.scope;
+    const body = JSON.stringify({ id, direction, external, term, checkpoint });
     return `${createHmac('sha256', this.secret()).update(`marker ${body}`).digest('hex')} ${body}`;
   }
 
   /**
    * Returns the checkpoint in a value of `MARKER_KEY`, or undefined if the value was not signed for this migration and
-   * side.
+   * term.
    */
   decode(value: unknown): Checkpoint | undefined {
     if (typeof value !== 'string') return undefined;

@@ -1,14 +1,15 @@
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../contract/mover.js';
+import { hasCutOver } from '../../contract/writer.js';
 import { NO_HEAD, ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
 import { Attempt } from './attempt.js';
-import { disconnectClients, disconnectWriters } from './clients.js';
+import { disconnectClients, disconnectFrom, disconnectWriters } from './clients.js';
 import type { CompareExtent } from './compare/compare.js';
 import { type CutoverContext, CutoverSteps } from './cutover-steps.js';
+import { describeFencedWriter } from './decide/advice.js';
 import { type CutoverState, RECOVERY, startCutover } from './decide/cutover.js';
 import type { Ownership } from './decide/ownership.js';
-import { Ledger } from './ledger.js';
 import { assertReady, inspect } from './preflight.js';
 import { type MoverOptions, Roles } from './roles.js';
 import { runCutover } from './run-cutover.js';
@@ -18,6 +19,7 @@ import { Inbound } from './sync/inbound.js';
 import { hasCompleteCopy, startOutbound } from './sync/outbound.js';
 import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
+import { WriterStore } from './writer-store.js';
 
 const MONITOR_INTERVAL_MS = 2000;
 
@@ -26,7 +28,7 @@ class Restart extends Error {}
 
 /** Keeps one side of a migration in sync with the other, and moves the writes between them on request. */
 export class Mover {
-  private readonly ledger: Ledger;
+  private readonly store: WriterStore;
   private readonly head: HeadConnector;
   private readonly inbound: Inbound;
   private attempt = new Attempt(false);
@@ -44,6 +46,8 @@ export class Mover {
   private disconnecting = new AbortController();
   private delay = new AbortController();
   private mayProbe = false;
+  /** Whether the side that should accept writes was last found read-only. See `Roles.isWriterFenced`. */
+  private isWriterFenced = false;
   private isStopped = false;
 
   constructor(
@@ -51,13 +55,16 @@ export class Mover {
     private readonly log: Logger<MoverEvent>,
   ) {
     const topology = new ReceivingTopology(options.topology);
-    this.ledger = new Ledger(topology, options.topology.agents.length, options.migration);
-    this.head = new HeadConnector(options, topology, this.ledger);
+    this.store = new WriterStore(topology, options.topology.agents.length, options.migration);
+    this.head = new HeadConnector(options, topology, this.store);
     this.inbound = new Inbound(this.head);
   }
 
   get status(): MoverStatus {
-    return { ...statusOf(this.attempt, this.failure), writer: this.roles?.writerName };
+    const status = statusOf(this.attempt, this.failure);
+    const writer = this.roles?.writerName;
+    if (writer && this.isWriterFenced) return { ...status, phase: 'no-writer', text: describeFencedWriter(writer) };
+    return { ...status, writer };
   }
 
   async run(): Promise<void> {
@@ -103,7 +110,8 @@ export class Mover {
   /** Moves the writes to the other side. Throws if the cutover does not complete. */
   async cutOver(request: CutoverRequest, log: Logger<MoverEvent>): Promise<void> {
     if (this.cutover) throw new Error('Another cutover is running.');
-    this.cutover = this.moveWrites(request, log).finally(() => {
+    const isReopening = request.force && this.isWriterFenced && request.to === this.roles?.writerName;
+    this.cutover = (isReopening ? this.reopen(log) : this.moveWrites(request, log)).finally(() => {
       this.cutover = undefined;
     });
     await this.cutover;
@@ -116,11 +124,6 @@ export class Mover {
     const { roles } = this;
     if (!roles || this.cutover) throw new Error(this.status.text);
     if (side === roles.writerName) throw new Error(`The ${side} accepts writes, so its data cannot be discarded.`);
-    if (roles.ownership.record.writer === 'external' && !roles.ownership.isReceiving) {
-      throw new Error(
-        'The topology has accepted writes, so its data cannot be replaced. Create a new topology instead.',
-      );
-    }
     const attempt = new Attempt(true);
     this.nextAttempt = attempt;
     this.restart();
@@ -130,8 +133,8 @@ export class Mover {
   /** Disconnects all applications from the side that does not accept writes. */
   async disconnectClients(): Promise<void> {
     const { roles } = this;
-    if (!roles || roles.ownership.record.epoch === 0) throw new Error('There has been no cutover.');
-    await disconnectClients(roles.follower);
+    if (!roles || !hasCutOver(roles.ownership.record)) throw new Error('There has been no cutover.');
+    await (roles.ownership.isReceiving ? disconnectFrom(roles.topologyServers()) : disconnectClients(roles.follower));
   }
 
   private async follow(attempt: Attempt): Promise<void> {
@@ -162,8 +165,8 @@ export class Mover {
    * writes.
    */
   private async recover(): Promise<Roles> {
-    const ownership = await this.ledger.read();
-    if (!isSameEpoch(ownership, this.roles)) this.roles = undefined;
+    const ownership = await this.store.read();
+    if (!isSameTerm(ownership, this.roles)) this.roles = undefined;
     if (ownership.kind === 'independent') throw new Independent();
     if (ownership.kind === 'unknown') throw new Error(ownership.reason);
     const roles = new Roles(this.options, ownership);
@@ -172,19 +175,33 @@ export class Mover {
       throw outcome === 'undecided' ? new Error(`A cutover was interrupted. ${failure}`) : new Restart();
     }
     // Keep the roles even if the side that accepts writes is down, because a forced cutover needs them.
-    await roles.openWriter().finally(() => {
+    await this.openWriter(roles).finally(() => {
       this.roles = roles;
     });
     return roles;
   }
 
+  private async openWriter(roles: Roles): Promise<void> {
+    await roles.openWriter();
+    this.isWriterFenced = await roles.isWriterFenced().catch(() => false);
+  }
+
+  /** Makes the external Redis writable again after a cutover that the topology has no record of. */
+  private async reopen(log: Logger<MoverEvent>): Promise<void> {
+    const roles = await this.freshRoles(this.roles as Roles);
+    await this.work.catch(() => {});
+    await roles.liftOtherFences();
+    this.isWriterFenced = false;
+    log({ event: 'writes-moved', pausedMs: 0, message: `The ${roles.writerName} accepts writes.` });
+  }
+
   private async monitor({ roles }: Attempt, session: SyncSession): Promise<void> {
-    const ownership = await this.ledger.read();
+    const ownership = await this.store.read();
     if (ownership.kind === 'unknown') return;
-    if (ownership.kind === 'independent' || !isSameEpoch(ownership, roles)) throw new Restart();
+    if (ownership.kind === 'independent' || !isSameTerm(ownership, roles)) throw new Restart();
     if (ownership.head !== undefined && ownership.head !== this.head.topology.headOrdinal) throw new Restart();
     // A replica that was unreachable when its write permissions were restored can become the master later.
-    await new Roles(this.options, ownership).openWriter().catch(() => {});
+    await this.openWriter(new Roles(this.options, ownership)).catch(() => {});
     await session.follower.monitor(session.sync);
   }
 
@@ -222,9 +239,9 @@ export class Mover {
    * each aborted cutover.
    */
   private async freshRoles(before: Roles): Promise<Roles> {
-    const ownership = await this.ledger.read();
+    const ownership = await this.store.read();
     const lacksHead = ownership.kind === 'known' && ownership.isReceiving && ownership.head === undefined;
-    if (ownership.kind !== 'known' || lacksHead || !isSameEpoch(ownership, before))
+    if (ownership.kind !== 'known' || lacksHead || !isSameTerm(ownership, before))
       throw new Error("The topology's agents are not ready for a cutover. Try again.");
     return new Roles(this.options, ownership);
   }
@@ -243,9 +260,9 @@ export class Mover {
     return { roles };
   }
 
-  private async runSteps(start: CutoverState, context: Omit<CutoverContext, 'ledger' | 'connections'>) {
+  private async runSteps(start: CutoverState, context: Omit<CutoverContext, 'store' | 'connections'>) {
     const connections = new Task();
-    const steps = new CutoverSteps({ ...context, connections, ledger: this.ledger });
+    const steps = new CutoverSteps({ ...context, connections, store: this.store });
     const durations: string[] = [];
     const finished = await runCutover(start, (step) => {
       const startedAt = performance.now();
@@ -265,7 +282,7 @@ export class Mover {
   }
 
   private rolesFor({ to }: CutoverRequest): Roles {
-    if (!this.roles) throw new Error(this.status.text);
+    if (!this.roles || this.isWriterFenced) throw new Error(this.status.text);
     if (this.roles.writerName === to) throw new Error(`The ${to} already accepts writes.`);
     return this.roles;
   }
@@ -293,7 +310,7 @@ export class Mover {
 /**
  * Whether `roles` is still valid: the topology has not been recreated, and no cutover has started or finished since.
  */
-function isSameEpoch(ownership: Ownership, roles: Roles | undefined): boolean {
+function isSameTerm(ownership: Ownership, roles: Roles | undefined): boolean {
   if (ownership.kind !== 'known' || ownership.record.isPending || !roles) return false;
-  return ownership.id === roles.ownership.id && ownership.record.epoch === roles.ownership.record.epoch;
+  return ownership.id === roles.ownership.id && ownership.record.term === roles.ownership.record.term;
 }

@@ -30,10 +30,8 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
   });
   const evicted = await session.follower.evictedKeys();
   if (evicted > 0) {
-    const fix =
-      roles.ownership.record.writer === 'topology'
-        ? `Raise its maxmemory, and run 'cdkrs cutover --discard ${followerName}'`
-        : 'Create a new topology with more memory';
+    // The copy is in sync, so the other side has all of its data.
+    const fix = `Raise its maxmemory, and run 'cdkrs cutover --discard ${followerName}'`;
     throw new Error(
       `The ${followerName} has evicted ${evicted} keys of the copy. ${fix}. To continue without these keys, add --force.`,
     );

@@ -1,14 +1,16 @@
 import type { MigrationSide } from '../../contract/mover.js';
+import { hasCutOver, type Migration } from '../../contract/writer.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
 import type { ReceivingTopologyOptions } from '../replication/receiving-topology.js';
-import { type Migration, otherParty, type Party, type ResolvedOwnership } from './decide/ownership.js';
+import type { ResolvedOwnership } from './decide/ownership.js';
 import { Fence } from './fence.js';
 import { MARKER_KEY, Marker } from './marker.js';
-import type { SideConnection } from './side.js';
+import { onEachServer, ServerConnection, type SideConnection } from './side.js';
 
 export interface MoverOptions {
   readonly migration: Migration;
-  readonly sides: Readonly<Record<Party, SideConnection>>;
+  /** The topology that the mover belongs to, and the external Redis in `migrateFrom` or `migrateTo`. */
+  readonly sides: Readonly<Record<'topology' | 'external', SideConnection>>;
   readonly topology: ReceivingTopologyOptions;
   /** The IP address at which the head reaches the mover to replicate from it. */
   readonly host: string;
@@ -27,21 +29,20 @@ export class Roles {
     readonly options: MoverOptions,
     readonly ownership: ResolvedOwnership,
   ) {
-    const { writer } = ownership.record;
-    const isSource = (writer === 'external') === (options.migration.direction === 'from');
-    this.writer = options.sides[writer];
-    this.follower = options.sides[otherParty(writer)];
+    const { isReceiving } = ownership;
+    const { topology, external } = options.sides;
+    const isSource = isReceiving === (options.migration.direction === 'from');
+    this.writer = isReceiving ? external : topology;
+    this.follower = isReceiving ? topology : external;
     this.writerName = isSource ? 'source' : 'target';
     this.followerName = isSource ? 'target' : 'source';
-    this.fence = new Fence(ownership.id);
+    this.fence = new Fence(ownership.record.migration.id);
   }
 
   /** Signs and verifies the current copy's checkpoint, the position from which copying resumes. */
   get marker(): Marker {
-    const { migration, topology } = this.options;
-    const { id, record } = this.ownership;
-    const scope = { ...migration, topology: id, follower: otherParty(record.writer), epoch: record.epoch };
-    return new Marker(scope, () => topology.password ?? '');
+    const { migration, term } = this.ownership.record;
+    return new Marker({ ...migration, term }, () => this.options.topology.password ?? '');
   }
 
   /**
@@ -49,14 +50,43 @@ export class Roles {
    * Does nothing if no cutover has ever been started.
    */
   async openWriter(): Promise<void> {
-    const { id, record } = this.ownership;
+    const { record, isReceiving } = this.ownership;
     if (record.version === 0) return;
+    // The agents keep a demoted topology read-only. Its users need their permissions back for any later promotion.
+    if (isReceiving && hasCutOver(record)) {
+      await onEachServer(this.topologyServers(), async (server) => {
+        if ((await server.info('replication')).get('role') !== 'master') await this.fence.lift(server);
+      });
+    }
     await this.writer.onServers((server) => this.fence.lift(server));
     await this.writer.onMaster(async (master) => {
       // The key can also belong to another migration, or hold any value that an application has written.
       const value = await master.ask('GET', MARKER_KEY).catch(() => null);
-      if (String(value).includes(id)) await master.ask('DEL', MARKER_KEY);
+      if (this.marker.isOwn(value)) await master.ask('DEL', MARKER_KEY);
     });
+  }
+
+  /**
+   * Whether the external Redis should accept writes, but a cutover that the topology has no record of has made it
+   * read-only. That happens if the topology loses its volumes after a cutover.
+   */
+  async isWriterFenced(): Promise<boolean> {
+    if (!this.ownership.isReceiving) return false;
+    return (await this.writer.onMaster((master) => this.fence.others(master))).length > 0;
+  }
+
+  /** Restores the write permissions that other migrations have removed on the side that should accept writes. */
+  async liftOtherFences(): Promise<void> {
+    await this.writer.onServers(async (server) => {
+      for (const id of await this.fence.others(server)) await new Fence(id).lift(server);
+    });
+    // This write also proves that the master accepts writes.
+    await this.writer.onMaster((master) => master.ask('DEL', MARKER_KEY));
+  }
+
+  /** Connects to the topology's servers without its Sentinels, which do not run while it is read-only. */
+  topologyServers(): ServerConnection[] {
+    return this.options.topology.servers.map(ServerConnection.at);
   }
 
   /**

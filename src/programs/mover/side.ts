@@ -153,6 +153,17 @@ async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
     .map((replica) => (isRelayed ? { ...replica, port: RELAY_READ_PORT } : replica));
 }
 
+/**
+ * Runs `work` on all servers concurrently, and closes their connections. Failures are ignored, so that an unreachable
+ * server does not affect the others.
+ */
+export async function onEachServer(
+  servers: readonly ServerConnection[],
+  work: (server: ServerConnection) => Promise<void>,
+): Promise<void> {
+  await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
+}
+
 /** A connection to one server or Sentinel, for commands whose arguments and replies are text. */
 export class ServerConnection {
   static at(endpoint: Endpoint): ServerConnection {

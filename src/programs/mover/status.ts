@@ -1,6 +1,10 @@
 import { MOVER_PHASES, MOVER_STATUS_VERSION, type MoverStatus } from '../../contract/mover.js';
+import { hasCutOver } from '../../contract/writer.js';
 import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import type { Attempt } from './attempt.js';
+
+const STARTED_READ_ONLY =
+  "The source is new or has lost its volumes, so it is read-only. To move the writes there, run 'cdkrs cutover --back'.";
 
 /** Thrown if the topology has data that did not come from the source. */
 export class Independent extends Error {
@@ -28,8 +32,10 @@ function describe(attempt: Attempt, failure: Error | undefined): Pick<MoverStatu
     if (sync.refusals[0] !== undefined)
       return { phase: 'waiting', text: `The copy is incomplete. ${sync.refusals[0]}` };
     const lag = sync.offset === undefined ? `${sync.keysBehind} keys` : `${measured.behind} bytes`;
-    const isOpen = !follower.isFenced && roles.ownership.record.epoch > 0;
-    const warning = isOpen ? ` The ${followerName} cannot be made read-only, so do not write to it.` : '';
+    const isOpen = !follower.isFenced && hasCutOver(roles.ownership.record);
+    const hasNoRecord = writerName === 'target' && roles.ownership.record.term === 0;
+    const notFenced = isOpen ? ` The ${followerName} cannot be made read-only, so do not write to it.` : '';
+    const warning = hasNoRecord ? ` ${STARTED_READ_ONLY}` : notFenced;
     const text = `The ${writerName} accepts writes, and the ${followerName} is ${lag} behind.${warning}`;
     return { phase: writerName === 'source' ? 'following' : 'moved', text };
   }

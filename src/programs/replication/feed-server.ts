@@ -33,6 +33,11 @@ export interface FeedServerOptions {
    * @default - none
    */
   readonly queries?: Readonly<Record<string, () => Promise<string>>>;
+  /**
+   * Handlers for commands that need no login, by command name. Each returns one line, and the connection then closes.
+   * @default - none
+   */
+  readonly publicQueries?: Readonly<Record<string, () => string>>;
 }
 
 const HANDSHAKE_TIMEOUT_MS = 10_000;
@@ -101,12 +106,14 @@ export class FeedServer {
     const handle = ({ name, args }: Frame) => {
       const [, first = '', second = ''] = args.map(String);
       const query = this.options.queries?.[name];
+      const publicQuery = this.options.publicQueries?.[name];
       if (link) {
         if (name === 'REPLCONF' && first.toUpperCase() === 'ACK') link.onAcknowledged(Number(second));
       } else if (name === 'AUTH') {
         isLoggedIn = this.accepts(String(args.at(-1)));
         socket.write(isLoggedIn ? '+OK\r\n' : '-WRONGPASS invalid replication password\r\n');
-      } else if (!isLoggedIn) socket.write('-NOAUTH Authentication required.\r\n');
+      } else if (publicQuery) socket.end(`+${publicQuery()}\r\n`);
+      else if (!isLoggedIn) socket.write('-NOAUTH Authentication required.\r\n');
       else if (name === 'PSYNC') link = this.enqueue(socket, first, Number(second));
       else if (query) {
         // A client that keeps polling stays connected.

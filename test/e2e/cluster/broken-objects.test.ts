@@ -46,6 +46,8 @@ beforeAll(async () => {
     `--from-literal=rclone.conf=${rcloneConfig(topology.kubectl)}`,
   );
   await topology.apply();
+  // A new topology with `migrateTo` starts read-only.
+  await shell.until('kubectl exec cache-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote', /requested/);
   await topology.ready(180);
   await shell.must('cdkrs backup cache');
   await healthy();

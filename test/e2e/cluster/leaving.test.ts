@@ -31,6 +31,9 @@ it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 write
     await kubectl.apply([...stock, applicationService(master?.spec.selector, 'master')]);
     await topology.apply();
     await client.start();
+    // A new topology with `migrateTo` starts read-only.
+    await cutover.inSync(120, '--back');
+    await cutover.run('--back');
     await topology.ready(120);
     await fill(kubectl, (await topology.healthy(60)).master);
     await cutover.inSync(FILLING_SECONDS);

@@ -158,8 +158,7 @@ it('a site that returns without its volumes is read-only, and the standby keeps 
   await west.until('blocked');
   expect(await read(west, 'first')).toBe('value');
   await west.send({ command: 'force-promote' });
-  await east.until('split-brain');
-  await east.send({ command: 'follow' });
+  // The other site is fenced, and follows without a command because it is empty.
   await east.until('following');
   expect(await read(east, 'first')).toBe('value');
 });

@@ -56,7 +56,7 @@ test(
     await migration.until('moved');
     await restartEmpty(source);
     await source.ask('SET', 'unrelated', '3');
-    await migration.until('waiting', '--discard source');
+    await migration.until('waiting', 'may hold the only copy');
     expect([await source.ask('KEYS', '*'), await acceptsWrites(source)]).toEqual([['unrelated'], true]);
     expect(await target.ask('KEYS', '*')).toEqual(['second']);
     await migration.mover.discard('source');

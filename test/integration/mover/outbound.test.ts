@@ -1,7 +1,6 @@
 // @module-tag slow
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import type { WriterRecord } from '../../../src/programs/mover/decide/ownership.js';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { type MoverOptions, Roles } from '../../../src/programs/mover/roles.js';
 import { startOutbound } from '../../../src/programs/mover/sync/outbound.js';
@@ -17,7 +16,9 @@ import { type PlainServer, PROGRAMS } from './support/plain-server.js';
 const NEWEST_REDIS = PROGRAMS.find(({ name }) => /^redis ([89]|\d\d)/.test(name));
 const WITH_FIELD_TTLS = PROGRAMS.filter(({ name }) => /^(redis ([89]|\d\d)|valkey (9|\d\d))/.test(name));
 
-interface CopyOptions extends Partial<WriterRecord> {
+interface CopyOptions {
+  readonly term?: number;
+  readonly external?: string;
   readonly isDiscarded?: boolean;
   readonly id?: string;
   readonly password?: string;
@@ -27,24 +28,14 @@ interface CopyOptions extends Partial<WriterRecord> {
 async function copy(
   from: Reachable,
   to: Reachable,
-  { isDiscarded = false, id = 'id', password = 'secret', ...rest }: CopyOptions = {},
+  { isDiscarded = false, id = 'id', password = 'secret', term = 0, external = 'new' }: CopyOptions = {},
 ) {
-  const record: WriterRecord = {
-    direction: 'to',
-    external: 'new',
-    version: 0,
-    epoch: 0,
-    writer: 'topology',
-    isPending: false,
-    ...rest,
-  };
+  const migration = { direction: 'to', external, id, startTerm: 0 } as const;
+  const record = { version: 0, role: 'active', term, migration } as const;
   const [writer, follower] = [plainSide('source', from), plainSide('target', to)];
   const options: MoverOptions = {
-    migration: { direction: record.direction, external: record.external },
-    sides:
-      record.writer === 'topology'
-        ? { topology: writer, external: follower }
-        : { topology: follower, external: writer },
+    migration,
+    sides: { topology: writer, external: follower },
     topology: { agents: [], servers: [], password },
     host: '',
     feed: { port: 0 },
@@ -181,25 +172,24 @@ test('applies each write once while the target crashes, and while two movers run
   await expectSame(source, target);
 });
 
-test('a marker is worthless unless it was signed for this migration, side and epoch', async () => {
+test('a marker is worthless unless it was signed for this migration and term', async () => {
   const [source, target] = await Promise.all([server(), server()]);
-  const epoch = 4;
+  const term = 4;
   await source.ask('SET', 'key', 'source');
   const scratch = await server();
-  (await copy(source, scratch, { isDiscarded: true, epoch })).task.stop();
+  (await copy(source, scratch, { isDiscarded: true, term })).task.stop();
   const genuine = String(await scratch.ask('GET', MARKER_KEY));
   const cases: [marker: string, options: CopyOptions][] = [
-    ['copying', { epoch }],
-    [genuine.replace(/"offset":\d+/, '"offset":1'), { epoch }],
-    [genuine, { epoch: 7 }],
-    [genuine, { epoch, id: 'another topology' }],
-    [genuine, { epoch, external: 'another address' }],
-    [genuine, { epoch, password: 'another password' }],
-    [genuine, { epoch, writer: 'external' }],
+    ['copying', { term }],
+    [genuine.replace(/"offset":\d+/, '"offset":1'), { term }],
+    [genuine, { term: 7 }],
+    [genuine, { term, id: 'another topology' }],
+    [genuine, { term, external: 'another address' }],
+    [genuine, { term, password: 'another password' }],
   ];
   for (const [marker, options] of cases) {
     await target.ask('MSET', 'key', 'target', MARKER_KEY, marker);
-    await expect(copy(source, target, options)).rejects.toThrow(/leaves the data of the \w+ unchanged/);
+    await expect(copy(source, target, options)).rejects.toThrow('was left unchanged');
     expect([await target.ask('GET', 'key'), await acceptsWrites(target)]).toEqual(['target', true]);
   }
 });
@@ -215,7 +205,7 @@ test.each([
   await task.ended;
   await source.start();
   await source.ask('SET', 'new', '1');
-  await expect(copy(source, target)).rejects.toThrow('--discard target');
+  await expect(copy(source, target)).rejects.toThrow('may hold the only copy');
   expect(await target.ask('MGET', 'old', 'new')).toEqual(['1', null]);
   await (await copy(source, target, { isDiscarded: true })).caughtUp();
   await expectSame(source, target);
@@ -223,7 +213,7 @@ test.each([
 
 test('a server that has restarted without its marker is not fenced again', async () => {
   const [source, target] = await Promise.all([server(), server()]);
-  const { monitor } = await copy(source, target, { epoch: 1, isDiscarded: true });
+  const { monitor } = await copy(source, target, { term: 1, isDiscarded: true });
   await target.ask('ACL', 'SETUSER', 'default', '+@write');
   await monitor();
   expect(await acceptsWrites(target)).toBe(false);
@@ -247,5 +237,6 @@ test('a target that has data, is a Cluster, or is too small is refused', async (
   const used = await server();
   await used.ask('SET', 'own', 'data');
   await expect(copy(source, used)).rejects.toThrow('is not a copy');
+  await expect(copy(source, used, { isDiscarded: true })).rejects.toThrow('is not a copy');
   expect(await used.ask('KEYS', '*')).toEqual(['own']);
 });

@@ -69,9 +69,16 @@ test.each<[string, ObservedBridge | undefined, string, string]>([
     'the two sites are in conflict, which you must resolve',
   ],
   ['whose bridge is down', { error: 'The bridge does not reply.' }, 'degraded', 'The bridge does not reply.'],
+  ['whose login is refused', { ...STANDBY, peer: undefined, isLoginRefused: true }, 'unhealthy', 'refuses this site'],
+  [
+    'of a site without a master',
+    { ...STANDBY, peer: siteStatus('east', { hasMaster: false }) },
+    'degraded',
+    'has no master',
+  ],
   ['without a bridge', undefined, 'unhealthy', 'has no bridge'],
 ])('the status of a standby %s', (_, bridge, verdict, text) => {
-  const agent = { incarnation: { ...RECEIVING, site: siteStatus('west').record } };
+  const agent = { incarnation: { ...RECEIVING, writer: siteStatus('west').record } };
   const members = observed({ servers: { 0: HEAD }, sentinels: [null, null, null], agents: [agent, agent, agent] });
   const evaluation = evaluate({ ...members, bridge });
   expect(evaluation.verdict).toBe(verdict);

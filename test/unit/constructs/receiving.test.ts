@@ -19,7 +19,7 @@ function allowed(rules: PlainObject[] = [], port: number): string[] {
 test.each<[string, RedisSentinelProps, string | undefined]>([
   ['migrateFrom', { migrateFrom: OTHER }, 'yes'],
   ['restore', { restore: { from: 's3:bucket/redis' } }, 'yes'],
-  ['migrateTo', { migrateTo: OTHER }, undefined],
+  ['migrateTo', { migrateTo: OTHER }, 'yes'],
   ['neither', {}, undefined],
 ])('with %s, the agents of servers and of Sentinels get the right RECEIVE variable', (_, props, expected) => {
   const sets = synth({ ...props, sentinels: Sentinels.separate({ count: 3 }) }).all('StatefulSet');
@@ -54,7 +54,7 @@ test('without a feeder, only the members and the verification reach the agents',
 
 test.each([
   ['migrateFrom', ['tls.crt', 'tls.key', 'ca.crt']],
-  ['migrateTo', ['ca.crt']],
+  ['migrateTo', ['tls.crt', 'tls.key', 'ca.crt']],
 ])('with %s, the mover gets the TLS files %j', (key, files) => {
   const { one } = synth({ [key]: OTHER, tls: Tls.fromSecret(undefined, { clients: 'none' }) });
   const { volumes } = one('Deployment', 'cache-mover').spec.template.spec;

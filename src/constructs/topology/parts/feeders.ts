@@ -29,12 +29,11 @@ export function addMover(context: TopologyContext, mounts: Mounts): void {
     listens: [...MOVER_LISTENERS, FEED_LISTENER],
     reaches: ['anything'],
   });
-  const isFeeder = migrateFrom !== undefined;
   new MoverDeployment(context.scope, 'Mover', {
     ...feederProps(context, mounts),
     external,
-    direction: isFeeder ? 'from' : 'to',
-    isFeeder,
+    direction: migrateFrom ? 'from' : 'to',
+    isFeeder: true,
   });
 }
 

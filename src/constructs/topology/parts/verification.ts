@@ -20,7 +20,9 @@ export function addVerification(context: TopologyContext, mounts: Mounts, option
   const violations = [...verificationRules({ verification: options }), ...lateAdditionRules(context, options)];
   if (violations.length > 0) throw new TopologyValidationError(scope.node.path, violations);
 
-  const receiving = mayReceive(settings) ? { awaitsCutover: settings.migrateFrom !== undefined } : undefined;
+  const receiving = mayReceive(settings)
+    ? { awaitsCutover: (settings.migrateFrom ?? settings.migrateTo) !== undefined }
+    : undefined;
   const { holdsReplies } = settings.profile.values;
   addPolicy(context, 'VerificationPolicy', {
     name: names.verification,

@@ -16,7 +16,7 @@ import { idle } from './orders.js';
 import { decidePause, type PauseReason, withPauseResult } from './pause.js';
 import { withPromotedSentinel } from './receiving/promotion.js';
 import { decideReceiving, isPhaseUndecided } from './receiving/receiving.js';
-import { holdStart } from './receiving/site.js';
+import { holdStart } from './receiving/writer.js';
 import { isWritable } from './reports.js';
 import { type Decision, Round } from './round.js';
 import { decideSentinel } from './sentinel.js';

@@ -1,3 +1,4 @@
+import { newestWriter } from '../../../contract/writer.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { save } from './receiving/phase.js';
@@ -52,8 +53,12 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
     return idle(memory, 'the ID of the data set is current');
   const id = idOf(info.master);
   if (id === undefined) return idle(EMPTY_MEMORY, 'querying the master', WATCH_PEERS);
-  if (id !== record.id)
-    return { ...save({ ...record, id, migration: undefined }, 'id-from-master'), memory: EMPTY_MEMORY };
+  if (id !== record.id) {
+    // A new volume gets the record of which side may accept writes here, even if no mover or bridge is left.
+    const master = incarnation.peers.get(info.master)?.record;
+    const writer = master?.phase === 'active' ? newestWriter([record, master]) : record.writer;
+    return { ...save({ ...record, id, writer }, 'id-from-master'), memory: EMPTY_MEMORY };
+  }
   return idle({ checked: { master: info.master, at: now } }, 'the ID of the data set is current');
 }
 

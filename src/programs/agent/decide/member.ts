@@ -278,7 +278,7 @@ function saveRecord(observed: ObservedState, before: EpochRecord, record: EpochR
     const isEmpty = record.joinedWith?.position.epoch === 0 && record.promised.coordinator !== NO_COORDINATOR;
     if (incarnation && record.term.isWritable && isEmpty) {
       const { unusedId: id, record: old } = incarnation;
-      orders.push({ do: 'save-incarnation', record: { phase: 'active', id, site: old?.site } });
+      orders.push({ do: 'save-incarnation', record: { phase: 'active', id, writer: old?.writer } });
     }
   }
   return { ...idle(undefined, 'writing to the volume'), orders: [...orders, { do: 'save-record', record }], log };

@@ -162,8 +162,8 @@ export class IncarnationDriver {
       watch.nonce = status?.nonce || undefined;
       if (!watch.nonce) watch.retryAt = this.now() + REQUEST_RETRY_MS;
       if (status) {
-        const { phase, id, load, promotedOffset, promotedIn, site } = status;
-        this.peers.set(member, { record: { phase, id, load, promotedOffset, promotedIn, site }, askedAt });
+        const { phase, id, load, promotedOffset, promotedIn, writer } = status;
+        this.peers.set(member, { record: { phase, id, load, promotedOffset, promotedIn, writer }, askedAt });
       } else this.peers.delete(member);
       this.changed();
     });

@@ -4,11 +4,10 @@ import {
   type IncarnationStatus,
   type LoadRecord,
   MAX_ORDER_BYTES,
-  type MigrationRecord,
   PHASES,
   type ReceiveOrder,
 } from '../../../contract/receiving.js';
-import { SITE_ROLES, type SiteRecord } from '../../../contract/site.js';
+import { type RecordedMigration, WRITER_ROLES, type WriterRecord } from '../../../contract/writer.js';
 
 /** The pattern of a valid ID. It allows few characters, because IDs are used in file names and written into the AOF. */
 const ID = /^[\w-]{1,64}$/;
@@ -48,20 +47,11 @@ export async function readJson(body: Readable): Promise<{ readonly text: string;
 export function parseOrder(value: unknown): ReceiveOrder {
   const fields = object(value);
   const common = { id: text(fields, 'id', ID), nonce: text(fields, 'nonce') };
-  const order = oneOf(fields, 'order', [
-    'attach',
-    'record',
-    'promote',
-    'migration',
-    'site',
-    'allow-start',
-    'keep-dump',
-  ]);
-  if (order === 'site') return { ...common, order, site: parseSite(fields.site) };
+  const order = oneOf(fields, 'order', ['attach', 'record', 'promote', 'writer', 'allow-start', 'keep-dump']);
+  if (order === 'writer') return { ...common, order, writer: parseWriter(fields.writer) };
   if (order === 'allow-start') return { ...common, order };
   if (order === 'keep-dump') return { ...common, order, file: text(fields, 'file', DUMP_FILE) };
   if (order === 'record') return { ...common, order, load: parseLoad(fields.load) };
-  if (order === 'migration') return { ...common, order, record: parseMigration(fields.record) };
   if (order === 'promote') return { ...common, order, offset: integer(fields, 'offset', 0) };
   const feeder = { host: text(fields, 'host', HOST), port: integer(fields, 'port', 1, 65_535) };
   return { ...common, order, ...feeder, source: text(fields, 'source'), discard: fields.discard === true };
@@ -79,9 +69,8 @@ export function parseRecord(value: unknown): IncarnationRecord {
     ...(fields.load !== undefined && { load: parseLoad(fields.load) }),
     ...(fields.promotedOffset !== undefined && { promotedOffset: integer(fields, 'promotedOffset', 0) }),
     ...(fields.promotedIn !== undefined && { promotedIn: integer(fields, 'promotedIn', 0) }),
-    ...(fields.migration !== undefined && { migration: parseMigration(fields.migration) }),
     ...(fields.hasReceived === true && { hasReceived: true }),
-    ...(fields.site !== undefined && { site: parseSite(fields.site) }),
+    ...(fields.writer !== undefined && { writer: parseWriter(fields.writer) }),
   };
 }
 
@@ -99,22 +88,29 @@ function parseLoad(value: unknown): LoadRecord {
   return fields.problem === undefined ? load : { ...load, problem: text(fields, 'problem') };
 }
 
-function parseSite(value: unknown): SiteRecord {
+function parseWriter(value: unknown): WriterRecord {
   const fields = object(value);
   return {
     version: integer(fields, 'version', 1),
-    role: oneOf(fields, 'role', SITE_ROLES),
-    term: integer(fields, 'term', 1, MAX_TERM),
+    role: oneOf(fields, 'role', WRITER_ROLES),
+    term: integer(fields, 'term', 0, MAX_TERM),
     ...(fields.pair !== undefined && { pair: text(fields, 'pair', ID) }),
+    ...(fields.migration !== undefined && { migration: parseMigration(fields.migration) }),
+    ...(fields.isPending === true && { isPending: true }),
     ...(fields.follows !== undefined && { follows: text(fields, 'follows', ID) }),
     ...(fields.syncedAt !== undefined && { syncedAt: integer(fields, 'syncedAt', 0) }),
     ...(fields.isForced === true && { isForced: true }),
   };
 }
 
-function parseMigration(value: unknown): MigrationRecord {
+function parseMigration(value: unknown): RecordedMigration {
   const fields = object(value);
-  return { ...fields, version: integer(fields, 'version', 0) };
+  return {
+    direction: oneOf(fields, 'direction', ['from', 'to']),
+    external: text(fields, 'external'),
+    id: text(fields, 'id', ID),
+    startTerm: integer(fields, 'startTerm', 0, MAX_TERM),
+  };
 }
 
 function object(value: unknown): Fields {

@@ -53,7 +53,7 @@ function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | 
  */
 function servesAsStandby(observed: ObservedState): boolean {
   const { contact, info } = observed.servers.get(observed.plan.me) ?? {};
-  if (observed.incarnation?.record?.site?.syncedAt === undefined || contact !== 'answered' || !info) return false;
+  if (observed.incarnation?.record?.writer?.syncedAt === undefined || contact !== 'answered' || !info) return false;
   return !info.loading && (hasReplicated(info) || hasData(observed));
 }
 

@@ -1,5 +1,6 @@
-import { type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
-import { fenced, following, outranks, riskOfFollowing, type SiteChange } from './routine.js';
+import { claimOf, type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
+import { newPair, outranks } from '../../../contract/writer.js';
+import { fenced, following, riskOfFollowing, type SiteChange } from './routine.js';
 
 /**
  * The next step of a user's command, such as `promote`. If the step is `save`, the caller stores the site's new role
@@ -46,12 +47,12 @@ export function decideRequest(
 ): RequestStep {
   if (request.command === 'demote') return peer ? demote(site, peer, now) : refuse(UNREACHABLE);
   if (request.command === 'follow') return peer ? follow(site, peer, request.skipDump) : refuse(UNREACHABLE);
-  const { role, term, pair } = site.record;
+  const { role, term } = site.record;
   if (role === 'active') {
     const warning = peer?.record.role === 'active' ? ` ${BOTH_ACTIVE}` : '';
     return site.hasMaster ? finish(`This site is active in term ${term}.${warning}`) : wait('Waiting for a master.');
   }
-  const promoted = { role: 'active', pair: pair ?? peer?.record.pair ?? site.id } as const;
+  const promoted = { role: 'active', pair: pairOf(site, peer, now) } as const;
   if (request.command === 'force-promote') {
     if (site.keys === 0 && peer?.keys) return refuse(`This site is empty, and the other site has ${peer.keys} keys.`);
     return save('Promoting this site.', { ...promoted, term: nextTerm(site, peer), isForced: true });
@@ -67,7 +68,7 @@ function demote(site: SiteStatus, peer: SiteStatus, now: number): RequestStep {
   const term = nextTerm(site, peer);
   if (record.role !== 'active') {
     if (peer.record.role === 'active' || record.term > peer.record.term) return finish('This site is read-only.');
-    return save('Raising the term.', { ...record, term, pair: record.pair ?? peer.record.pair ?? site.id });
+    return save('Raising the term.', { ...record, term, pair: pairOf(site, peer, now) });
   }
   const isFollowed = peer.record.role === 'standby' && peer.record.follows === site.id;
   if (!isFollowed) return refuse('The other site is not a standby of this site.');
@@ -80,7 +81,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
   if (role === 'active') {
-    if (outranks(site, peer))
+    if (outranks(claimOf(site), claimOf(peer)))
       return refuse("The other site is about to be fenced (made read-only). Check it with 'cdkrs status'.");
     return save('Stopping writes.', fenced(site, peer));
   }
@@ -92,6 +93,11 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
     return wait('All pods of this site must be running before its data can be dumped. Start them, or add --skip-dump.');
   const text = "Replacing this site's data with a copy from the other site.";
   return { do: 'save', text, record: following(site, peer), needsDump: !skipDump };
+}
+
+/** Prefers the other site's pair, so that the terms of the two sites are comparable even if this site has lost its record. */
+function pairOf(site: SiteStatus, peer: SiteStatus | undefined, now: number): string {
+  return peer?.record.pair ?? site.record.pair ?? newPair(site.id, now);
 }
 
 function nextTerm(site: SiteStatus, peer: SiteStatus | undefined): number {

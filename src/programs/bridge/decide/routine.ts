@@ -1,15 +1,10 @@
-import {
-  type BridgeState,
-  includesPosition,
-  lastSecond,
-  type SiteRecord,
-  type SiteStatus,
-} from '../../../contract/site.js';
+import { type BridgeState, claimOf, includesPosition, lastSecond, type SiteStatus } from '../../../contract/site.js';
+import { newPair, outranks, type WriterClaim, type WriterRecord } from '../../../contract/writer.js';
 
 /**
  * The new role and term (promotion counter) to store for a site. The version number is added when the change is saved.
  */
-export type SiteChange = Omit<SiteRecord, 'version'>;
+export type SiteChange = Omit<WriterRecord, 'version'>;
 
 /** The next action of a bridge when no user's command is running, and the state to report. */
 export interface RoutineStep {
@@ -17,6 +12,16 @@ export interface RoutineStep {
   readonly text: string;
   readonly save?: SiteChange;
   readonly action?: 'replicate' | 'allow-start';
+}
+
+/** The facts that a bridge's automatic actions depend on, apart from the status of the two sites. */
+export interface RoutineInput {
+  /** The other site's role and term, if that site refuses this site's password. */
+  readonly claim?: WriterClaim;
+  /** Whether nothing has replied at the other site's address for a while, or a user has forced a promotion. */
+  readonly isPeerLost: boolean;
+  /** The time in ms since 1970. */
+  readonly now: number;
 }
 
 /**
@@ -28,19 +33,16 @@ export interface RoutineStep {
  */
 const MAX_LOST_SECONDS = 5;
 
-const HOW_TO_DECIDE =
-  "To replace this site's data, run 'cdkrs follow'. To make this site the active one, run 'cdkrs promote --force'.";
-
 /**
  * Decides the bridge's next automatic action from the status of both sites. The bridge never promotes a site by itself.
  * If the other site has lost data, the bridge waits for a user to decide. A term is a counter that orders promotions.
  *
  * | Condition | Action |
  * |---|---|
- * | This site is active, and has not stored its role yet | Store the role `active` and term 1 |
+ * | This site is active, and has not stored its role yet | Store the role `active` and a new pair |
  * | Both sites are active, and the other site takes precedence | Become `fenced` (read-only) |
  * | Both sites are active, and the other site does not take precedence | Report a split brain |
- * | Only this site is active, and all its servers are down | Allow the servers to start |
+ * | This site is active and has no master, and the other site is read-only or lost | Allow the servers to start |
  * | This site is read-only, and the other site is unreachable, is read-only or has no master | Wait |
  * | Only the other site is active, and it may lack data that this site has | Wait for a user to decide |
  * | Only the other site is active, and this site is not its standby yet | Become `standby`, and adopt its term |
@@ -48,36 +50,67 @@ const HOW_TO_DECIDE =
  *
  * @param peer undefined if the other site cannot be reached
  */
-export function decideRoutine(site: SiteStatus, peer: SiteStatus | undefined): RoutineStep {
-  return site.record.role === 'active' ? whileActive(site, peer) : whileReadOnly(site, peer);
+export function decideRoutine(site: SiteStatus, peer: SiteStatus | undefined, input: RoutineInput): RoutineStep {
+  if (site.record.role !== 'active') return whileReadOnly(site, peer);
+  return whileActive(site, peer ? claimOf(peer) : input.claim, input);
 }
 
-function whileActive(site: SiteStatus, peer: SiteStatus | undefined): RoutineStep {
-  const { version, term } = site.record;
+function whileActive(site: SiteStatus, peer: WriterClaim | undefined, { isPeerLost, now }: RoutineInput): RoutineStep {
+  const { pair, term } = site.record;
   const active = { state: 'active', text: `This site is active in term ${term}.` } as const;
-  if (version === 0) return { ...active, save: { role: 'active', term: 1, pair: site.id } };
-  if (peer?.record.role !== 'active') return peer && site.servers === 0 ? { ...active, action: 'allow-start' } : active;
-  if (outranks(peer, site)) {
+  if (pair === undefined) return { ...active, save: { role: 'active', term: term + 1, pair: newPair(site.id, now) } };
+  if (peer?.record.role === 'active') {
+    if (outranks(claimOf(site), peer)) {
+      return { state: 'split-brain', text: "Both sites are active, until the other site's bridge fences that site." };
+    }
     return { state: 'blocked', text: 'The other site takes precedence.', save: fenced(site, peer) };
   }
-  const text = `Both sites accept writes. Run 'cdkrs follow' on the site whose data you want to discard.`;
-  return { state: 'split-brain', text };
+  if (site.hasMaster) return active;
+  if (peer || isPeerLost) return { ...active, action: 'allow-start' };
+  if (site.servers > 0) return active;
+  return { state: 'disconnected', text: 'This site does not start, because the other site may have been promoted.' };
 }
 
 function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineStep {
   const { role, follows, term, syncedAt } = site.record;
   if (!peer) return { state: 'disconnected', text: 'This site is read-only.' };
   if (peer.record.role !== 'active') {
-    return { state: 'no-active-site', text: "Both sites are read-only. Run 'cdkrs promote' for one of them." };
+    return { state: 'no-active-site', text: `Both sites are read-only. ${adviseOnPromotion(site, peer)}` };
   }
   if (!peer.position || !peer.record.pair) return { state: 'syncing', text: 'The other site has no master.' };
   const risk = riskOfFollowing(site, peer);
   const isUnknown = site.keys === 0 || (site.heartbeats.length === 0 && !site.isSettled);
   if (risk && isUnknown) return { state: 'syncing', text: 'Waiting for all servers of this site to be ready.' };
-  if (risk) return { state: 'blocked', text: `${risk} ${HOW_TO_DECIDE}` };
+  if (risk) return { state: 'blocked', text: `${risk} ${adviseOnConflict(site, peer)}` };
   const step = { state: 'syncing', text: `This site is the standby in term ${peer.record.term}.` } as const;
   const isRecorded = role === 'standby' && follows === peer.id && term >= peer.record.term;
   return isRecorded ? { ...step, action: 'replicate' } : { ...step, save: { ...following(site, peer), syncedAt } };
+}
+
+/** Names the site with the later data. A promotion deletes nothing: the other site follows only if it loses no data. */
+function adviseOnPromotion(site: SiteStatus, peer: SiteStatus): string {
+  if (site.servers === 0 || peer.servers === 0)
+    return 'Start the servers of both sites, so that their data can be compared.';
+  const lead =
+    Number(site.keys > 0) - Number(peer.keys > 0) ||
+    lastSecond(site.heartbeats) - lastSecond(peer.heartbeats) ||
+    Number(site.record.role === 'demoted') - Number(peer.record.role === 'demoted') ||
+    (site.id > peer.id ? 1 : -1);
+  const where = lead > 0 ? 'this site' : 'the other site';
+  return `If no switch is running, run 'cdkrs promote --force' on ${where}, which has the latest writes.`;
+}
+
+/**
+ * Recommends `follow` only if a user has promoted the other site since, and that site's data descends from this site's.
+ * Otherwise only the user can know which data is right.
+ */
+function adviseOnConflict(site: SiteStatus, peer: SiteStatus): string {
+  if (peer.keys === 0) return "To use this site's data, run 'cdkrs promote --force' on this site.";
+  const isChosen = site.record.role !== 'standby' || peer.record.term > site.record.term;
+  if (isChosen && sharedSecond(site, peer) > 0) {
+    return "To keep a dump of this site's data and then replace it, run 'cdkrs follow' on this site.";
+  }
+  return 'Choose which data to keep: see docs/disaster-recovery.md#rejoin-a-site.';
 }
 
 /**
@@ -107,22 +140,17 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
  * is tolerated.
  */
 function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefined {
-  const ofPeer = new Map(peer.heartbeats);
-  const shared = Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
+  const shared = sharedSecond(site, peer);
   if (shared === 0)
     return 'The other site may have lost data: the sites have no heartbeat (replicated timestamp) in common.';
   const lost = lastSecond(site.heartbeats) - shared;
   return lost > MAX_LOST_SECONDS ? `The other site lacks the last ${lost} s of this site's data.` : undefined;
 }
 
-/**
- * Whether `site` takes precedence over `other` if both accept writes. The higher term (promotion counter) wins. With
- * equal terms, the higher site ID wins, so both bridges choose the same site. Always false for sites that have never
- * replicated from each other.
- */
-export function outranks(site: SiteStatus, other: SiteStatus): boolean {
-  if (site.record.pair !== other.record.pair) return false;
-  return site.record.term === other.record.term ? site.id > other.id : site.record.term > other.record.term;
+/** Returns the time of the newest heartbeat that both sites have, or 0 if there is none. */
+function sharedSecond(site: SiteStatus, peer: SiteStatus): number {
+  const ofPeer = new Map(peer.heartbeats);
+  return Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
 }
 
 /** Returns the role and term to store when this site becomes the standby of `peer`. */
@@ -131,6 +159,6 @@ export function following({ record }: SiteStatus, peer: SiteStatus): SiteChange 
 }
 
 /** Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data. */
-export function fenced({ record }: SiteStatus, peer: SiteStatus): SiteChange {
-  return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: record.pair };
+export function fenced({ record }: SiteStatus, peer: Pick<WriterClaim, 'record'>): SiteChange {
+  return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: peer.record.pair ?? record.pair };
 }

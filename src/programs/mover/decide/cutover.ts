@@ -9,8 +9,8 @@
  * | `drain` | Waits until the copy has the last writes, and verifies the copy | Run `undo` |
  * | `fence` | Removes the write permissions on the old writer | Run `undo` |
  * | `confirm` | Verifies the copy again, because the pause may have expired. Then stops copying | Run `undo` |
- * | `mark` | Stores a checkpoint on the old writer, so that copying can continue in reverse | Run `undo` |
- * | `commit` | Promotes the topology, or has the agents record the new writer | Run `resolve` |
+ * | `mark` | Stores a checkpoint on an external old writer, so that copying can continue in reverse | Run `undo` |
+ * | `commit` | Promotes or demotes the topology | Run `resolve` |
  * | `resolve` | Checks whether the commit took effect. If not, ensures that it never will | End as `undecided` |
  * | `open` | Restores the write permissions on the new writer | End as `undecided` |
  * | `undo` | Restores the write permissions on the old writer | End as `undecided` |

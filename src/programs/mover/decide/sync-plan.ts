@@ -1,5 +1,5 @@
+import { hasCutOver, type WriterRecord } from '../../../contract/writer.js';
 import type { Info } from '../../../redis/info.js';
-import type { WriterRecord } from './ownership.js';
 
 /** A point in the replication stream of the side that accepts writes. */
 export interface StreamPosition {
@@ -43,6 +43,8 @@ export interface FollowerObservation {
    */
   readonly checkpoint?: Checkpoint;
   readonly hasData: boolean;
+  /** Whether this migration has written the checkpoint key, which shows that it has also written the data. */
+  readonly isOwnCopy: boolean;
   /** Whether a user has asked to delete the copy and start again. */
   readonly isDiscarded: boolean;
 }
@@ -54,16 +56,18 @@ export type SyncPlan =
 
 /**
  * Decides whether to resume copying to a master, to copy everything, or to refuse. Existing data on that master is
- * deleted only if a user has asked for it. After the first cutover, the plan also makes that master read-only for
+ * deleted only if a user has asked for it. Before the first cutover, the data must also be this migration's copy: the
+ * topology may have lost the record of a cutover that made that master the only writer.
+ *
+ * After the first cutover, the plan also makes that master read-only for
  * applications (`shouldFence`).
  */
-export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerObservation): SyncPlan {
-  const isAfterCutover = record.epoch > 0;
-  const mayCopy = record.writer === 'topology';
-  if (mayCopy && isDiscarded) return { action: 'copy', shouldFence: isAfterCutover };
+export function planSync({ record, checkpoint, hasData, isOwnCopy, isDiscarded }: FollowerObservation): SyncPlan {
+  const isAfterCutover = hasCutOver(record);
+  if (isDiscarded && (isAfterCutover || isOwnCopy || !hasData)) return { action: 'copy', shouldFence: isAfterCutover };
   if (checkpoint) return { action: 'resume', checkpoint, shouldFence: isAfterCutover };
   // After a cutover, an empty server at the same address may be a new one that has nothing to do with the migration.
-  if (mayCopy && !hasData && !isAfterCutover) return { action: 'copy', shouldFence: false };
+  if (!hasData && !isAfterCutover) return { action: 'copy', shouldFence: false };
   return { action: 'refuse' };
 }
 

@@ -6,9 +6,9 @@ import type { ReceivingTopology } from '../../replication/receiving-topology.js'
 import type { ReplicaLink } from '../../replication/replica-link.js';
 import { errorCount, InvalidCopy } from '../../replication/verify-copy.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
-import type { Ledger } from '../ledger.js';
 import type { MoverOptions } from '../roles.js';
 import { type Task, withTimeout } from '../task.js';
+import type { WriterStore } from '../writer-store.js';
 import { NeedsTranslation } from './mirror-sync.js';
 import type { Follower, Sync } from './session.js';
 
@@ -21,7 +21,7 @@ export class HeadConnector {
   constructor(
     private readonly options: MoverOptions,
     readonly topology: ReceivingTopology,
-    private readonly ledger: Ledger,
+    private readonly store: WriterStore,
   ) {}
 
   /**
@@ -35,7 +35,7 @@ export class HeadConnector {
     this.feed = feed;
     const { host } = this.options;
     const { load } = await this.topology.status();
-    await this.ledger.orderHead(this.topology.headOrdinal, {
+    await this.store.orderHead(this.topology.headOrdinal, {
       order: 'attach',
       host,
       port: feed.port,
@@ -46,7 +46,7 @@ export class HeadConnector {
   }
 
   record({ problem, ...load }: LoadRecord): Promise<void> {
-    return this.ledger.orderHead(this.topology.headOrdinal, {
+    return this.store.orderHead(this.topology.headOrdinal, {
       order: 'record',
       load: { ...load, problem: problem?.slice(0, 1000) },
     });
@@ -69,7 +69,7 @@ export interface HeadLink {
   readonly source: string;
 }
 
-/** A topology that holds a migration's copy and has not been promoted yet. All of its servers are replicas. */
+/** A topology that holds a migration's copy and is read-only. All of its servers are replicas. */
 export class ReceivingFollower implements Follower {
   readonly isFenced = true;
   private recorded?: string;

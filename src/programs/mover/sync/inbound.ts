@@ -10,6 +10,7 @@ import { errorCount } from '../../replication/verify-copy.js';
 import { retry } from '../../runtime/retry.js';
 import { ByteClient } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
+import { describeStaleCopy } from '../decide/advice.js';
 import { canResume, includesHistory } from '../decide/sync-plan.js';
 import { isCommandUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
@@ -38,7 +39,7 @@ const RECONNECT_TIMEOUT_MS = 30_000;
 
 type Started = HeadLink & { readonly sync: Sync };
 
-/** Copies the source's data into a topology that has not been promoted yet, by acting as the master of the head. */
+/** Copies the data of the external Redis into a read-only topology, by acting as the master of the head. */
 export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
@@ -129,9 +130,12 @@ export class Inbound {
       ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
     ];
     if (known.some((position) => includesHistory(source, position))) return true;
-    throw new NeedsOperator(
-      `The source has restarted or was replaced. It now has ${totalKeys(source)} keys. The target has ${keys} keys, and was left unchanged. To use the target as it is, run 'cdkrs cutover --force'. To delete its data and copy the source again, run 'cdkrs cutover --discard target'.`,
-    );
+    const problem =
+      load === undefined
+        ? `The ${roles.writerName} took over without the last writes of the ${roles.followerName}.`
+        : `The ${roles.writerName} has restarted or was replaced.`;
+    const copy = { keys, writerKeys: totalKeys(source), isContained: false, isComplete: load?.state === 'complete' };
+    throw new NeedsOperator(`${problem} ${describeStaleCopy({ ...copy, side: roles.followerName })}`);
   }
 
   private replicate(attempt: Attempt): Promise<Started> {

@@ -10,8 +10,8 @@ import type { Follower } from './session.js';
 const REPLICA_TIMEOUT_MS = 1000;
 
 /**
- * A master that holds a migration's copy. The mover writes to it as an ordinary client. This master is part of an
- * external Redis, or of a topology that has been promoted.
+ * A master that holds a migration's copy. The mover writes to it as an ordinary client. This master is part of the
+ * external Redis.
  */
 export class MasterFollower implements Follower {
   /**

@@ -1,15 +1,17 @@
 import { engineOf } from '../../replication/engine.js';
-import { query, queryInfo } from '../../replication/query.js';
+import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { peekHeader } from '../../replication/rdb/header.js';
 import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
 import { ByteClient, bufferOf, ServerError } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
+import { describeStaleCopy, type StaleCopy } from '../decide/advice.js';
 import { type Checkpoint, canResume, includesHistory, planSync } from '../decide/sync-plan.js';
 import { whyNotFenceable } from '../fence.js';
 import { MARKER_KEY } from '../marker.js';
 import { nullIfUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
+import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
 import { evictionCount } from './evictions.js';
 import { ExpiryProbes } from './expiry-probes.js';
@@ -18,7 +20,7 @@ import { MasterSink } from './master-sink.js';
 import { NeedsOperator, type SessionOptions, type SyncSession } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
 
-/** Starts copying to a master. Resolves when the copy is complete. */
+/** Starts copying to the master of the external Redis. Resolves when the copy is complete. */
 export async function startOutbound(roles: Roles, options: SessionOptions): Promise<SyncSession> {
   const { task, isDiscarded, onCopying } = options;
   await roles.assertDistinct();
@@ -31,10 +33,13 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     record: roles.ownership.record,
     checkpoint: roles.marker.decode(marker),
     hasData,
+    isOwnCopy: roles.marker.isOwn(marker),
     isDiscarded,
   });
-  if (plan.action === 'refuse')
-    throw needsOperator(roles, `The ${roles.followerName} is not a copy of the ${roles.writerName}.`);
+  if (plan.action === 'refuse') {
+    const problem = `The ${roles.followerName} is not a copy of the ${roles.writerName}.`;
+    throw await needsOperator(roles, problem, { isContained: marker === roles.marker.incomplete, isComplete: false });
+  }
 
   const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
   if (isFenced) await fenceFollower(roles, observer);
@@ -52,19 +57,19 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (plan.action === 'resume') {
     checkpoint = plan.checkpoint;
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
-    const lost = needsOperator(
-      roles,
-      `The ${roles.writerName} has restarted, or can no longer send the writes that the ${roles.followerName} has missed.`,
-    );
-    if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw lost;
+    const isContained = includesHistory(info, checkpoint.applied);
+    const problem = `The ${roles.writerName} has restarted, or can no longer send the writes that the ${roles.followerName} has missed.`;
+    const lost = () => needsOperator(roles, problem, { isContained, isComplete: true });
+    if (!canResume(info, checkpoint.clean) || !isContained) throw await lost();
     link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));
-    if (link.isFullSync) throw lost;
+    if (link.isFullSync) throw await lost();
   } else {
     await assertCapacity(roles, info, master);
     onCopying();
     if (isDiscarded) await deleteAll(client);
     link = task.own(await SourceLink.open(source));
     const { header, bytes } = await peekHeader(link.dump());
+    await Promise.all([client.select(0), client.ask('SET', MARKER_KEY, roles.marker.incomplete)]);
     await load(client, dumpToCommands(bytes, engineOf(await queryInfo(master))), task);
     checkpoint = { ...checkpointOfDump(link, header.aux), evictions };
     await Promise.all([
@@ -92,12 +97,14 @@ async function readMarker(client: ByteClient): Promise<unknown> {
   return (await client.ask('TYPE', MARKER_KEY)) === 'string' ? client.ask('GET', MARKER_KEY) : null;
 }
 
-function needsOperator({ ownership, followerName }: Roles, problem: string): NeedsOperator {
-  const fix =
-    ownership.record.writer === 'topology'
-      ? `To delete the data on the ${followerName} and copy it again, run 'cdkrs cutover --discard ${followerName}'.`
-      : 'The topology has accepted writes, so its data cannot be replaced. Create a new topology to copy the data into.';
-  return new NeedsOperator(`${problem} The mover leaves the data of the ${followerName} unchanged. ${fix}`);
+async function needsOperator(
+  { writer, follower, followerName: side }: Roles,
+  problem: string,
+  copy: Pick<StaleCopy, 'isContained' | 'isComplete'>,
+): Promise<NeedsOperator> {
+  const count = async (master: ServerConnection) => totalKeys(await master.info('keyspace'));
+  const [writerKeys, keys] = await Promise.all([writer.onMaster(count), follower.onMaster(count)]);
+  return new NeedsOperator(`${problem} ${describeStaleCopy({ ...copy, side, keys, writerKeys })}`);
 }
 
 async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommands>, task: Task): Promise<void> {

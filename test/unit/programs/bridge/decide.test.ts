@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { SiteRequest, SiteStatus } from '../../../../src/contract/site.js';
+import { claimOf, type SiteRequest, type SiteStatus } from '../../../../src/contract/site.js';
 import { type LagMemory, withPosition, withSample } from '../../../../src/programs/bridge/decide/lag.js';
 import { decideRequest } from '../../../../src/programs/bridge/decide/request.js';
 import { decideRoutine } from '../../../../src/programs/bridge/decide/routine.js';
 import { chooseReplica } from '../../../../src/programs/bridge/peer-server.js';
-import { at, type SiteChanges, siteStatus } from './status.js';
+import { at, NO_CLAIM, type SiteChanges, siteStatus } from './status.js';
 
 const east = (changes?: SiteChanges) => siteStatus('east', changes);
 const west = (changes?: SiteChanges) => siteStatus('west', changes);
@@ -20,6 +20,7 @@ const restartedFrom = (second: number): SiteChanges => ({
 const EMPTIED = { ...RESTARTED, heartbeats: [] };
 const DEMOTED = { role: 'demoted', term: 2, follows: 'west', syncedAt: 1 } as const;
 const PROMOTED = { role: 'active', term: 2, follows: undefined } as const;
+const DOWN = { servers: 0, hasMaster: false, keys: 0 };
 const NEW = {
   version: 0,
   role: 'standby',
@@ -32,15 +33,27 @@ const NEW = {
 } as const;
 
 test.each<[string, SiteStatus, SiteStatus | undefined, string]>([
-  ['an active site without a record', east({ version: 0, term: 0 }), undefined, 'active: save active 1'],
+  [
+    'an active site without a record',
+    east({ version: 0, term: 0, pair: undefined }),
+    undefined,
+    'active: save active 1',
+  ],
   ['an active site without its standby', east(), undefined, 'active'],
   ['an active site that meets a higher term', east(), west(PROMOTED), 'blocked: save fenced 2'],
-  ['a higher term of another pair', east(), west({ ...PROMOTED, pair: 'Q' }), 'split-brain'],
+  ['a higher term of a newer pair', east(), west({ ...PROMOTED, pair: 'Q' }), 'split-brain'],
+  ['a lower term of an older pair', west({ ...PROMOTED, pair: 'Q' }), east(), 'blocked: save fenced 2'],
+  [
+    'a returning site that meets a newer pair',
+    east({ ...DOWN, term: 5 }),
+    west({ ...PROMOTED, pair: 'Q' }),
+    'blocked: save fenced 5',
+  ],
   ['a higher term of a standby', east(), west({ term: 5 }), 'active'],
   ['equal terms, on the site with the lower ID', east(), west({ role: 'active' }), 'blocked: save fenced 1'],
   ['equal terms, on the site with the higher ID', west({ role: 'active' }), east(), 'split-brain'],
-  ['a full outage', east({ servers: 0 }), west(), 'active: allow-start'],
-  ['a full outage without a link', east({ servers: 0 }), undefined, 'active'],
+  ['a full outage', east(DOWN), west(), 'active: allow-start'],
+  ['a full outage without a link', east(DOWN), undefined, 'disconnected'],
   ['a standby', west(), east(), 'syncing: replicate'],
   ['a standby without a link', west(), undefined, 'disconnected'],
   ['a new standby', west(NEW), east(), 'syncing: save standby 1'],
@@ -102,8 +115,32 @@ test.each<[string, SiteStatus, SiteStatus | undefined, string]>([
   ],
   ['a fenced site', east({ role: 'fenced', term: 2 }), west(PROMOTED), 'blocked'],
 ])('without a request: %s', (_, site, peer, expected) => {
-  const { state, save, action } = decideRoutine(site, peer);
+  const { state, save, action } = decideRoutine(site, peer, NO_CLAIM);
   expect([state, action ?? (save && `save ${save.role} ${save.term}`)].filter(Boolean).join(': ')).toBe(expected);
+});
+
+test.each([
+  ['a promoted site that refuses the password', { claim: claimOf(west(PROMOTED)) }, 'fenced'],
+  ['a standby that refuses the password', { claim: claimOf(west()) }, 'allow-start'],
+  ['a site that refuses the certificate', {}, undefined],
+  ['a lost site', { isPeerLost: true }, 'allow-start'],
+])('a returning site that meets %s', (_, input, expected) => {
+  const { save, action } = decideRoutine(east(DOWN), undefined, { ...NO_CLAIM, ...input });
+  expect(save?.role ?? action).toBe(expected);
+});
+
+test.each([
+  ['a fenced site', east({ role: 'fenced', term: 2 }), west(PROMOTED), 'cdkrs follow'],
+  [
+    'a fenced site with unrelated data',
+    east({ role: 'fenced', term: 2 }),
+    west({ ...PROMOTED, ...EMPTIED }),
+    undefined,
+  ],
+  ['a standby of an empty site', west(), east({ ...EMPTIED, keys: 0 }), 'cdkrs promote --force'],
+  ['a standby of a site on old snapshots', west(), east(restartedFrom(900)), undefined],
+])('the advice for %s', (_, site, peer, command) => {
+  expect(/'(cdkrs.*)'/.exec(decideRoutine(site, peer, NO_CLAIM).text)?.[1]).toBe(command);
 });
 
 test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, string]>([
@@ -113,6 +150,7 @@ test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, s
   ['demote', 'a server down', east({ isSettled: false }), west(), 'refuse'],
   ['demote', 'a repetition', east(DEMOTED), west(), 'finish'],
   ['promote', 'an active peer', west(), east({ term: 2 }), 'wait'],
+  ['promote', 'a peer in the same term', west(NEW), east(NEW), 'wait'],
   ['promote', 'a demoted peer', west(), east(DEMOTED), 'active 2'],
   ['promote', 'a demoted peer with an agent down', west(), east({ ...DEMOTED, isSettled: false }), 'wait'],
   ['promote', 'one server behind', west({ commonPosition: at(99) }), east(DEMOTED), 'wait'],

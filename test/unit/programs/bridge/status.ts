@@ -1,6 +1,9 @@
-import type { SiteRecord, SiteStatus } from '../../../../src/contract/site.js';
+import type { SiteStatus } from '../../../../src/contract/site.js';
+import type { WriterRecord } from '../../../../src/contract/writer.js';
 
-export type SiteChanges = Partial<SiteRecord> & Partial<Omit<SiteStatus, 'version' | 'record'>>;
+export type SiteChanges = Partial<WriterRecord> & Partial<Omit<SiteStatus, 'version' | 'record'>>;
+
+export const NO_CLAIM = { isPeerLost: false, now: 1 };
 
 export const at = (offset: number, replicationId = 'stream') => ({ replicationId, offset });
 

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { planSwitch } from '../../../../src/cli/promote/plan.js';
-import type { BridgeStatus, SiteRecord, SiteStatus } from '../../../../src/contract/site.js';
+import type { BridgeStatus, SiteStatus } from '../../../../src/contract/site.js';
+import type { WriterRecord } from '../../../../src/contract/writer.js';
 import { decideRequest } from '../../../../src/programs/bridge/decide/request.js';
 import { decideRoutine } from '../../../../src/programs/bridge/decide/routine.js';
-import { at, siteStatus } from './status.js';
+import { at, NO_CLAIM, siteStatus } from './status.js';
 
 /** A site whose data is a prefix of all acknowledged writes. Its bridge runs the real decisions. */
 class ModelSite {
-  record: SiteRecord;
+  record: WriterRecord;
   writes = 0;
   /** The servers follow the record with a delay. */
   acceptsWrites: boolean;
@@ -39,7 +40,7 @@ class ModelSite {
   }
 
   get bridgeStatus(): BridgeStatus {
-    const state = this.isReplicating ? 'following' : decideRoutine(this.status, this.view).state;
+    const state = this.isReplicating ? 'following' : decideRoutine(this.status, this.view, NO_CLAIM).state;
     return { version: 1, state, text: '', site: this.status, peer: this.view, lagSeconds: 0 };
   }
 
@@ -51,7 +52,7 @@ class ModelSite {
     const step = this.request && decideRequest({ command: this.request }, this.status, this.view, 1);
     if (step?.do === 'finish' || step?.do === 'refuse') this.request = undefined;
     const { save, action } =
-      step?.do === 'save' ? { save: step.record, action: undefined } : decideRoutine(this.status, this.view);
+      step?.do === 'save' ? { save: step.record, action: undefined } : decideRoutine(this.status, this.view, NO_CLAIM);
     if (save) this.record = { ...save, version: this.record.version + 1 };
     if (save?.role === 'active') this.isReplicating = false;
     // A new link needs a replica whose master is up.

@@ -4,6 +4,7 @@ import {
   type ReceiveOrder,
   STALE_NONCE,
 } from '../../../../contract/receiving.js';
+import { hasCutOver, isSiteRecord } from '../../../../contract/writer.js';
 import { event } from '../../events.js';
 import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
@@ -19,8 +20,8 @@ import {
   waitOrRefuse,
 } from './order-steps.js';
 import { save } from './phase.js';
-import { asPromoting, executeSiteOrder, isSiteOrder } from './site-orders.js';
 import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
+import { asPromoting, executeWriterOrder, isWriterOrder } from './writer-orders.js';
 
 /**
  * The maximum time that the agent takes to reply to an order from the process that imports data. If a promotion takes
@@ -31,17 +32,17 @@ const NO_FEEDER = 'The head has no link to the feeder (the process that imports 
 
 /**
  * Executes or refuses an order from the feeder, which is the process that imports data: the migration pod, the restore
- * Job, or the bridge between two disaster recovery sites. For the orders that only a bridge sends, see
- * `executeSiteOrder`. The first matching row applies.
+ * Job, or the bridge between two disaster recovery sites. For the orders that change the writer, see
+ * `executeWriterOrder`. The first matching row applies.
  *
  * | Condition | Action |
  * |---|---|
  * | The order repeats a `promote` that has succeeded | Report success again |
  * | The order lacks the current data set ID or nonce (a single-use token) | Refuse |
- * | The order is `migration`, and the phase is `receiving` or `active` | Store the state of the migration |
  * | The phase is not `receiving`, or a peer is `active` | Refuse |
  * | This pod is not the head | Refuse |
  * | The topology has `standbyOf`, and the order is not an `attach` to the other site's data set | Refuse |
+ * | The order is `promote`, the writes are on an external Redis, and no cutover is pending | Refuse |
  * | `attach` would replace a complete copy of another source, and `discard` is not set | Refuse |
  * | The import is not complete, and another server may still record it as complete after 2 s | Refuse |
  * | The order is `attach` | Record the import as `loading`, then replicate from the feeder |
@@ -73,7 +74,7 @@ export function decideFeederOrder(
     headOf(observed) === observed.plan.ordinal &&
     record.phase === 'receiving' &&
     !isOverdue &&
-    order.order !== 'migration'
+    !(order.order === 'writer' && order.writer.migration)
   ) {
     return poll({}, 'becoming the head');
   }
@@ -85,14 +86,14 @@ export function decideFeederOrder(
 
 function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending: PendingOrder): string | undefined {
   const { order, hasCurrentNonce } = pending;
-  const isMigration = order.order === 'migration' && (record.phase === 'active' || record.phase === 'receiving');
-  if (!isMigration && !isSiteOrder(order)) {
+  if (!isWriterOrder(order)) {
     if (record.phase !== 'receiving')
       return `The topology is ${record.phase}. Data can only be imported while its phase is 'receiving'.`;
     if (!observed.isHead) return 'Only the agent of the head accepts this order.';
     const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
     if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
-    const { site } = record;
+    const { writer } = record;
+    const site = isSiteRecord(writer) ? writer : undefined;
     // A promotion is final once two members have recorded it, and an earlier head may have begun one.
     if (!site && record.load?.state === 'complete' && unconfirmedMembers(observed).length > 1) {
       return 'Several members do not reply, so the topology may already have been promoted.';
@@ -100,13 +101,16 @@ function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
       return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
     }
+    if (order.order === 'promote' && writer && writer.role !== 'active' && hasCutOver(writer) && !writer.isPending) {
+      return `A cutover has moved the topology's writes to ${writer.migration?.external}.`;
+    }
   }
   if (order.id !== record.id) return 'The order is for another data set of the topology.';
   return hasCurrentNonce ? undefined : STALE_NONCE;
 }
 
 function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
-  if (isSiteOrder(order)) return executeSiteOrder(context, order);
+  if (isWriterOrder(order)) return executeWriterOrder(context, order);
   switch (order.order) {
     case 'attach':
       return attach(context, order);
@@ -114,15 +118,12 @@ function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
       return recordLoad(context, order);
     case 'promote':
       return promote(context, order);
-    case 'migration':
-      if (JSON.stringify(order.record) === JSON.stringify(context.record.migration)) return reply(order);
-      return { ...save({ ...context.record, migration: order.record }, 'migration-recorded'), memory: {} };
   }
 }
 
 function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
   const { record } = context;
-  if (record.site) return followFeeder(context, order);
+  if (isSiteRecord(record.writer)) return followFeeder(context, order);
   const { source, discard } = order;
   const { load } = record;
   if (load?.state === 'complete' && !discard) {

@@ -1,10 +1,10 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { newestWriter } from '../../../../contract/writer.js';
 import { event } from '../../events.js';
 import { idle, type Step } from '../orders.js';
 import {
   headOf,
   isPastReceiving,
-  newestSite,
   otherMembers,
   type ReceivingState,
   unconfirmedMembers,
@@ -77,8 +77,8 @@ function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<und
   if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the ID of the new data set`);
   const loads = peers.map(({ load }) => load);
   const load = loads.find((one) => one?.state === 'complete') ?? loads.find((one) => one !== undefined);
-  const site = newestSite(peers);
-  return save({ phase: 'receiving', id: record.id, load, hasReceived: true, site }, 'all-members-agree');
+  const writer = newestWriter(peers);
+  return save({ phase: 'receiving', id: record.id, load, hasReceived: true, writer }, 'all-members-agree');
 }
 
 function whileReceiving(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
@@ -89,8 +89,8 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   const isUnanimous = promoted.length === otherMembers(plan).length;
   const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
   if (promotedPeer) {
-    const { load = record.load, promotedOffset, site } = promotedPeer;
-    return save({ ...record, phase: 'active', load, promotedOffset, site }, 'peer-is-active');
+    const { load = record.load, promotedOffset, writer } = promotedPeer;
+    return save({ ...record, phase: 'active', load, promotedOffset, writer }, 'peer-is-active');
   }
   const head = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record;
   if (
@@ -106,8 +106,8 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
 function joinFirstServer(observed: ReceivingState, record: IncarnationRecord): Step<undefined> | undefined {
   const head = observed.incarnation.peers.get(observed.plan.servers[0] as string)?.record;
   if (head?.id === undefined || head.id === record.id || unconfirmedMembers(observed).length > 0) return undefined;
-  const [load, site] = [head.load ?? record.load, newestSite([head, record])];
-  return save({ phase: 'receiving', id: head.id, load, hasReceived: true, site }, 'joining-server-0');
+  const [load, writer] = [head.load ?? record.load, newestWriter([head, record])];
+  return save({ phase: 'receiving', id: head.id, load, hasReceived: true, writer }, 'joining-server-0');
 }
 
 function wait(why: string): Step<undefined> {

@@ -1,12 +1,13 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { newestWriter } from '../../../../contract/writer.js';
 import { event } from '../../events.js';
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import { addressOf, peerReports, recentReports } from '../reports.js';
 import { freshInfo, localServer } from '../views.js';
 import { save } from './phase.js';
-import { asPromoting } from './site-orders.js';
-import { isAttached, newestSite, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
+import { isAttached, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
+import { asPromoting } from './writer-orders.js';
 
 const INFO_MAX_AGE_MS = 500;
 
@@ -30,9 +31,9 @@ export function decidePromotion(observed: ReceivingState, record: IncarnationRec
   if (isRecorded || otherMembers(plan).length === 0) return save({ ...record, phase: 'active' }, 'promoted');
   const { promotedIn = 0, promotedOffset: _, ...rest } = record;
   const isSuperseded = epochRecord?.term.isWritable === false && epochRecord.term.epoch > promotedIn;
-  const site = newestSite([...incarnation.peers.values()].map((peer) => peer.record));
+  const writer = newestWriter([...incarnation.peers.values()].map((peer) => peer.record));
   if (!isSuperseded || incarnation.peers.size === 0) return wait;
-  return save({ ...rest, phase: 'receiving', site }, 'promotion-superseded');
+  return save({ ...rest, phase: 'receiving', writer }, 'promotion-superseded');
 }
 
 /**
@@ -52,15 +53,9 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
   // If there is no head, the request first makes this server win the election.
   if (!observed.isHead || !info || info.loading) return wait;
   if (isAttached(observed, info)) return { ...wait, orders: [{ do: 'set-feeder' }] };
-  const { site } = record;
-  const promoted = site && {
-    version: site.version + 1,
-    role: 'active' as const,
-    term: site.term + 1,
-    pair: site.pair,
-    isForced: true,
-  };
-  return save(asPromoting(observed, { ...record, site: promoted }), 'manual-promotion');
+  // The operator has ended any migration, so the mover must no longer treat the external Redis as a copy.
+  const writer = record.writer && { ...record.writer, migration: undefined };
+  return save(asPromoting(observed, { ...record, writer }), 'manual-promotion');
 }
 
 /**

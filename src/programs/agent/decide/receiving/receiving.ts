@@ -7,8 +7,8 @@ import { decideFeederOrder } from './feeder-orders.js';
 import type { FeederOrderMemory } from './order-steps.js';
 import { decidePhase, expectsToReceive } from './phase.js';
 import { decideManualPromotion, decidePromotion } from './promotion.js';
-import { decideSite, withoutOutdatedPeers } from './site.js';
 import { isAttached, type ReceivingState } from './state.js';
+import { decideWriter, mayChangeWriter, withoutOutdatedPeers } from './writer.js';
 
 /**
  * How long the head keeps trying to reconnect to the process that imports data. It must not try forever, because
@@ -34,13 +34,14 @@ export function decideReceiving(
 ): ReceivingMemory {
   const { incarnation } = input;
   if (!incarnation) return memory;
-  const { record, pending, isSite } = incarnation;
-  if (record?.phase === 'active' && !isSite && !pending) return memory;
+  const { record, pending } = incarnation;
+  const mayChange = mayChangeWriter(input);
+  if (record?.phase === 'active' && !mayChange && !pending) return memory;
   const isHead = own?.isLeading === true && !own.term.isWritable;
   const observed = withoutOutdatedPeers({ ...input, incarnation, isHead });
   // Allow one write of the record per round. A second one would be based on the old record, and undo the first.
   const current = () => (round.hasOrdered('save-incarnation') ? whileSaving(observed) : observed);
-  if (isSite || record?.site) round.add('site', decideSite(observed));
+  if (mayChange) round.add('writer', decideWriter(observed));
   if (record?.phase === 'promoting') round.add('promotion', decidePromotion(current(), record));
   else if (record?.phase !== 'active') round.add('phase', decidePhase(current()));
   const feederOrder = round.add('feeder-order', decideFeederOrder(current(), memory.feederOrder, round.nextNumber));

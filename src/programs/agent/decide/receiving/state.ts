@@ -1,5 +1,4 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
-import { compareSites, type SiteRecord } from '../../../../contract/site.js';
 import type { MemberAddress, ObservedIncarnation, ObservedState, PodConfig, ServerInfo } from '../observed-state.js';
 import type { PollNeeds } from '../orders.js';
 
@@ -47,10 +46,4 @@ export function unconfirmedMembers(observed: ReceivingState, since = Number.NEGA
     const report = observed.incarnation.peers.get(address);
     return !report || report.askedAt < since || isPastReceiving(report.record);
   });
-}
-
-/** Returns the newest site record among `records`. The first one wins a tie. */
-export function newestSite(records: readonly (IncarnationRecord | undefined)[]): SiteRecord | undefined {
-  const sites = records.flatMap((record) => record?.site ?? []);
-  return sites.find((site) => sites.every((other) => compareSites(site, other) >= 0));
 }

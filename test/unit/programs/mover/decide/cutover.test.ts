@@ -35,8 +35,8 @@ async function cutOver(world: World, before: (step: CutoverStep) => void, isForc
 async function recover(world: World, direction: 'from' | 'to'): Promise<Winner> {
   world.write();
   if ((await world.read()).record.isPending) await runCutover(RECOVERY, (step) => world.perform(step));
-  const { record } = await world.read();
-  const winner = (record.writer === 'external') === (direction === 'from') ? 'source' : 'target';
+  const { record, isReceiving } = await world.read();
+  const winner = isReceiving === (direction === 'from') ? 'source' : 'target';
   if (!record.isPending) world[winner].isFenced = false;
   return winner;
 }
@@ -102,9 +102,12 @@ describe.each(['from', 'to'] as const)('a migration %s an external Redis', (dire
     const world = new World(direction);
     await cutOver(world, (step) => {
       if (step === 'resolve') throw new Killed();
-      if (step === 'commit') world.agents.reachable = [0];
+      if (step !== 'commit') return;
+      world.agents.reachable = [0];
+      world.agents.isCopying = false;
     });
     world.agents.reachable = [0, 1, 2];
+    world.agents.isCopying = true;
     world.target.isUp = false;
     await recover(world, direction);
     expect(world.writers).toEqual([]);

@@ -1,59 +1,55 @@
 import { expect, test } from 'vitest';
 import type { IncarnationRecord, Phase } from '../../../../../src/contract/receiving.js';
-import { type Migration, ownershipOf, type WriterRecord } from '../../../../../src/programs/mover/decide/ownership.js';
+import type { Migration, WriterRecord } from '../../../../../src/contract/writer.js';
+import { describeStaleCopy } from '../../../../../src/programs/mover/decide/advice.js';
+import { ownershipOf } from '../../../../../src/programs/mover/decide/ownership.js';
 import { includesHistory, planSync } from '../../../../../src/programs/mover/decide/sync-plan.js';
 
 const FROM: Migration = { direction: 'from', external: 'old' };
 const TO: Migration = { direction: 'to', external: 'new' };
 
-const record = (fields: Partial<WriterRecord>): WriterRecord => ({
-  ...FROM,
+const record = (fields: Partial<WriterRecord>, migration = FROM): WriterRecord => ({
   version: 3,
-  epoch: 1,
-  writer: 'topology',
-  isPending: false,
+  term: 1,
+  role: 'active',
+  migration: { ...migration, id: 'id', startTerm: 0 },
   ...fields,
 });
-const agent = (phase: Phase, migration?: WriterRecord, id = 'id'): IncarnationRecord => ({ phase, id, migration });
-const three = (phase: Phase, migration?: WriterRecord) => [0, 1, 2].map(() => agent(phase, migration));
+const agent = (phase: Phase, writer?: WriterRecord, id = 'id'): IncarnationRecord => ({ phase, id, writer });
+const three = (phase: Phase, writer?: WriterRecord) => [0, 1, 2].map(() => agent(phase, writer));
+const MOVED_OUT = record({ role: 'demoted' }, TO);
 
 test.each([
   ['a new topology', three('receiving'), FROM, 'external'],
   ['migrateFrom on a topology that is in use', three('active'), FROM, 'independent'],
-  ['a manual promotion', three('active', record({ epoch: 0, writer: 'external' })), FROM, 'independent'],
-  [
-    'a promotion whose mover died',
-    three('active', record({ epoch: 0, writer: 'external', isPending: true })),
-    FROM,
-    'topology',
-  ],
+  ['a manual promotion', three('active', record({ migration: undefined })), FROM, 'independent'],
+  ['a cutover', three('active', record({})), FROM, 'topology'],
   ['a promotion that is not final', [agent('promoting'), agent('receiving'), agent('receiving')], FROM, 'unknown'],
+  ['a demotion that is not final', [agent('receiving', MOVED_OUT), agent('active'), agent('active')], TO, 'unknown'],
+  ['an agent that has missed a demotion', [agent('active'), ...three('receiving', MOVED_OUT).slice(1)], TO, 'external'],
+  ['a restore', three('receiving', record({})), FROM, 'unknown'],
   ['another source after the cutover', three('active', record({})), { ...FROM, external: 'other' }, 'independent'],
   ['migrateTo after an earlier migration', three('active', record({})), TO, 'topology'],
-  [
-    'another target after the cutover',
-    three('active', record({ ...TO, writer: 'external' })),
-    { ...TO, external: 'other' },
-    'unknown',
-  ],
-  ['migrateTo after a rollback', three('active', record({ writer: 'external' })), TO, 'unknown'],
+  ['another target after the cutover', three('receiving', MOVED_OUT), { ...TO, external: 'other' }, 'unknown'],
+  ['migrateTo after a rollback', three('receiving', record({ role: 'demoted', term: 2 })), TO, 'unknown'],
   [
     'another source before the cutover',
-    three('receiving', record({ epoch: 0, writer: 'external' })),
+    three('receiving', record({ term: 0, role: 'standby' })),
     { ...FROM, external: 'other' },
     'external',
   ],
-  ['migrateTo on a topology that is receiving', three('receiving'), TO, 'unknown'],
+  ['migrateTo on a topology that has lost its volumes', three('receiving'), TO, 'external'],
   ['one agent of three', [agent('active'), undefined, undefined], TO, 'unknown'],
   [
     'a volume of another incarnation',
-    [agent('active', record({ ...TO, writer: 'external' }), 'other'), agent('active'), agent('active')],
+    [agent('receiving', MOVED_OUT, 'other'), agent('active'), agent('active')],
     TO,
     'topology',
   ],
 ] as const)('the writer for %s', (_, agents, migration, expected) => {
   const ownership = ownershipOf(agents, migration);
-  expect(ownership.kind === 'known' ? ownership.record.writer : ownership.kind).toBe(expected);
+  const writer = ownership.kind === 'known' && (ownership.isReceiving ? 'external' : 'topology');
+  expect(writer || ownership.kind).toBe(expected);
 });
 
 test('the reason for a missing majority tells the user to wait if the servers are starting', () => {
@@ -65,20 +61,36 @@ const position = { replicationId: 'a', offset: 1, database: 0 };
 const checkpoint = { applied: position, clean: position };
 
 test.each([
-  ['an empty target', { epoch: 0 }, { hasData: false }, { action: 'copy', shouldFence: false }],
-  ['a target with data', { epoch: 0 }, {}, { action: 'refuse' }],
-  ['a marker without a cutover', { epoch: 0 }, { checkpoint }, { action: 'resume', shouldFence: false }],
+  ['an empty target', { term: 0 }, { hasData: false }, { action: 'copy', shouldFence: false }],
+  ['a target with data', { term: 0 }, {}, { action: 'refuse' }],
+  ['a marker without a cutover', { term: 0 }, { checkpoint }, { action: 'resume', shouldFence: false }],
   ['a marker after a cutover', {}, { checkpoint }, { action: 'resume', shouldFence: true }],
   ['an empty server after a cutover', {}, { hasData: false }, { action: 'refuse' }],
   ['a discard request', {}, { isDiscarded: true }, { action: 'copy', shouldFence: true }],
-  [
-    'a request to discard the data of the topology',
-    { writer: 'external' },
-    { isDiscarded: true },
-    { action: 'refuse' },
-  ],
+  ['a request to discard an earlier copy', { term: 0 }, { isDiscarded: true, isOwnCopy: true }, { action: 'copy' }],
+  ['a request to discard other data', { term: 0 }, { isDiscarded: true }, { action: 'refuse' }],
 ] as const)('the plan for %s', (_, fields, observed, expected) => {
-  expect(planSync({ record: record(fields), hasData: true, isDiscarded: false, ...observed })).toMatchObject(expected);
+  expect(
+    planSync({ record: record(fields), hasData: true, isOwnCopy: false, isDiscarded: false, ...observed }),
+  ).toMatchObject(expected);
+});
+
+test.each([
+  ['an empty copy', { keys: 0 }, 'cdkrs cutover --discard target'],
+  ['a copy that has only fallen behind', { isContained: true }, 'cdkrs cutover --discard target'],
+  ['a copy of an empty source', { writerKeys: 0 }, 'cdkrs cutover --force'],
+  ['other data and an empty source', { writerKeys: 0, isComplete: false }, undefined],
+  ['a copy of a source that has restarted', {}, undefined],
+])('the advice for %s', (_, changes, command) => {
+  const text = describeStaleCopy({
+    side: 'target',
+    keys: 9,
+    writerKeys: 1,
+    isContained: false,
+    isComplete: true,
+    ...changes,
+  });
+  expect(/'(cdkrs.*)'/.exec(text)?.[1]).toBe(command);
 });
 
 test.each([

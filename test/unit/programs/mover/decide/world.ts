@@ -1,7 +1,8 @@
 import type { IncarnationStatus } from '../../../../../src/contract/receiving.js';
+import { type Migration, newestWriter, promoted } from '../../../../../src/contract/writer.js';
 import type { CutoverStep, StepResult } from '../../../../../src/programs/mover/decide/cutover.js';
-import type { Migration, ResolvedOwnership } from '../../../../../src/programs/mover/decide/ownership.js';
-import { type Agents, Ledger } from '../../../../../src/programs/mover/ledger.js';
+import type { ResolvedOwnership } from '../../../../../src/programs/mover/decide/ownership.js';
+import { type Agents, WriterStore } from '../../../../../src/programs/mover/writer-store.js';
 import type { UnsignedOrder } from '../../../../../src/programs/replication/receiving-topology.js';
 
 class ModelServer {
@@ -18,11 +19,12 @@ class ModelServer {
   }
 }
 
-/** Three agents with the nonce rule of the real ones. Agent 0 shares the fate of the target. */
+/** Three agents that use nonces and copy records as the real ones do. Agent 0 shares the fate of the target. */
 class ModelAgents implements Agents {
   readonly statuses: IncarnationStatus[];
   /** The agents that orders reach. Orders to the others are held back until `deliverLate()`. */
   reachable = [0, 1, 2];
+  isCopying = true;
   private readonly late: (() => void)[] = [];
 
   constructor(
@@ -34,7 +36,15 @@ class ModelAgents implements Agents {
 
   async status(ordinal = 0): Promise<IncarnationStatus> {
     if (ordinal === 0 && !this.target.isUp) throw new Error('down');
-    return this.statuses[ordinal] as IncarnationStatus;
+    const status = this.statuses[ordinal] as IncarnationStatus;
+    const writer = newestWriter(this.statuses.slice(this.target.isUp ? 0 : 1));
+    if (!this.isCopying || !writer || writer.version <= (status.writer?.version ?? 0)) return this.withPhase(status);
+    this.statuses[ordinal] = { ...status, writer };
+    return this.status(ordinal);
+  }
+
+  private withPhase(status: IncarnationStatus): IncarnationStatus {
+    return status.writer ? { ...status, phase: status.writer.role === 'active' ? 'active' : 'receiving' } : status;
   }
 
   async order(ordinal: number, { nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {
@@ -44,10 +54,11 @@ class ModelAgents implements Agents {
       this.statuses[ordinal] = {
         ...status,
         nonce: `${nonce}+`,
-        ...(order.order === 'migration' && { migration: order.record }),
+        ...(order.order === 'writer' && { writer: order.writer }),
       };
       if (order.order !== 'promote') return true;
-      for (const [index, one] of this.statuses.entries()) this.statuses[index] = { ...one, phase: 'active' };
+      const writer = status.writer && promoted(status.writer);
+      for (const [index, one] of this.statuses.entries()) this.statuses[index] = { ...one, phase: 'active', writer };
       this.target.isFenced = false;
       return true;
     };
@@ -61,12 +72,12 @@ class ModelAgents implements Agents {
   }
 }
 
-/** A source, a target and an application that writes to whichever side accepts it. The ledger is the real one. */
+/** A source, a target and an application that writes to whichever side accepts it. The store is the real one. */
 export class World {
   readonly source = new ModelServer(false);
   readonly target = new ModelServer(true);
   readonly agents: ModelAgents;
-  readonly ledger: Ledger;
+  readonly store: WriterStore;
   readonly acknowledged: number[] = [];
   hadTwoWriters = false;
   hasMarker = false;
@@ -74,7 +85,7 @@ export class World {
 
   constructor(direction: Migration['direction']) {
     this.agents = new ModelAgents(direction === 'from' ? 'receiving' : 'active', this.target);
-    this.ledger = new Ledger(this.agents, 3, { direction, external: 'redis' });
+    this.store = new WriterStore(this.agents, 3, { direction, external: 'redis' });
   }
 
   get writers(): ModelServer[] {
@@ -88,7 +99,7 @@ export class World {
 
   /** What a mover knows when it starts. */
   async read(): Promise<ResolvedOwnership> {
-    this.ownership = (await this.ledger.read()) as ResolvedOwnership;
+    this.ownership = (await this.store.read()) as ResolvedOwnership;
     return this.ownership;
   }
 
@@ -97,27 +108,27 @@ export class World {
       const before = this.ownership as ResolvedOwnership;
       if (step !== 'resolve') await this.act(step, before);
       if (step !== 'resolve') return { result: 'succeeded' };
-      this.ownership = await this.ledger.resolve();
-      return { result: 'resolved', isCommitted: this.ownership.record.writer !== before.record.writer };
+      this.ownership = await this.store.resolve();
+      return { result: 'resolved', isCommitted: this.ownership.isReceiving !== before.isReceiving };
     } catch (error) {
       return { result: 'failed', reason: (error as Error).message };
     }
   }
 
   private async act(step: Exclude<CutoverStep, 'resolve'>, ownership: ResolvedOwnership): Promise<void> {
-    const { source, target, ledger } = this;
+    const { source, target, store } = this;
     const copy = () => target.reached.data.splice(0, Number.POSITIVE_INFINITY, ...source.reached.data);
     const actions = {
-      prepare: async () => Object.assign(this, { ownership: await ledger.begin(ownership) }),
+      prepare: async () => Object.assign(this, { ownership: await store.begin(ownership) }),
       pause: () => Object.assign(source.reached, { isPaused: true }),
       drain: copy,
       fence: () => Object.assign(source.reached, { isFenced: true }),
       confirm: copy,
       mark: () => Object.assign(source.reached, { isPaused: false }) && Object.assign(this, { hasMarker: true }),
-      commit: () => ledger.commit(ownership, 0),
+      commit: () => store.commit(ownership, 0),
       open: () => Object.assign(target.reached, { isFenced: false }),
       undo: async () => {
-        if (ownership.record.isPending) await ledger.cancel(ownership).catch(() => {});
+        if (ownership.record.isPending) await store.cancel(ownership).catch(() => {});
         Object.assign(source.reached, { isFenced: false, isPaused: false });
       },
     };

@@ -15,7 +15,7 @@ import {
 const ATTACH = { order: 'attach', host: 'feeder', port: 1, source: 'old' } as const;
 const PROMOTE = { order: 'promote', offset: OFFSET } as const;
 const RECORD_COMPLETE = { order: 'record', load: COMPLETE.load } as const;
-const MIGRATION = { order: 'migration', record: { version: 1 } } as const;
+const MIGRATION = { order: 'writer', writer: { version: 1, role: 'active', term: 0, isPending: true } } as const;
 const LOADING = { ...RECEIVING, load: { source: 'old', state: 'loading' } } as const;
 const DETACHED = { 0: { master: HEAD, linkUp: false } };
 const DETACH = 'detach';

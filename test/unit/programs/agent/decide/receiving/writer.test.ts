@@ -1,30 +1,32 @@
 import { expect, test } from 'vitest';
 import type { IncarnationRecord } from '../../../../../../src/contract/receiving.js';
-import type { SiteRecord, SiteRole } from '../../../../../../src/contract/site.js';
+import type { WriterRecord, WriterRole } from '../../../../../../src/contract/writer.js';
 import { NOW } from '../../../../../support/agent/observed-state.js';
 import { recordOf } from '../../../../../support/agent/protocol.js';
 import { allOrders, EPOCH, HEAD, ordersAfter, type Scene, SECOND, WAITING, whyAfter } from './scene.js';
 
-const site = (role: SiteRole, version: number, term = 1): SiteRecord => ({
+const site = (role: WriterRole, version: number, term = 1): WriterRecord => ({
   version,
   role,
   term,
   pair: 'P',
   follows: 'X',
 });
-const record = (phase: IncarnationRecord['phase'], of: SiteRecord): IncarnationRecord => ({
+const record = (phase: IncarnationRecord['phase'], of: WriterRecord): IncarnationRecord => ({
   phase,
   id: 'A',
   hasReceived: true,
-  site: of,
+  writer: of,
 });
 const ACTIVE = record('active', site('active', 1));
 const DEMOTED = record('receiving', site('demoted', 2));
 const STANDBY = record('receiving', site('standby', 2));
-const DEMOTE = { order: 'site', site: site('demoted', 2) } as const;
-const PROMOTE = { order: 'site', site: site('active', 3, 2) } as const;
-const PROMOTING = { ...record('promoting', PROMOTE.site), promotedIn: EPOCH };
+const DEMOTE = { order: 'writer', writer: site('demoted', 2) } as const;
+const PROMOTE = { order: 'writer', writer: site('active', 3, 2) } as const;
+const PROMOTING = { ...record('promoting', PROMOTE.writer), promotedIn: EPOCH };
 const ATTACH = { order: 'attach', host: 'bridge', port: 1, source: 'X' } as const;
+const migration = { direction: 'to', external: 'new', id: 'A', startTerm: 0 } as const;
+const MOVED_OUT = record('receiving', { version: 2, role: 'demoted', term: 1, migration });
 const RUNNING = { sentinel: { state: 'running', since: 0 } } as const;
 const orders = (...scenes: Scene[]) => ordersAfter(...scenes.map((scene) => ({ isSite: true, ...scene }))).join(', ');
 
@@ -35,8 +37,14 @@ test.each<[string, Scene, string]>([
   ['a late demotion', { record: record('active', site('active', 3)), order: DEMOTE }, 'was changed'],
   [
     'making an active site a standby',
-    { record: ACTIVE, order: { order: 'site', site: site('standby', 2) } },
+    { record: ACTIVE, order: { order: 'writer', writer: site('standby', 2) } },
     'can only be',
+  ],
+  ['a lower term', { record: ACTIVE, order: { order: 'writer', writer: site('demoted', 2, 0) } }, 'was changed'],
+  [
+    'a promotion after the writes have moved out',
+    { record: MOVED_OUT, order: { order: 'promote', offset: 0 } },
+    'to new',
   ],
   ['attaching an active site', { record: ACTIVE, order: ATTACH }, 'The topology is active'],
   ['attaching a standby', { record: STANDBY, order: ATTACH }, 'attach'],
@@ -61,13 +69,13 @@ test.each<[string, Scene, string]>([
 test.each<[string, Scene, string | undefined]>([
   ['an active member copies a demotion', { record: ACTIVE, peers: [DEMOTED, ACTIVE] }, 'save receiving A'],
   [
-    'a member without standbyOf does not copy a demotion',
+    'a member without standbyOf copies a demotion',
     { record: ACTIVE, peers: [DEMOTED, DEMOTED], isSite: false },
-    undefined,
+    'save receiving A',
   ],
   [
     'a member does not copy a demotion from a foreign volume',
-    { record: ACTIVE, peers: [{ ...DEMOTED, id: 'Z', site: { ...site('demoted', 9), pair: 'Q' } }] },
+    { record: ACTIVE, peers: [{ ...DEMOTED, id: 'Z', writer: { ...site('demoted', 9), pair: 'Q' } }] },
     undefined,
   ],
   ['members that have missed a demotion do not undo it', { record: DEMOTED, peers: [ACTIVE, ACTIVE] }, undefined],
@@ -89,7 +97,7 @@ test.each<[string, Scene, string | undefined]>([
   ],
   [
     'the higher version of a former head does not undo a promotion',
-    { record: record('active', PROMOTE.site), ordinal: 1, peers: [record('receiving', site('standby', 9))] },
+    { record: record('active', PROMOTE.writer), ordinal: 1, peers: [record('receiving', site('standby', 9))] },
     undefined,
   ],
   [
@@ -118,15 +126,15 @@ test('the Sentinels of a promoted site start in the epoch of its head', () => {
   expect(allOrders(scene)).toContain('start Sentinel in epoch 60');
 });
 
-test('after a full outage, the master of an active site waits for the bridge, or for 30 s', () => {
+test('after a full outage, the master of an active site waits for the bridge', () => {
   const observed = {
     server: { state: 'waiting', since: NOW } as const,
     servers: new Map(),
     data: { there: true, position: { epoch: 1, offset: 1, bytes: 1 } },
   };
   const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, observed, ...scene }).start;
-  expect(reason({})).toContain('up to 30 s for the bridge pod');
-  for (const scene of [{ startAllowedAt: NOW }, { afterMs: 30_000 }, { isSite: false, isFormerSite: true }])
+  expect(reason({ afterMs: 3_600_000 })).toContain('the bridge pod has not confirmed');
+  for (const scene of [{ startAllowedAt: NOW }, { isSite: false, isFormerSite: true }])
     expect(reason(scene)).not.toContain('bridge');
 });
 

@@ -1,16 +1,16 @@
 import { type IncarnationStatus, STALE_NONCE } from '../../contract/receiving.js';
+import type { Migration } from '../../contract/writer.js';
 import { within } from '../../redis/timer.js';
 import { NO_HEAD, type ReceivingTopology, type UnsignedOrder } from '../replication/receiving-topology.js';
 import { deferred } from '../runtime/deferred.js';
 import {
   aborted,
   committed,
-  type Migration,
+  type MoverRecord,
   type Ownership,
   ownershipOf,
   pending,
   type ResolvedOwnership,
-  type WriterRecord,
 } from './decide/ownership.js';
 
 /** How long a read waits for the remaining agents after a majority has replied. */
@@ -20,10 +20,10 @@ const ORDER_ATTEMPTS = 3;
 export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
 
 /**
- * Manages the record of which side of a migration accepts writes. Each agent stores a copy of the record, and an update
- * takes effect once a majority of the agents has stored it.
+ * Reads the record of which side accepts writes from the agents, and requests the changes of a cutover. A change is
+ * final once a majority of the agents has stored it.
  */
-export class Ledger {
+export class WriterStore {
   private readonly ordinals: readonly number[];
   private readonly lastOrders = new Map<number, Promise<unknown>>();
 
@@ -35,7 +35,7 @@ export class Ledger {
     this.ordinals = Array.from({ length: count }, (_, ordinal) => ordinal);
   }
 
-  /** Asks the agents which side accepts writes. Agents with an outdated record are sent the newest version. */
+  /** Asks the agents which side accepts writes. */
   async read(): Promise<Ownership> {
     const statuses: (IncarnationStatus | undefined)[] = this.ordinals.map(() => undefined);
     const replies = this.ordinals.map(async (ordinal) => {
@@ -44,15 +44,11 @@ export class Ledger {
     // If there is no majority, the ownership is unknown.
     await majorityOf(replies).catch(() => {});
     await within(STRAGGLER_TIMEOUT_MS, Promise.allSettled(replies));
-    const ownership = ownershipOf(statuses, this.migration);
-    if (ownership.kind !== 'known') return ownership;
-    const isBehind = (status?: IncarnationStatus) => status && versionAt(status) < ownership.record.version;
-    if (statuses.some(isBehind)) await this.store(ownership, ownership.record);
-    return ownership;
+    return ownershipOf(statuses, this.migration);
   }
 
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
-    const record = pending(ownership.record, this.migration);
+    const record = pending(ownership.record);
     await this.store(ownership, record);
     // Wait now until the head's agent has stored the record. Otherwise the promotion would have to wait for it,
     // while writes are paused.
@@ -61,12 +57,13 @@ export class Ledger {
   }
 
   /**
-   * Commits the cutover by recording that the other side accepts writes. If the topology is still receiving its data,
-   * the commit is the promotion of the topology instead. The commit may have taken effect even if this method throws.
+   * Commits the cutover by promoting the topology if it is read-only, and otherwise by demoting it. The commit may have
+   * taken effect even if this method throws.
    * @param offset the replication offset that the topology must have reached to be promoted
+   * @param follows the replication ID of the external Redis, if the cutover has verified that it has all writes
    */
-  async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
-    if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record), ownership.record.version);
+  async commit(ownership: ResolvedOwnership, offset: number, follows?: string): Promise<void> {
+    if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record, follows));
     if (ownership.head === undefined) throw new Error(NO_HEAD);
     const { phase } = await this.send(ownership.head, ownership, ownership.record.version, {
       order: 'promote',
@@ -89,7 +86,7 @@ export class Ledger {
     // The first round stores the record unchanged. This renews the agents' nonces, so they refuse a commit request that
     // is still on its way. Only then is it safe to store the abort, in the second round.
     for (const step of [ownership.record, record]) {
-      const order = { order: 'migration', record: step } as const;
+      const order = { order: 'writer', writer: step } as const;
       await Promise.all(ownership.witnesses.map((ordinal) => this.send(ordinal, ownership, step.version, order)));
     }
     await this.store(ownership, record);
@@ -102,13 +99,9 @@ export class Ledger {
     await this.inTurn(head, async () => agents.order(head, await agents.status(head), order));
   }
 
-  private async store(
-    ownership: ResolvedOwnership,
-    record: WriterRecord,
-    newestVersion = record.version,
-  ): Promise<void> {
-    const order = { order: 'migration', record } as const;
-    await majorityOf(this.ordinals.map((ordinal) => this.send(ordinal, ownership, newestVersion, order)));
+  private async store(ownership: ResolvedOwnership, writer: MoverRecord): Promise<void> {
+    const order = { order: 'writer', writer } as const;
+    await majorityOf(this.ordinals.map((ordinal) => this.send(ordinal, ownership, writer.version, order)));
   }
 
   /**
@@ -122,7 +115,7 @@ export class Ledger {
     return this.inTurn(ordinal, async () => {
       const status = await this.agents.status(ordinal);
       const isPromoted = isReceiving && status.phase !== 'receiving';
-      if (status.id !== id || isPromoted || versionAt(status) > newestVersion) {
+      if (status.id !== id || isPromoted || (status.writer?.version ?? 0) > newestVersion) {
         throw new Error(`The state of server ${ordinal} has changed in the meantime.`);
       }
       return this.agents.order(ordinal, status, order);
@@ -153,10 +146,6 @@ async function withCurrentNonce<T>(work: () => Promise<T>): Promise<T> {
       if ((error as Error).message !== STALE_NONCE || attempt === ORDER_ATTEMPTS) throw error;
     }
   }
-}
-
-function versionAt({ migration }: IncarnationStatus): number {
-  return migration?.version ?? 0;
 }
 
 /** Resolves as soon as more than half of the promises have resolved, and rejects if that can no longer happen. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { type IncarnationStatus, STALE_NONCE } from '../../../../src/contract/receiving.js';
 import type { ResolvedOwnership } from '../../../../src/programs/mover/decide/ownership.js';
-import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
+import { type Agents, WriterStore } from '../../../../src/programs/mover/writer-store.js';
 
 test('the promotion does not collide with an earlier command that the head is still executing', async () => {
   const status: IncarnationStatus = { version: 1, id: 'id', phase: 'receiving', head: 0, nonce: '' };
@@ -17,9 +17,9 @@ test('the promotion does not collide with an earlier command that the head is st
       return order === 'promote' ? { ...status, phase: 'active' } : status;
     },
   };
-  const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
-  const pending = await ledger.begin((await ledger.read()) as ResolvedOwnership);
-  await expect(ledger.commit(pending, 0)).resolves.toBeUndefined();
+  const store = new WriterStore(agents, 3, { direction: 'from', external: 'redis' });
+  const pending = await store.begin((await store.read()) as ResolvedOwnership);
+  await expect(store.commit(pending, 0)).resolves.toBeUndefined();
 });
 
 test('a cutover begins although the agents renew their nonces between the status and the order', async () => {
@@ -38,7 +38,7 @@ test('a cutover begins although the agents renew their nonces between the status
       return status;
     },
   };
-  const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
-  const { record } = await ledger.begin((await ledger.read()) as ResolvedOwnership);
+  const store = new WriterStore(agents, 3, { direction: 'from', external: 'redis' });
+  const { record } = await store.begin((await store.read()) as ResolvedOwnership);
   expect(record.isPending).toBe(true);
 });
