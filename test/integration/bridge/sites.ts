@@ -44,8 +44,8 @@ export class Site implements SiteBridge {
     return new Site(name, rehearsal, await Link.to({ endpoint: { host: '127.0.0.1', port } }), port);
   }
 
-  connectTo({ link, rehearsal }: Site, password = rehearsal.endpoints.password): void {
-    this.peer = () => ({ ...link.endpoint, password });
+  connectTo({ link, rehearsal }: Site, password?: string): void {
+    this.peer = () => ({ ...link.endpoint, password: password ?? rehearsal.endpoints.password });
   }
 
   server(pod: string): Endpoint {

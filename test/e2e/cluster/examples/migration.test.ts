@@ -124,8 +124,6 @@ it('a Redis that refuses replication is migrated, and the topology is then migra
   await shell.until(CHECK, PASSED);
   await shell.must(example('docs/migration.md', 'rollout status statefulset cache'), CONFIRMED);
   await shell.must('kubectl delete deployment cache-mover --cascade=foreground');
-  const remove = example('docs/migration.md', ':checkpoint', { '.shop.': `.${shell.namespace}.` });
-  await shell.must(inPod('redis', remove, '-it'), answering([/password: /, PASSWORD]));
   expect((await shell.must(redisCli('new-redis', "KEYS '*'"))).split('\n').sort()).toEqual(['', 'copied', 'moved']);
 });
 
@@ -147,6 +145,19 @@ it('a cutover is forced after the source has restarted, and the topology then mo
   await shell.must(example('docs/migration.md', 'cutover shop'), CONFIRMED);
   await expectMoved(shell, 'shop');
   expect(await shell.must("kubectl get service cache-master -o jsonpath='{.spec.selector}'")).toContain('"shop"');
+});
+
+it('one command makes the source writable after the topology has lost its volumes', async () => {
+  const { shell } = await withSource('lost', 'redis');
+  await shell.must(APPLY);
+  await shell.until(CHECK, PASSED);
+  await shell.must('cdkrs cutover cache --yes');
+  await shell.must('kubectl delete statefulset cache --cascade=foreground && kubectl delete pvc --all');
+  await shell.must(APPLY);
+  await shell.until('cdkrs status cache', /no side of the migration accepts writes.*--back --force/s, 1);
+  await shell.must(example('docs/migration.md', 'cache --back --force'), CONFIRMED);
+  expect(await shell.must(redisCli('redis', 'SET writable yes'))).toBe('OK\n');
+  await shell.until(CHECK, PASSED);
 });
 
 it('a topology without its mover is promoted by hand', async () => {
