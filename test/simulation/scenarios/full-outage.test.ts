@@ -116,3 +116,13 @@ describe('after a full outage in which the master is lost, one replica is stale 
     expect(lost.filter((writes) => writes > 0).length).toBeGreaterThan(SEEDS.length / 2);
   });
 });
+
+it('a cache starts again without server 0, although no volume shows that it has ever run', () => {
+  const topology = SimulatedTopology.healthy(1, { profile: 'cache', severity: 'beyond' });
+  topology.killPod(0);
+  for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
+  topology.run(2000);
+  topology.becomesHealthy(60_000, [0]);
+  topology.writesResume();
+  expect(topology.violations).toEqual([]);
+});

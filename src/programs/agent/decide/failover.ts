@@ -154,10 +154,8 @@ function withoutMaster(
   const needs = electionNeeds(observed.now - memory.sealedSince, memory.election !== undefined);
   round.add('election', { ...idle(undefined, `epoch ${ballot.epoch} has no master`, needs), again: 100 });
   if (ballot.epoch === 0) {
-    const isFirst = plan.ordinal === 0 || observed.promoteOrdered;
-    return isFirst
-      ? start({ reason: 'first-start', isOwn: true })
-      : wait('waiting for server 0 to start the new topology');
+    const trigger = firstStartTrigger(observed, memory.sealedSince);
+    return trigger ? start(trigger) : wait('waiting for server 0 to start the new topology');
   }
   if (ballot.isWritable !== isWritable(observed))
     return start({ reason: 'phase-changed', afterMs: STALLED_ELECTION_MS });
@@ -186,6 +184,12 @@ function withoutMaster(
   if ('waitsFor' in outlook && !choice && !isIgnored) return wait(outlook.waitsFor);
   const isOwn = (election !== undefined && !hasValidVotes) || (observed.promoteOrdered && !choice && !election);
   return start({ reason: election?.reason ?? 'election-stalled', isOwn, afterMs: isOwn ? 0 : STALLED_ELECTION_MS });
+}
+
+function firstStartTrigger({ plan, now, promoteOrdered }: ObservedState, sealedSince: number): Trigger | undefined {
+  if (plan.ordinal === 0 || promoteOrdered) return { reason: 'first-start', isOwn: true };
+  // A topology without volumes looks new after every full outage, and server 0 may not come back from that outage.
+  return plan.whenEmpty === 'start' && now - sealedSince >= plan.whenEmptyAfter ? { reason: 'first-start' } : undefined;
 }
 
 function electionNeeds(elapsedMs: number, isCoordinator = false): PollNeeds {
