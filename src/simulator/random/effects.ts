@@ -265,12 +265,14 @@ function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fau
       schedule.disturb(pod.host, Number.POSITIVE_INFINITY);
       pod.killAll();
       lost.add(pod.host);
+      schedule.after(Number.POSITIVE_INFINITY, () => pod.create());
     } else {
       pod.server?.end();
       if (draw > 0.4) pod.volume.losePower();
       killPod(schedule, pod.host, awayMs, volumeLost);
     }
-    if (volumeLost || lost.has(pod.host)) schedule.needsOperator ||= needsOperator;
+    if (needsOperator && volumeLost) schedule.lostInOutage = 'volume';
+    else if (needsOperator && lost.has(pod.host)) schedule.lostInOutage ??= 'pod';
   }
 }
 

@@ -3,8 +3,8 @@ import type { World } from '../model/world.js';
 import type { Victims } from './victims.js';
 
 /**
- * Describes the first reason why the topology is unhealthy, or returns an empty string. Permanently lost pods are
- * ignored.
+ * Describes the first reason why the topology is unhealthy, or returns an empty string. Lost pods are ignored, and so
+ * are new volumes that rule 7 of the failover protocol keeps waiting for a lost pod. Both count once that pod is back.
  */
 export function findHealthProblem(world: World, victims: Victims): string {
   const masters = world.servers.filter(
@@ -13,7 +13,8 @@ export function findHealthProblem(world: World, victims: Victims): string {
   if (masters.length !== 1) return `${masters.length} masters`;
   const master = masters[0] as SimulatedServer;
   for (const pod of world.pods) {
-    if (victims.lost.has(pod.host)) continue;
+    const awaitsLostPod = world.setting.policy.strict && victims.lost.size > 0 && pod.server && !pod.volume.record;
+    if (victims.lost.has(pod.host) || awaitsLostPod) continue;
     if (!victims.isHealthy(pod.host)) return `pod-${pod.name} is not healthy`;
     const { server, sentinel } = pod;
     if (server && server !== master && server.link.master !== master)

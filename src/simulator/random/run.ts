@@ -1,4 +1,6 @@
 import type { InvariantViolation } from '../model/checks.js';
+import { Branch, type Dataset } from '../model/history.js';
+import type { SimulatedPod } from '../model/pod.js';
 import { findOutdatedCredentials, findStaleVotes } from '../model/secrets.js';
 import { drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
 import { type Differences, type Note, World } from '../model/world.js';
@@ -27,6 +29,7 @@ const PROMOTED_WITHIN_MS = 120_000;
 /** How long a dense run continues after its faults: at least, and at most if it is not required to recover. */
 const DENSE_AFTERMATH_MS = { min: 1000, max: 10_000 };
 const POLL_INTERVAL_MS = 500;
+const NO_DATA: Dataset = { branch: new Branch(0), count: 0 };
 
 export interface SeedOutcome {
   readonly setting: Setting;
@@ -57,7 +60,7 @@ export interface SeedOptions extends SettingOptions {
 
 /**
  * Simulates one seed. The run first injects the faults while it checks the safety invariants. A period without faults
- * follows, in which the topology must recover.
+ * follows, in which the topology must recover. If pods are still lost then, they return, and it must recover again.
  */
 export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const setting = options.setting ?? drawSetting(seed, options);
@@ -65,17 +68,48 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const world = new World(setting, options.differences, options.listener);
   const schedule = new FaultSchedule(world, faults);
   world.begin();
-  const recovery = new RecoveryTracker(world, schedule, setting.isDense ? (faults.at(-1)?.at ?? 0) : FAULTS_END);
-  const run = () => world.events.runUntil(world.events.now + POLL_INTERVAL_MS);
-  while (!recovery.over) run();
-  if (recovery.mustRecover && recovery.what === '') {
-    const since = world.events.now;
-    const { lost } = schedule.victims;
-    const left = () => findOutdatedCredentials(world, lost) || findStaleVotes(world, lost);
-    while (left() !== '' && world.events.now - since < CHANGED_WITHIN_MS) run();
-    world.checks.changed(findOutdatedCredentials(world, lost), findStaleVotes(world, lost));
+  const faultsEnd = setting.isDense ? (faults.at(-1)?.at ?? 0) : FAULTS_END;
+  let recovery = recover(world, schedule, faultsEnd);
+  if (schedule.victims.lost.size > 0) {
+    checkLoss(world, schedule, faults);
+    schedule.returnLostPods();
+    recovery = recover(world, schedule, faultsEnd);
   }
-  return conclude(world, schedule, faults, recovery);
+  const lost = checkLoss(world, schedule, faults);
+  const { checks, ledger } = world;
+  return {
+    setting,
+    violations: checks.violations,
+    virtualMs: world.events.now,
+    faults: schedule.counts,
+    failovers: checks.failovers,
+    acknowledged: ledger.acknowledged,
+    confirmed: ledger.confirmed,
+    lost,
+    reads: ledger.reads,
+    mustRecover: recovery.mustRecover,
+    masterAfterMs: recovery.masterAfterMs,
+    healthyAfterMs: recovery.healthyAfterMs,
+  };
+}
+
+/** Runs the simulation until the topology has recovered or a deadline has passed, and checks the recovery. */
+function recover(world: World, schedule: FaultSchedule, faultsEnd: number): RecoveryTracker {
+  const { events, checks } = world;
+  const recovery = new RecoveryTracker(world, schedule, faultsEnd);
+  const run = () => events.runUntil(events.now + POLL_INTERVAL_MS);
+  while (!recovery.over) run();
+  if (!recovery.mustRecover) return recovery;
+  const isLate = recovery.masterAfterMs === undefined || recovery.masterAfterMs > MASTER_WITHIN_MS;
+  if (isLate && recovery.canWrite) checks.notAlive(recovery.what || 'no write was acknowledged');
+  else if (recovery.healthyAfterMs === undefined) checks.notHealthy(recovery.what);
+  if (recovery.what !== '') return recovery;
+  const since = events.now;
+  const { lost } = schedule.victims;
+  const left = () => findOutdatedCredentials(world, lost) || findStaleVotes(world, lost);
+  while (left() !== '' && events.now - since < CHANGED_WITHIN_MS) run();
+  checks.changed(findOutdatedCredentials(world, lost), findStaleVotes(world, lost));
+  return recovery;
 }
 
 /** Tracks the recovery after the faults, and decides when the run is over. */
@@ -138,7 +172,7 @@ class RecoveryTracker {
     // A newly loaded topology needs all servers to begin its promotion, but not to finish it.
     const isActive = pods.some(({ host, volume }) => !lost.has(host) && volume.incarnation?.phase === 'active');
     if (setting.receives && lost.size > 0 && !isActive) return false;
-    if (setting.timerScales || this.schedule.needsOperator) return false;
+    if (setting.timerScales || this.schedule.lostInOutage) return false;
     // After unlimited faults, the only proof of the newest data may be on a pod or a volume that is gone for good.
     return setting.severity !== 'beyond' || (lost.size === 0 && !this.schedule.victims.hasLostData);
   }
@@ -148,44 +182,35 @@ class RecoveryTracker {
   }
 }
 
-function conclude(
-  world: World,
-  schedule: FaultSchedule,
-  faults: readonly Fault[],
-  recovery: RecoveryTracker,
-): SeedOutcome {
+/** Checks that the writes which the profile protects still exist. Returns the number of lost acknowledged writes. */
+function checkLoss(world: World, schedule: FaultSchedule, faults: readonly Fault[]): number {
   const { setting, checks, ledger } = world;
   const { severity, policy } = setting;
-  if (recovery.mustRecover) {
-    const late = recovery.masterAfterMs === undefined || recovery.masterAfterMs > MASTER_WITHIN_MS;
-    if (late && recovery.canWrite) checks.notAlive(recovery.what || 'no write was acknowledged');
-    else if (recovery.healthyAfterMs === undefined) checks.notHealthy(recovery.what);
-  }
   const master = world.newestMaster(schedule.victims.lost);
-  let lost = 0;
-  if (master) {
-    const missing = ledger.missing(master.dataset);
-    lost = missing.acknowledged.length;
-    if (policy.strict) checks.lost(missing.confirmed);
-    // Without persistence, severity `beyond` can stop every server that holds the data.
-    const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
-    if (keepsData && losesNothing(faults)) checks.lostInPlannedStop(missing.acknowledged);
-    // Only `strict` keeps the latest writes through a full outage.
-    const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
-    if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
+  // A sealed master serves no client. While the topology waits, some server must still be able to supply every write.
+  if (policy.strict && master?.admittedEpoch === undefined) {
+    const [fewest] = copiesOf(world)
+      .map((dataset) => ledger.missing(dataset))
+      .sort((one, other) => one.confirmed.length - other.confirmed.length);
+    checks.lost(fewest?.confirmed ?? []);
+    return fewest?.acknowledged.length ?? 0;
   }
-  return {
-    setting,
-    violations: checks.violations,
-    virtualMs: world.events.now,
-    faults: schedule.counts,
-    failovers: checks.failovers,
-    acknowledged: ledger.acknowledged,
-    confirmed: ledger.confirmed,
-    lost,
-    reads: ledger.reads,
-    mustRecover: recovery.mustRecover,
-    masterAfterMs: recovery.masterAfterMs,
-    healthyAfterMs: recovery.healthyAfterMs,
-  };
+  if (!master) return 0;
+  const missing = ledger.missing(master.dataset);
+  if (policy.strict) checks.lost(missing.confirmed);
+  // Without persistence, severity `beyond` can stop every server that holds the data.
+  const keepsData = world.engine.fsync !== 'none' || severity !== 'beyond';
+  if (keepsData && losesNothing(faults)) checks.lostInPlannedStop(missing.acknowledged);
+  // Only `strict` keeps the latest writes through a full outage.
+  const isOutageLossy = !policy.strict && schedule.counts.has('stop-all');
+  if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
+  return missing.acknowledged.length;
+}
+
+/** Returns each server's data: from its memory if it is running, and otherwise from its volume. */
+function copiesOf({ servers, pods }: World): Dataset[] {
+  return servers.map((server) => {
+    const { aof, damaged } = (pods[server.host] as SimulatedPod).volume;
+    return server.alive && !server.loading ? server.dataset : (!damaged && aof?.written) || NO_DATA;
+  });
 }

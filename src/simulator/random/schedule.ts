@@ -19,10 +19,10 @@ const INTO_PROMOTION_MS = [3, 600] as const;
 export class FaultSchedule extends FaultInjector {
   readonly counts = new Map<FaultKind, number>();
   readonly victims: Victims;
-  /**
-   * Whether an operator may have to choose the master, because the last master or its data was lost in a full outage.
-   */
-  needsOperator = false;
+  /** The part of the last master that a full outage has taken, if an operator may then have to choose the next master. */
+  lostInOutage?: 'pod' | 'volume';
+  /** The actions that end the faults without a duration. */
+  private readonly permanentFaultEnds: (() => void)[] = [];
 
   constructor(world: World, faults: readonly Fault[]) {
     super(world, false);
@@ -32,6 +32,19 @@ export class FaultSchedule extends FaultInjector {
       world.events.at(fault.at - LOAD_BEFORE_MS, () => this.raiseLoad());
       world.events.at(fault.at, () => this.inject(fault));
     }
+  }
+
+  override after(ms: number, run: () => void): void {
+    if (ms === Number.POSITIVE_INFINITY) this.permanentFaultEnds.push(run);
+    else super.after(ms, run);
+  }
+
+  /** Brings back the pods that a fault without a duration has stopped or isolated. */
+  returnLostPods(): void {
+    this.world.note(() => ['FAULT', 'the lost pods return']);
+    this.victims.lost.clear();
+    if (this.lostInOutage === 'pod') this.lostInOutage = undefined;
+    for (const end of this.permanentFaultEnds.splice(0)) this.after(0, end);
   }
 
   /**
