@@ -298,3 +298,25 @@ it('does not take the promise of a new master, whose later reports are delayed, 
     topology.run(5000);
     expect([topology.master?.ordinal, topology.logged('server-exited')]).toEqual([1, 0]);
   }));
+
+it.each(['default', 'cache'] as const)(
+  '%s: a replaced master steps down instead of pointing the Sentinels back to itself',
+  (profile) => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile, severity: 'beyond' }, QUICK_SYNCS);
+      // With the other agents stalled, the Sentinels perform the failover.
+      for (const ordinal of [1, 2]) topology.starveAgent(ordinal, 15_000);
+      topology.isolate(0, 20_000);
+      topology.run(19_900);
+      // The old master's agent then reaches a majority of the Sentinels, but cannot confirm the new master's role.
+      const { network } = topology.world;
+      const master = topology.server(1).role === 'master' ? 1 : 2;
+      network.cut(0, master);
+      topology.run(20_000);
+      expect(topology.server(0).role).toBe('replica');
+      network.heal(0, master);
+      topology.becomesHealthy();
+      expect([topology.failovers, topology.logged('wrong-master')], topology.lines.join('\n')).toEqual([1, 0]);
+    }
+  },
+);

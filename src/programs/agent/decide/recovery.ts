@@ -96,11 +96,14 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
   }
   const needs = { sentinels: 100, servers: 100, own: 100 };
   const address = addressOf(observed, master) as string;
+  const { epoch } = reported;
   const isConfirmed =
     reported.votes >= majority(plan.sentinels.length) &&
     freshInfo(observed.servers.get(address), since)?.role === 'master';
-  if (!isConfirmed) return idle(undefined, `the Sentinels report ${address} as master`, needs);
-  const { epoch } = reported;
+  // A replaced master accepts writes until its agent adopts the new one, which that agent may be unable to reach.
+  const isJoinedByPeer =
+    master !== plan.ordinal && member.peers.some(({ term }) => term.epoch === epoch && term.master === master);
+  if (!isConfirmed && !isJoinedByPeer) return idle(undefined, `the Sentinels report ${address} as master`, needs);
   const [info, run] = [runningInfo(observed), server.run];
   if (server.state === 'running' && !info) return idle(undefined, 'querying the local server', needs);
   const hasSynced = info?.master === address && info.linkUp;
