@@ -66,8 +66,6 @@ export type ServerCondition =
 export interface AgentReport extends Report {
   readonly address: MemberAddress;
   readonly server: ServerCondition;
-  /** Whether the server has been elected, and is about to become master. */
-  readonly isPreparing: boolean;
   /** Whether the pod could serve clients at once if its server became master. */
   readonly canServe: boolean;
 }

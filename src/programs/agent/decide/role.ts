@@ -1,7 +1,7 @@
 import type { Role } from '../protocol/state.js';
 import type { ObservedState, ServerInfo } from './observed-state.js';
 import { idle, type Step } from './orders.js';
-import { addressOf, isWritable } from './reports.js';
+import { addressOf, isWritable, recentReport } from './reports.js';
 import { infoAt, isDetached, isSentinelElected, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The delay before a role change that has failed is sent again. */
@@ -35,6 +35,7 @@ export interface RoleMemory {
  * | The agent has ordered this role, and INFO shows it | None |
  * | The server is master and must be sealed, but its writes are not paused yet | Wait |
  * | `default` or `cache`: a Sentinel may have changed the role | Wait until the Sentinels report no newer epoch and no failover |
+ * | The server must follow a master that is not promoted yet | Wait |
  * | Otherwise | Order the role |
  *
  * @param pausedAt when the server confirmed the current pause of writes
@@ -64,14 +65,22 @@ export function decideRole(
       return idle({ ...memory, changedAt }, "a Sentinel may have changed the server's role", { sentinels: 100 });
     }
   }
-  if (role.kind === 'sealed' && role.staysMaster && pausedAt === undefined) return idle(memory, 'pausing writes');
+  const obstacle = whyNotYet(observed, role, pausedAt);
+  if (obstacle) return idle(memory, obstacle);
   const master = role.kind === 'follower' ? addressOf(observed, role.master) : undefined;
-  if (role.kind === 'follower' && master === undefined) return idle(memory, "the master's address is unknown");
   const number = nextNumber();
   return {
     ...idle({ ...memory, role, pending: number, changedAt: undefined }, "changing the server's role"),
     orders: [{ do: 'set-role', role, master, wasMaster: info.role === 'master', number }],
   };
+}
+
+function whyNotYet(observed: ObservedState, role: Role, pausedAt: number | undefined): string | undefined {
+  if (role.kind === 'sealed' && role.staysMaster && pausedAt === undefined) return 'pausing writes';
+  if (role.kind !== 'follower') return undefined;
+  // A replica that connects before its master accepts replicas would wait a second for its next attempt.
+  if (recentReport(observed, role.master)?.isPreparing) return "waiting for the master's promotion";
+  return addressOf(observed, role.master) === undefined ? "the master's address is unknown" : undefined;
 }
 
 function withResult({ now, realNow, plan, server, results }: ObservedState, memory: RoleMemory): RoleMemory {

@@ -112,8 +112,8 @@ export function beginTerm(member: Member, server: SealedServer, needsDisk: boole
 export function currentTerm({ record, ballot, peers }: Member): Term | undefined {
   const isCurrent = ({ epoch, master }: Term) => epoch === ballot.epoch && master !== undefined;
   if (isCurrent(record.term)) return record.term;
-  // A replica that connects before its master accepts replicas would wait a second for its next attempt.
-  return peers.find(({ ordinal, term, isLeading }) => isCurrent(term) && (isLeading || term.master !== ordinal))?.term;
+  const hasLeft = (peer: Report) => peer.term.master === peer.ordinal && !peer.isLeading && !peer.isPreparing;
+  return peers.find((peer) => isCurrent(peer.term) && !hasLeft(peer))?.term;
 }
 
 /** Rules 4 and 5: returns the record with which a sealed server follows the current master, if there is one. */

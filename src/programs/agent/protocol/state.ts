@@ -66,6 +66,8 @@ export interface Report {
   readonly membership: Membership;
   /** Whether the server is the master of `term`, and accepts that term's replicas. */
   readonly isLeading: boolean;
+  /** Whether the server has been elected, and is about to become master. */
+  readonly isPreparing: boolean;
   /** Whether the server has all the data that the master of `term` started with. */
   readonly hasCaughtUp: boolean;
 }

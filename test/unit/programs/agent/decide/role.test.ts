@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decideRole, infoInRole, type RoleMemory } from '../../../../../src/programs/agent/decide/role.js';
 import type { Role } from '../../../../../src/programs/agent/protocol/state.js';
+import { recordOf, reportOf } from '../../../../support/agent/protocol.js';
 import { Play } from './play.js';
 import { counter, Scene } from './scene.js';
 
@@ -36,6 +37,19 @@ it.each<[string, Scene, Role]>([
   ["the master's address is unknown", new Scene(), { ...FOLLOWER, master: 4 }],
 ])('no role is ordered while %s', (_, scene, role) => {
   expect(play(scene, { role }).run(2000).orders()).toEqual([]);
+});
+
+it('a replica connects only once its master has been promoted', () => {
+  let report = reportOf(0, recordOf(5, 0), { isLeading: false, isPreparing: true });
+  const next = counter();
+  const scenario = new Play<RoleMemory>(new Scene({ me: 's1' }), {}, (observed, memory) => {
+    const agents = new Map([[0, { report, receivedAt: observed.now }]]);
+    const step = decideRole({ ...observed, agents }, memory, FOLLOWER, undefined, next);
+    return { ...step, needs: { own: 100 }, again: 100 };
+  });
+  expect(scenario.run(2000).orders()).toEqual([]);
+  report = { ...report, isLeading: true, isPreparing: false };
+  expect(scenario.run(2000).orders()).toMatchObject([{ role: FOLLOWER }]);
 });
 
 it('a server counts as sealed only after a successful order and a later INFO', () => {

@@ -161,7 +161,8 @@ describe('a sealed server', () => {
   it.each<[string, boolean, Report]>([
     ['a master that accepts replicas', true, reportOf(2, NEXT)],
     ['a replica of that master', true, reportOf(0, NEXT)],
-    ['a master that is not promoted yet', false, reportOf(2, NEXT, { isLeading: false })],
+    ['a master that is being promoted', true, reportOf(2, NEXT, { isLeading: false, isPreparing: true })],
+    ['a master that has restarted', false, reportOf(2, NEXT, { isLeading: false })],
     ['the master of an earlier epoch', false, reportOf(0, OLD)],
     ['an agent with a recovered record', false, reportOf(0, NEXT, { term: termOf(6, undefined) })],
     ['a replica of its own former process', false, reportOf(0, recordOf(6, 1))],
