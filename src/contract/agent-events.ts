@@ -26,6 +26,7 @@ export const EVENTS = [
   'failover-completed',
   'fence-lifted',
   'fenced',
+  'files-kept',
   'follow',
   'incarnation',
   'load',
@@ -78,6 +79,6 @@ export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' |
   Fields<'address' | 'master' | 'oldMaster' | 'newMaster' | 'server' | 'from' | 'to' | 'reported' | 'pod', string> &
   Fields<'reason' | 'by' | 'elected' | 'restoredOn' | 'position' | 'loss' | 'files' | 'components' | 'names', string> &
   Fields<'user' | 'accepted' | 'acceptedBy' | 'id' | 'expires' | 'movedAside', string> &
-  Fields<'phase' | 'order' | 'state' | 'source', string>;
+  Fields<'phase' | 'order' | 'state' | 'source' | 'folder', string>;
 
 export type AgentLogEvent = LogEvent & { readonly event: EventName } & EventFields;

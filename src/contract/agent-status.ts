@@ -172,6 +172,8 @@ export interface ServerInfo {
   readonly replicationId: string;
   /** The `master_repl_offset` field. Undefined until the server has synced with a master or has had a replica. */
   readonly streamOffset?: number;
+  /** The number of keys in all databases. Only set for the agent's own server. */
+  readonly keys?: number;
   /** Whether the data of the last full sync is in the AOF, if there is one. Only set for the agent's own server. */
   readonly isOnDisk?: boolean;
   /** Whether the server should write an AOF but does not, as during a full sync. Only set for the agent's own server. */

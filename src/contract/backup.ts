@@ -4,6 +4,18 @@ import type { LogEvent } from './log.js';
 /** The environment variable that holds the `RestoreSelector` of a restore or a restore test, as JSON. */
 export const SELECTOR_VARIABLE = 'RESTORE_SELECTOR';
 
+/** The environment variable that holds the `InPlaceRequest` of a restore Job, as JSON. */
+export const REPLACE_VARIABLE = 'RESTORE_REPLACE';
+
+/** The user's consent that a restore Job replaces the data of a running topology. */
+export interface InPlaceRequest {
+  /** The ID of the data set to replace. The Job leaves any other data set unchanged. */
+  readonly id: string;
+  /** The number of keys that will be restored. Undefined if no test restore has counted them. */
+  readonly keys?: number;
+  readonly skipDump?: boolean;
+}
+
 /** The state of the archiver, which uploads the writes between backups for point-in-time recovery. */
 export interface ArchiveStatus {
   /** The period in which any second can be restored. The archiver is still extending this period. */

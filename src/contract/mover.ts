@@ -1,4 +1,5 @@
 import type { LogEvent } from './log.js';
+import type { Replacement } from './replacement.js';
 
 export const MOVER_PHASES = [
   'starting',
@@ -63,7 +64,11 @@ export type MoverCommand =
   /** Runs the checks for a cutover. `compare` is the number of random keys to compare between the sides, or `all`. */
   | ({ readonly command: 'check'; readonly compare: number | 'all' } & CutoverRequest)
   | ({ readonly command: 'cutover' } & CutoverRequest)
-  | { readonly command: 'discard'; readonly side: MigrationSide };
+  /** Runs the checks of `discard`, and reports the data of both sides. */
+  | { readonly command: 'check-discard'; readonly side: MigrationSide }
+  /** Sends a dump of the external Redis. */
+  | { readonly command: 'dump' }
+  | { readonly command: 'discard'; readonly side: MigrationSide; readonly skipDump?: boolean };
 
 /** An event in the mover's log, or in the output of a mover command. A command's last event is `done` or `failed`. */
 export type MoverEvent = LogEvent &
@@ -73,6 +78,9 @@ export type MoverEvent = LogEvent &
     | { readonly event: 'writes-moved'; readonly pausedMs: number }
     /** The IP addresses of the applications that are connected to the side that accepts writes. */
     | { readonly event: 'clients'; readonly addresses: readonly string[] }
+    | { readonly event: 'replacement'; readonly replacement: Replacement }
+    | { readonly event: 'dump-chunk'; readonly base64: string }
+    | { readonly event: 'dump-end'; readonly sha256: string }
     | { readonly event: 'writer'; readonly writer?: MigrationSide }
     | { readonly event: 'status'; readonly status: MoverStatus }
   );

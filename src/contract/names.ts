@@ -129,10 +129,7 @@ export class Names {
     return `${this.backup}-auth`;
   }
 
-  /**
-   * The suspended CronJob that `cdkrs restore` uses as the template for its Job. Also the name of the temporary
-   * ConfigMap that makes empty servers wait for the restored data.
-   */
+  /** The suspended CronJob that `cdkrs restore` uses as the template for its Job. */
   get recovery(): string {
     return `${this.topology}-recovery`;
   }

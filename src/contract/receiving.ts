@@ -4,7 +4,8 @@
  *
  * A topology that receives data consists only of replicas. The agents elect one server, the head, which replicates from
  * the feeder. The other servers replicate from the head. No Sentinel runs until the topology is promoted, after which
- * the agents elect a master. The topology receives data again if its writes move to another side; see `writer.ts`.
+ * the agents elect a master. The topology receives data again during an in-place restore, or if its writes move to another
+ * side; see `writer.ts`.
  */
 import type { WriterRecord } from './writer.js';
 
@@ -53,6 +54,24 @@ export interface LoadRecord {
   readonly state: 'loading' | 'complete' | 'failed';
   /** The reason why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
   readonly problem?: string;
+  /** The data set that this load replaces. Only the agents set it, and only for an in-place restore. */
+  readonly replaces?: ReplacedData;
+}
+
+/** The data set that an in-place restore replaces. */
+export interface ReplacedData {
+  readonly id: string;
+  /** The epoch in which the restore began. */
+  readonly epoch: number;
+  /** The number of keys when the restore began. Undefined if the server was not running. */
+  readonly keys?: number;
+  readonly dump?: KeptDump;
+}
+
+/** The location of a dump of replaced data: a server's ordinal, and a file in that server's data directory. */
+export interface KeptDump {
+  readonly server: number;
+  readonly file: string;
 }
 
 /** The ID and state of a topology's current data set. Each agent keeps this record on its volume. */
@@ -131,8 +150,16 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
    * that the other site is not active.
    */
   | { readonly order: 'allow-start' }
-  /** Saves the server's `dump.rdb` under the name `file`, so that the next full sync does not overwrite it. */
-  | { readonly order: 'keep-dump'; readonly file: string }
+  /**
+   * Begins an in-place restore of a backup with `keys` keys. The topology becomes read-only and gets a new ID, but keeps
+   * its data.
+   */
+  | { readonly order: 'restore'; readonly source: string; readonly keys: number }
+  /**
+   * Asks whether the head's data may be replaced by data with `keys` keys. If so, the agent saves the server's `dump.rdb`
+   * under the name `file`, so that the next full sync does not overwrite it.
+   */
+  | { readonly order: 'replace'; readonly keys: number; readonly file?: string }
   | {
       /**
        * Makes the topology writable. The agent refuses unless the load is `complete` and all servers have reached
@@ -143,9 +170,24 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
     }
 );
 
+/** The reason why an agent refuses other orders during an in-place restore. */
+export const RESTORING =
+  "A restore is replacing the topology's data. If it was interrupted, run 'cdkrs restore' again.";
+
+/** Whether an in-place restore has made the topology read-only, and has not finished. */
+export function isRestoring(record: IncarnationRecord | undefined): boolean {
+  return record?.phase === 'receiving' && record.load?.replaces !== undefined;
+}
+
+/** Whether a site is read-only, but holds complete data that a backup can read: its own, or a copy of the other site's. */
+export function hasReadOnlyData(record: IncarnationRecord | undefined): boolean {
+  const role = record?.writer?.role;
+  return isSyncedStandby(record) || ((role === 'fenced' || role === 'demoted') && !isRestoring(record));
+}
+
 /** Whether the topology is a standby that has had a complete copy of the active site's data at least once. */
 export function isSyncedStandby(record: IncarnationRecord | undefined): boolean {
-  return record?.writer?.role === 'standby' && record.writer.syncedAt !== undefined;
+  return record?.writer?.role === 'standby' && record.writer.syncedAt !== undefined && !isRestoring(record);
 }
 
 /**

@@ -38,6 +38,11 @@ export function describeReplacement({ kept, destroyed }: Replacement): string {
   return `Keeps:    ${describeData(kept)}\nReplaces: ${describeData(destroyed)}`;
 }
 
+/** Returns a file name for a dump of replaced data. It contains the time, so an earlier dump is never overwritten. */
+export function newDumpName(isoTime: string): string {
+  return `replaced-${isoTime.replace(/[-:.]/g, '')}.rdb`;
+}
+
 function describeData({ name, keys, lastWrite }: DataSummary): string {
   return `${name} (${keys === undefined ? 'number of keys unknown' : keysText(keys)}, ${lastWriteText(lastWrite)})`;
 }

@@ -5,6 +5,7 @@
  * are the only pods that connect across sites. `writer.ts` defines which site is active.
  */
 import type { LogEvent } from './log.js';
+import type { DataSummary } from './replacement.js';
 import type { WriterClaim, WriterRecord } from './writer.js';
 
 /** A point in a replication stream. */
@@ -146,6 +147,11 @@ export type BridgeEvent = LogEvent &
     | { readonly event: 'state' | 'full-sync' | 'heartbeat-failed' | 'accepted' | 'progress' | 'done' | 'failed' }
     | { readonly event: 'status'; readonly status: BridgeStatus }
   );
+
+/** Summarizes a site's data for the rule against replacing data with nothing. */
+export function dataOfSite(name: string, { keys, servers, hasMaster }: SiteStatus): DataSummary {
+  return { name, keys: servers > 0 ? keys : undefined, lastWrite: hasMaster ? 'now' : undefined };
+}
 
 /** Whether a server at `position` has every write that a server at the position `other` has. */
 export function includesPosition(position: SitePosition | undefined, other: SitePosition | undefined): boolean {

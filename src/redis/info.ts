@@ -42,6 +42,11 @@ export function serverInfo(text: string): ServerInfo | undefined {
   };
 }
 
+/** Returns the number of keys in all databases, from a reply to `INFO keyspace`. */
+export function keysIn(text: string): number {
+  return [...text.matchAll(/^db\d+:keys=(\d+)/gm)].reduce((sum, [, keys]) => sum + Number(keys), 0);
+}
+
 /** A replica as listed in its master's `INFO replication`. */
 export interface ListedReplica {
   readonly host: string;

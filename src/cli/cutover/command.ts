@@ -49,8 +49,9 @@ export const cutover: Command = {
       name: '--discard',
       value: 'SIDE',
       choices: MIGRATION_SIDES,
-      meaning: 'instead of a cutover, delete all data on SIDE, and copy it again from the other side',
+      meaning: 'instead of a cutover, keep a dump of SIDE, and replace its data with a copy of the other side',
     },
+    { name: '--skip-dump', meaning: 'with --discard, do not keep a dump of the data that is replaced' },
     YES,
   ],
   examples: [
@@ -72,6 +73,7 @@ export const cutover: Command = {
     const { printJson } = await import('../shared/print.js');
     const { withProgress } = await import('../shared/progress.js');
     const steps: string[] = [];
+    const side = value('--discard') as MigrationSide | undefined;
     const target = targetOf(operands[0] ?? '', value('--namespace'), value('--context'));
     await withProgress(json, (report) =>
       cutOverInCluster(target, {
@@ -81,7 +83,7 @@ export const cutover: Command = {
           force: has('--force'),
         },
         isCheck: has('--check'),
-        discard: value('--discard') as MigrationSide | undefined,
+        discard: side && { side, skipDump: has('--skip-dump') },
         compare: compare === 'all' ? compare : Number(compare),
         ignoreClients: has('--ignore-clients'),
         services: values('--switch-service'),
@@ -105,6 +107,7 @@ function refuseCombinations({ has, json }: Call): void {
   ] as const;
   const conflict = conflicts.find(([one, other]) => has(one) && has(other));
   if (conflict) throw new UsageError(`${conflict[0]} cannot be combined with ${conflict[1]}`);
+  if (has('--skip-dump') && !has('--discard')) throw new UsageError('--skip-dump needs --discard');
   if (has('--check') || has('--yes') || (process.stdin.isTTY && !json)) return;
   throw new UsageError('cutover asks for confirmation on a terminal. In a script, or with --json, add --yes.');
 }

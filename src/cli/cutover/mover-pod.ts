@@ -35,8 +35,11 @@ export class MoverPod {
 
   /** Names the migration's source or target for use in a message: "the topology NAME" or "the Redis at HOST". */
   describe(side: MigrationSide): string {
-    const isTopology = (side === 'target') === (this.direction === 'from');
-    return isTopology ? `the topology ${this.topology}` : `the Redis at ${this.externalHosts[0]}`;
+    return this.isTopology(side) ? `the topology ${this.topology}` : `the Redis at ${this.externalHosts[0]}`;
+  }
+
+  isTopology(side: MigrationSide): boolean {
+    return (side === 'target') === (this.direction === 'from');
   }
 
   /**
@@ -55,9 +58,9 @@ export class MoverPod {
   /** Runs a command in the mover's container. Throws if the command fails. */
   async send(command: MoverCommand, onEvent: (event: MoverEvent) => void): Promise<void> {
     const isCutover = command.command === 'cutover';
-    // `check` has no timeout, because the time to compare the keys depends on the data. `cutover` has a long timeout,
-    // because it may first wait for the receiving side to catch up.
-    const timeout = command.command === 'check' ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
+    // The time to compare or dump the keys depends on the data. A cutover may first wait for the copy to catch up.
+    const isUnbounded = ['check', 'dump', 'discard'].includes(command.command);
+    const timeout = isUnbounded ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
     const uninterruptible = isCutover || command.command === 'disconnect-clients';
     await this.pod.send(command, onEvent, { timeout, uninterruptible });
   }

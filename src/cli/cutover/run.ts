@@ -5,6 +5,7 @@ import { interruptible } from '../shared/interrupt.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 import { checkClients } from './blocked-clients.js';
+import { type DiscardOptions, discardSide } from './discard.js';
 import { MoverPod } from './mover-pod.js';
 import { applySwitch, ownerWarning, planSwitch, refuseIfReconciled, type ServiceSwitch } from './switch-service.js';
 
@@ -13,7 +14,7 @@ export interface CutoverOptions {
   /** Only run the preflight checks. */
   readonly isCheck: boolean;
   /** The migration side whose data is deleted and copied again from the other side. If set, there is no cutover. */
-  readonly discard?: MigrationSide;
+  readonly discard?: Pick<DiscardOptions, 'side' | 'skipDump'>;
   readonly compare: number | 'all';
   readonly ignoreClients: boolean;
   /** The names of the Services to point at the new master (`--switch-service`). */
@@ -52,12 +53,7 @@ class Cutover {
   async run(): Promise<void> {
     const { kubectl, mover } = this;
     const { request, isCheck, discard, services, report } = this.options;
-    if (discard) {
-      await this.announce(
-        `This deletes all data of ${mover.describe(discard)}, and replaces it with a new copy from the other side.`,
-      );
-      return mover.send({ command: 'discard', side: discard }, (event) => this.show(event));
-    }
+    if (discard) return discardSide(mover, { ...discard, confirm: (change) => this.announce(change), report });
     const isBack = request.to === 'source';
     const switches = await Promise.all(services.map((name) => planSwitch(kubectl, mover, name, isBack)));
     if (!this.options.isSyncSuspended) refuseIfReconciled(switches);
@@ -81,7 +77,7 @@ class Cutover {
       if (event.event === 'clients') addresses = event.addresses;
       else this.show(event);
     });
-    if (!ignoreClients && (request.to === 'target') === (mover.direction === 'from')) {
+    if (!ignoreClients && mover.isTopology(request.to)) {
       const { problem, warnings } = await checkClients(
         kubectl,
         mover,

@@ -1,4 +1,5 @@
-import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
+import type { DataSummary } from '../../contract/replacement.js';
+import { type BridgeStatus, dataOfSite, lastSecond, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
 /**
  * The next step of the `promote` command.
@@ -72,7 +73,7 @@ function wait(reason: string): SiteSwitchStep {
 
 /** Describes the writes that could be lost if this standby is promoted with `--force`. */
 export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): string {
-  const sentences = [`This site has ${site?.keys ?? 0} keys.`];
+  const sentences: string[] = [];
   if (lagSeconds === undefined)
     sentences.push("Its replication lag is unknown, so it may lack some or all of the other site's data.");
   else {
@@ -84,17 +85,16 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
       sentences.push('Servers have stopped or restarted since the lag was measured, so more writes may be missing.');
   }
   if (peer?.record.role === 'active') {
-    sentences.push(`The other site is still active, and has ${peer.keys} keys.`);
+    sentences.push('The other site is still active.');
     if (state === 'following') sentences.push('A planned switch (--from-context) would lose nothing.');
   }
   return sentences.join(' ');
 }
 
-/**
- * Describes the data that the `follow` command would overwrite. The text shows the key counts of both sites, so that
- * the user notices a swapped `--context`.
- */
-export function describeReplacement({ site, peer }: BridgeStatus, name: string): string {
-  const other = peer?.hasMaster ? `the ${peer.keys} keys` : 'the data';
-  return `This replaces the ${site?.keys ?? 0} keys of ${name} with ${other} of the other site.`;
+/** Summarizes a site's data. The last write of a read-only site is the last heartbeat that it has received. */
+export function summarizeSite(name: string, site: SiteStatus | undefined): DataSummary {
+  if (!site) return { name };
+  const second = lastSecond(site.heartbeats);
+  const data = dataOfSite(name, site);
+  return data.lastWrite || second === 0 ? data : { ...data, lastWrite: new Date(second * 1000).toISOString() };
 }

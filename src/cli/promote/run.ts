@@ -1,10 +1,11 @@
+import { describeReplacement } from '../../contract/replacement.js';
 import { BridgePod, progressTo } from '../shared/bridge-pod.js';
 import type { Call } from '../shared/command.js';
 import { confirm } from '../shared/confirm.js';
 import { Kubectl, type KubectlProps } from '../shared/kubectl.js';
 import { print, printJson } from '../shared/print.js';
 import { targetOf } from '../shared/target.js';
-import { describeLoss, describeReplacement } from './plan.js';
+import { describeLoss, summarizeSite } from './plan.js';
 import { switchSites } from './switch.js';
 
 type SiteOperation =
@@ -34,15 +35,16 @@ export async function runOnSite({ operands, json, value, has }: Call, operation:
   } else {
     const site = await bridge.describe();
     const status = await bridge.status();
+    const [own, other] = [summarizeSite(site, status.site), summarizeSite('the other site', status.peer)];
     if (operation.do === 'follow') {
-      await announce(describeReplacement(status, site));
+      await announce(describeReplacement({ kept: other, destroyed: own }));
       // No timeout, because the duration of a dump depends on the amount of data.
       const options = { timeout: Number.POSITIVE_INFINITY };
       await bridge.send({ command: 'follow', skipDump: operation.skipDump }, progressTo(report), options);
     } else {
       if (status.site?.record.role === 'active')
         report(`${site} is already active, so its term (promotion counter) is not raised.`);
-      else await announce(`This promotes ${site}. ${describeLoss(status)}`);
+      else await announce(`${describeReplacement({ kept: own, destroyed: other })}\n${describeLoss(status)}`);
       await bridge.send({ command: 'force-promote' }, progressTo(report));
     }
   }

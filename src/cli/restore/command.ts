@@ -6,10 +6,10 @@ export const restore: Command = {
   summary: 'Restores a backup in place, or into a second topology',
   usage: 'FILE|NAME|MANIFESTS [--time TIME | --before-flush TIME] [--replace ID]',
   notes: [
-    'Without --replace, the command previews the restore, prints the command to run next, and exits with 1. With --replace, it tests the restore on a disposable server, backs up the current data, deletes the pods and volumes, and loads the backup. Services, Secrets and the manifests do not change. If it is interrupted, run it again.',
-    "With --output, the command writes a file for a second topology, which starts from the backup and has the same password. Nothing happens in the cluster until you apply it. If the original topology has no file, as in a cdk8s app, the command prints the 'restore' prop to use instead.",
+    'Without --replace, the command previews the restore, prints the command to run next, and exits with 1. With --replace, it tests the restore on a disposable server, backs up the current data, makes the topology read-only, keeps a dump of the data, and loads the backup. It needs a majority of the servers, and never replaces data with an empty backup. No Kubernetes object of the topology changes. If it is interrupted, run it again.',
+    "With --output, the command writes a file for a second topology, which starts from the backup and keeps working if you uninstall the original. Nothing happens in the cluster until you apply it. If the original topology has no file, as in a cdk8s app, the command prints the 'restore' prop to use instead.",
     MANIFESTS_NOTE,
-    "Uses your kubectl (or KUBECTL). Needs the same permissions as 'backups'. With --replace, you also need permission to list and delete persistentvolumeclaims and pods, and to get, create and delete configmaps.",
+    "Uses your kubectl (or KUBECTL). Needs the same permissions as 'backups'.",
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
@@ -45,7 +45,8 @@ export const restore: Command = {
       meaning: 'confirm that the running data set, which has this ID, may be discarded',
     },
     { name: '--skip-test', meaning: 'do not test the restore first, for example if no node has enough free memory' },
-    { name: '--skip-backup', meaning: 'do not back up the current data first, for example if there is no master' },
+    { name: '--skip-backup', meaning: 'do not back up the current data to the bucket first' },
+    { name: '--skip-dump', meaning: "do not keep a dump of the replaced data on a server's volume" },
     { name: '--allow-functions', meaning: 'allow FUNCTION LOAD and FUNCTION RESTORE among the archived writes' },
     {
       name: '--output',

@@ -24,7 +24,7 @@ export function restorePropText(source: string, name: string, restore: object): 
     `name: ${JSON.stringify(name)},`,
     `restore: ${JSON.stringify(restore, undefined, 2)},`,
     '',
-    `Secrets and the backups' ServiceAccount are named after the topology by default. To use the same ones as`,
-    `${source}, set their names in auth, backup.config and backup.serviceAccount.`,
+    `Secrets are named after the topology by default. To use those that you created for ${source}, set their names in`,
+    `auth and backup.config. Generated Secrets and the ServiceAccount of ${source} are deleted when you uninstall it.`,
   ].join('\n');
 }

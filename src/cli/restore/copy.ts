@@ -6,6 +6,8 @@ import { Names, topologyOfService } from '../../contract/names.js';
 import { parseTopology, standaloneText } from '../../topology-file/load.js';
 import { fileOf, writeNew } from '../init/run.js';
 import { isName, pathOf } from '../shared/charts.js';
+import type { KubectlProps } from '../shared/kubectl.js';
+import { withTargetFlags } from '../shared/suggested.js';
 
 export interface CopyOptions {
   /** The topology that took the backups, as a name or a file path. */
@@ -15,6 +17,8 @@ export interface CopyOptions {
   readonly allowFunctions: boolean;
   /** Whether to overwrite the new topology file if it already exists. */
   readonly force: boolean;
+  /** The context and namespace for the commands in the notes. */
+  readonly kubectl?: KubectlProps;
 }
 
 /** Resolves a topology name or a path to the path of a topology file. The file may not exist. */
@@ -25,7 +29,7 @@ export function sourceFileOf(operand: string): string {
 
 /**
  * Writes a copy of the topology file `options.source`. The new topology restores a backup of the source topology, and
- * shares the source's Secrets.
+ * uses no object that is deleted when the source is uninstalled.
  * @param select returns the backup or time to restore. It is called only after `options` has been validated.
  * @throws Error if the source has no `backup` setting, the new name is not usable, or the output file exists
  */
@@ -42,7 +46,8 @@ export async function writeCopy(options: CopyOptions, select: () => Promise<Rest
   const document = parseDocument(original);
   for (const key of ['migrateFrom', 'migrateTo', 'standbyOf']) document.delete(key);
   if (document.has('name')) document.set('name', name);
-  shareSecrets(document, new Names(oldName), backup);
+  const [old, copy] = [new Names(oldName), new Names(name)];
+  shareSecrets(document, old, backup);
   const restore = {
     from: `${backup.to.replace(/\/+$/, '')}/${oldName}`,
     config: document.getIn(['backup', 'config']),
@@ -54,7 +59,7 @@ export async function writeCopy(options: CopyOptions, select: () => Promise<Rest
   const text = document.toString({ lineWidth: 0 });
   parseTopology(file, text);
   writeNew(file, text, options.force);
-  return { file, name, text };
+  return { file, name, text, notes: [...notesOn(document, old, copy, options.kubectl ?? {})] };
 }
 
 /**
@@ -69,19 +74,26 @@ export function checkCopyName(name: string, oldName: string): void {
 }
 
 /**
- * Edits the new topology's file so that it uses the old topology's Secrets and backup ServiceAccount. Applications can
- * then keep their password. The names must be set explicitly, because the defaults depend on the topology's name.
+ * Edits the new topology's file so that it uses the Secrets that the user has created for the old topology. Their names
+ * must be set explicitly, because the defaults depend on the topology's name.
  */
 function shareSecrets(document: Document, old: Names, backup: BackupOptions): void {
   if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);
-  if (backup.serviceAccount?.name === undefined) {
-    // Reuse the old ServiceAccount, because a cloud IAM role grants access to a ServiceAccount by name.
-    if (backup.serviceAccount?.annotations) document.deleteIn(['backup', 'serviceAccount', 'annotations']);
-    document.setIn(['backup', 'serviceAccount', 'name'], old.backup);
-  }
-  // An ExternalSecret or a literal password produces the same password under the new name.
-  const keepsPassword = ['externalSecret', 'literal'].some((key) => document.hasIn(['auth', key]));
-  if (document.get('auth') === 'none' || keepsPassword || document.hasIn(['auth', 'secret', 'name'])) return;
-  if (document.hasIn(['auth', 'generated'])) document.deleteIn(['auth', 'generated']);
+  const hasOwnSecret = ['generated', 'externalSecret', 'literal'].some((key) => document.hasIn(['auth', key]));
+  if (document.get('auth') === 'none' || hasOwnSecret || document.hasIn(['auth', 'secret', 'name'])) return;
   document.setIn(['auth', 'secret', 'name'], old.secret);
+}
+
+/** Yields the manual steps for the objects that the new topology creates for itself, instead of sharing them. */
+function* notesOn(document: Document, old: Names, copy: Names, kubectl: KubectlProps): Generator<string> {
+  if (document.hasIn(['backup', 'serviceAccount', 'annotations']))
+    yield `Give the ServiceAccount ${copy.backup} the same access to the bucket as ${old.backup}.`;
+  if (!document.hasIn(['auth', 'generated'])) return;
+  const read = withTargetFlags(kubectl, `kubectl get secret ${old.secret} -o jsonpath='{.data.password}'`);
+  const create = withTargetFlags(
+    kubectl,
+    `kubectl create secret generic ${copy.secret} --from-file=password=/dev/stdin`,
+  );
+  yield `${copy.topology} generates its own password. To keep that of ${old.topology}, first run:`;
+  yield `  ${read} | base64 -d | ${create}`;
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { parse } from 'node:path';
 import { isUtcSecond, type RestoreSelector } from '../../contract/backups/selection.js';
+import { describeReplacement } from '../../contract/replacement.js';
 import { runningId } from '../backups/incarnation.js';
 import { BackupJobs } from '../shared/backup-jobs.js';
 import { type Call, PROGRAM, UsageError } from '../shared/command.js';
@@ -22,7 +23,7 @@ const SELECTOR_OPTIONS = {
   time: '--time',
   beforeFlush: '--before-flush',
 } as const;
-const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup'] as const;
+const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup', '--skip-dump'] as const;
 
 export async function runRestore(call: Call, signal: AbortSignal): Promise<number> {
   const { json, value, has } = call;
@@ -43,14 +44,15 @@ export async function runRestore(call: Call, signal: AbortSignal): Promise<numbe
     return EXIT.ok;
   }
   if (output !== undefined) {
-    const options = { source: operand, output, allowFunctions, force: has('--force') };
+    const options = { source: operand, output, allowFunctions, force: has('--force'), kubectl: target.kubectl };
     const written = await writeCopy(options, select);
     const apply = withTargetFlags(target.kubectl, 'kubectl apply -f -');
+    const next = `Next: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | ${apply}`;
     if (json) printJson(written);
-    else print(`Wrote ${written.file}.\nNext: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | ${apply}`);
+    else print([`Wrote ${written.file}.`, ...written.notes, next].join('\n'));
     return EXIT.ok;
   }
-  const skips = { skipTest: has('--skip-test'), skipBackup: has('--skip-backup') };
+  const skips = { skipTest: has('--skip-test'), skipBackup: has('--skip-backup'), skipDump: has('--skip-dump') };
   const result = await withJobs((jobs) =>
     restoreInPlace(jobs, { selector, replace: value('--replace'), allowFunctions, ...skips }),
   );
@@ -87,20 +89,19 @@ async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<
 function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: Call): string {
   if (result.outcome === 'restored') {
     const { message, previousData } = result;
-    return previousData === undefined ? message : `${message}\nThe replaced data is in the backup ${previousData}.`;
+    const backup = previousData && `The replaced data is in the backup ${previousData}.`;
+    return [message, backup, result.running.siteEffect].filter(Boolean).join('\n');
   }
   const pinned = Object.entries(SELECTOR_OPTIONS).flatMap(([field, option]) => {
     const pin = result.selector[field as keyof typeof SELECTOR_OPTIONS];
     return pin === undefined ? [] : [option, pin];
   });
   const switches = [...IN_PLACE_SWITCHES, '--allow-functions' as const].filter(has);
-  const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running].join(' ');
-  const effect = result.isActive
-    ? `It would delete the pods and volumes of the running data set ${result.running}.`
-    : 'The topology is still waiting for data. The restore would discard any data loaded so far, and then make the topology accept writes.';
+  const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running.id].join(' ');
   return [
     `This would restore ${result.description}.`,
-    `${effect} Nothing has been changed yet.`,
+    describeReplacement({ kept: result.data, destroyed: result.running.data }),
+    `${result.running.siteEffect ?? ''} Nothing has been changed yet.`.trim(),
     'To go ahead, run:',
     `  ${asInvoked(withTargetFlags(kubectl, command))}`,
   ].join('\n');

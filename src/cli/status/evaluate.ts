@@ -71,7 +71,7 @@ export function evaluate(observation: Observation): Evaluation {
       ...podFindings(pods, sets),
       ...waitFindings(waiting),
       ...serverFindings(servers),
-      ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers) : activeFindings()),
+      ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers, observation) : activeFindings()),
       ...switchoverFindings(pods),
       ...unexplainedPodFindings(pods, waiting),
     ]),

@@ -37,7 +37,7 @@ export function leftoversIn(topology: string, objects: readonly KubeObject[]): K
     // Each pod has a Service of the same name, even while the topology is stopped.
     if (kind === 'PersistentVolumeClaim')
       return /^data-.*-\d+$/.test(name) && !isCurrent('Service', name.slice('data-'.length));
-    const isFromCommand = RUN_LABEL in labels || (kind === 'ConfigMap' && name === names.recovery);
+    const isFromCommand = RUN_LABEL in labels;
     // An overlay that patches a Job also renames it, so such a Job is not in the list.
     const isRenamed = kind === 'Job' && !HASH_SUFFIX.test(name);
     return name.startsWith(topology) && !isFromCommand && !isRenamed && !isCurrent(kind, name);

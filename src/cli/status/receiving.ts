@@ -1,7 +1,7 @@
-import type { IncarnationStatus } from '../../contract/receiving.js';
-import { isSiteRecord, newestWriter } from '../../contract/writer.js';
+import { type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
+import { hasCutOver, isSiteRecord, newestWriter } from '../../contract/writer.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
-import type { ObservedPod } from './observe.js';
+import type { Observation, ObservedPod } from './observe.js';
 
 /**
  * Returns the ID, phase and loading progress of the topology's data, from the agent in the most advanced phase. The
@@ -41,9 +41,16 @@ export function isReceiving(incarnation: Evaluation['incarnation']): boolean {
 export function* receivingFindings(
   incarnation: Evaluation['incarnation'],
   servers: readonly ServerRow[],
+  { transfer, bridge }: Pick<Observation, 'transfer' | 'bridge'>,
 ): Generator<Finding> {
-  const { load, attached, phase, head } = incarnation ?? {};
-  if (load?.state === 'failed') {
+  const { load, attached, phase, head, writer } = incarnation ?? {};
+  if (isRestoring(incarnation) && !transfer) {
+    yield {
+      kind: 'error',
+      message: `the topology is read-only, because a restore did not finish${load?.problem ? `: ${load.problem}` : ''}`,
+      fix: "Run the same 'cdkrs restore' command again, or choose another backup",
+    };
+  } else if (load?.state === 'failed') {
     yield {
       kind: 'error',
       message: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
@@ -55,11 +62,12 @@ export function* receivingFindings(
       message: 'no server has been elected to receive the data',
       fix: "Start a majority of the servers. The agents' logs name the servers that the election is waiting for",
     };
-  } else if (phase === 'receiving' && !attached && !isSiteRecord(incarnation?.writer)) {
+  } else if (phase === 'receiving' && !attached && !isSiteRecord(writer) && !(writer && hasCutOver(writer))) {
     yield {
-      kind: 'warning',
+      // Without such a pod, nothing will ever make the topology writable.
+      kind: transfer || bridge ? 'warning' : 'error',
       message: 'no mover or restore Job is connected, so no data is being loaded and the topology stays read-only',
-      fix: 'Check their pods. See docs/runbooks.md#redissentinelreceiving',
+      fix: 'See docs/runbooks.md#redissentinelreceiving',
     };
   }
   for (const { pod, role, link } of servers) {
@@ -69,7 +77,7 @@ export function* receivingFindings(
     } else if (link === 'down' && servers[head ?? -1]?.link === 'up') {
       yield {
         kind: 'warning',
-        message: `${pod} is not replicating from server ${head}, which receives the data. A cutover, a restore or a planned switch needs all servers`,
+        message: `${pod} is not replicating from server ${head}, which receives the data. A cutover or a planned switch needs all servers`,
         fix,
       };
     }

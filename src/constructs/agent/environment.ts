@@ -1,5 +1,4 @@
 import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
-import { Names } from '../../contract/names.js';
 import {
   CONFIG_DIR,
   DATA_DIR,
@@ -52,11 +51,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly isSite?: boolean;
   /** Whether the topology has left an active-standby pair (`standbyOf: none`). @default false */
   readonly isFormerSite?: boolean;
-  /**
-   * Whether `cdkrs restore` can turn on `mayReceive` without a change to the manifests, by creating a ConfigMap.
-   * @default false
-   */
-  readonly mayRecover?: boolean;
+  /** Whether the topology has backups, so that `cdkrs restore` may replace its data. @default false */
+  readonly mayRestore?: boolean;
   /** The memory limit of a server. */
   readonly memory: Size;
   readonly auth: AuthFacts;
@@ -135,6 +131,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
         .join(' '),
       PERSISTENT: facts.persistent,
       ...(facts.mayReceive && { RECEIVE: 'yes' }),
+      ...(facts.mayRestore && { RESTORE: 'yes' }),
       ...(facts.isSite && { STANDBY: 'yes' }),
       ...(facts.isFormerSite && { STANDBY: 'no' }),
       MEMORY_MIB: facts.memory.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }),
@@ -144,17 +141,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
       DATA_DIR,
       RUN_DIR,
     }),
-    ...(facts.mayRecover && !facts.mayReceive ? [receiveOnRecovery(facts.topology)] : []),
   ];
-}
-
-/**
- * Returns the environment variable `RECEIVE`, which is read from an optional ConfigMap. `cdkrs restore` creates that
- * ConfigMap to make the topology wait for the restored data, without any change to the manifests in Git.
- */
-function receiveOnRecovery(topology: string): EnvVar {
-  const configMapKeyRef = { name: new Names(topology).recovery, key: 'receive', optional: true };
-  return { name: 'RECEIVE', valueFrom: { configMapKeyRef } };
 }
 
 function tlsVariables({ clients, transition }: TlsFacts): Record<string, string | number> {

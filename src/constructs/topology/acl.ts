@@ -62,8 +62,10 @@ const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
  */
 export function serverUsers(props: AclProps): string {
   const { users, engine, verification, hasMoverUser, isBackedUp } = props;
-  // The backup user reads all data through replication, and can write nothing.
-  const backup = isBackedUp && { [BACKUP_USER]: commands('ping info role psync replconf') };
+  // The backup user can write nothing. It reads all data through replication or, on a site without a link, key by key.
+  const backup = isBackedUp && {
+    [BACKUP_USER]: ['%R~*', ...commands('ping info role psync replconf', 'select scan dump pexpiretime function|dump')],
+  };
   if (!users) return lines({ ...backup });
   return lines({
     default: [...defaultUser(props), '~*', '&*', '+@all'],

@@ -57,7 +57,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     sentinels: sentinelPods(settings),
     sentinelPort: sentinelPortOf(settings),
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
-    mayRecover: settings.backup !== undefined,
+    mayRestore: settings.backup !== undefined,
     mayReceive: mayReceive(settings),
     isSite: settings.standbyOf !== undefined,
     auth: {

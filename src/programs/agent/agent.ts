@@ -25,6 +25,7 @@ import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { FILE_CHECK_INTERVAL_MS, Periodic } from './drive/periodic.js';
 import { type AgentEvent, event } from './events.js';
+import { readText } from './files.js';
 import type { IncarnationEndpoint } from './http/incarnation.js';
 import { PodIncarnation } from './incarnation.js';
 import { Lifecycle } from './lifecycle.js';
@@ -368,6 +369,8 @@ export class Agent implements DriverHost {
     const asked = existsSync(join(runDir, 'hand-over.asked'));
     observed.stopRequestedAt = asked ? (observed.stopRequestedAt ?? now) : undefined;
     observed.switchover = takeSwitchoverRequest(runDir, observed.realNow) ?? observed.switchover;
-    observed.promoteOrdered = existsSync(join(runDir, 'promote'));
+    const promotion = readText(join(runDir, 'promote'));
+    observed.promoteOrdered = promotion !== undefined;
+    observed.acceptsEmpty = promotion === '--empty';
   }
 }

@@ -40,6 +40,7 @@ function recordPath(dataDir: string): string {
  */
 export class PodIncarnation implements IncarnationHost {
   readonly mayReceive: boolean;
+  readonly mayRestore: boolean;
   readonly isSite: boolean;
   readonly isFormerSite: boolean;
   readonly stored?: IncarnationRecord;
@@ -53,6 +54,7 @@ export class PodIncarnation implements IncarnationHost {
     private readonly enqueue: (job: () => Promise<void>) => void,
   ) {
     this.mayReceive = context.settings.mayReceive;
+    this.mayRestore = context.settings.mayRestore;
     this.isSite = context.settings.isSite;
     this.isFormerSite = context.settings.isFormerSite;
     this.stored = readIncarnation(context.settings.dataDir);

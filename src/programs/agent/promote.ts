@@ -2,16 +2,20 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAgentStatus } from '../../contract/agent-status.js';
 import type { IncarnationStatus } from '../../contract/receiving.js';
+import { type DataSummary, describeReplacement, whyNotReplace } from '../../contract/replacement.js';
 import { ask } from '../../redis/connection.js';
-import { serverInfo } from '../../redis/info.js';
+import type { Endpoint } from '../../redis/endpoint.js';
+import { keysIn, serverInfo } from '../../redis/info.js';
 import { RecordFile } from './act/record-file.js';
 import { loginOf } from './auth/accounts.js';
 import { Passwords, readSecret } from './auth/passwords.js';
 import type { AgentSettings } from './config/agent-settings.js';
+import { whyNotForce } from './decide/forced-promotion.js';
 import type { Memory } from './decide/memory.js';
+import type { ObservedAgent } from './decide/observed-state.js';
 import { hasData } from './decide/position.js';
 import { type AgentEvent, event } from './events.js';
-import { writePrivate } from './files.js';
+import { replaceFile } from './files.js';
 import { readIncarnation } from './incarnation.js';
 import { type MemberAddresses, readSavedAddresses } from './observe/dns.js';
 import { AGENT_LIMITS } from './observe/link.js';
@@ -22,6 +26,7 @@ import { announcedAddresses, certificateRequirements, type EndpointResolver, Tls
 import { endpointResolver } from './tls/transition.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
+const INFO_COMMAND = ['INFO', 'replication', 'persistence', 'keyspace'];
 
 /**
  * The `promote` subcommand. Orders the agent to make this pod's server the master, even if newer data on another server
@@ -53,23 +58,13 @@ export async function promote(settings: AgentSettings, consent?: string): Promis
   const passwords = file === undefined ? Passwords.none() : Passwords.load(passwordsDir, readSecret(file));
   if (!passwords) throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");
   const endpointOf = endpointResolverOf(settings, addresses);
-  for (const host of announcedAddresses(settings, addresses).servers) {
-    const passwordsToTry = passwords.accepted === undefined ? [passwords.used] : [passwords.used, passwords.accepted];
-    for (const password of passwordsToTry) {
-      const outcome = await ask(
-        { ...endpointOf(host, redisPort), ...loginOf(settings, 'agent', password) },
-        ['INFO', 'replication'],
-        REQUEST_TIMEOUT_MS,
-        AGENT_LIMITS,
-      );
-      const isMaster = outcome.kind === 'reply' && serverInfo(String(outcome.reply))?.role === 'master';
-      if (isMaster && !isRecovering && !isCandidate) {
-        throw new Error(
-          `${host} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`,
-        );
-      }
-      if (outcome.kind !== 'denied') break;
-    }
+  const servers: DataSummary[] = [];
+  for (const [ordinal, host] of announcedAddresses(settings, addresses).servers.entries()) {
+    const text = await infoOf(settings, endpointOf(host, redisPort), passwords);
+    const info = serverInfo(text);
+    if (info?.role === 'master' && !isRecovering && !isCandidate)
+      throw new Error(`${host} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`);
+    servers.push({ name: `server ${ordinal}`, keys: info && !info.loading ? keysIn(text) : undefined });
   }
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
   if (!isReceiving && !isWaiting && !isCandidate) {
@@ -77,16 +72,46 @@ export async function promote(settings: AgentSettings, consent?: string): Promis
       "Nothing was done, because this pod's server is neither waiting to start nor a candidate for promotion. See the agent's log.",
     );
   }
-  if (!isReceiving && consent !== '--empty') await checkHasData(settings);
-  writePrivate(join(runDir, 'promote'), '');
-  return event('promote', { pod: podName }, ": requested. Follow the log of this pod's agent");
+  if (!isReceiving) await checkHasData(settings, consent === '--empty');
+  const effect = isReceiving ? '' : checkReplacement(servers, settings.ordinal);
+  replaceFile(join(runDir, 'promote'), consent ?? '');
+  return event('promote', { pod: podName }, `: requested.${effect} Follow the log of this pod's agent`);
 }
 
-/** Throws if the request would promote an empty server, as a repeated request on a new volume would. */
-async function checkHasData(settings: AgentSettings): Promise<void> {
-  const { memory } = JSON.parse(await status(settings).catch(() => '{}')) as { memory?: Memory };
+/** Returns a server's reply to INFO, or an empty string if there is none. */
+async function infoOf(settings: AgentSettings, server: Endpoint, { used, accepted }: Passwords): Promise<string> {
+  for (const password of accepted === undefined ? [used] : [used, accepted]) {
+    const endpoint = { ...server, ...loginOf(settings, 'agent', password) };
+    const outcome = await ask(endpoint, INFO_COMMAND, REQUEST_TIMEOUT_MS, AGENT_LIMITS);
+    if (outcome.kind !== 'denied') return outcome.kind === 'reply' ? String(outcome.reply) : '';
+  }
+  return '';
+}
+
+/**
+ * Compares the server `ordinal` with the other server that has the most keys. Only a running server reports its keys.
+ * @throws Error if the promotion would replace keys with none
+ */
+function checkReplacement(servers: readonly DataSummary[], ordinal: number): string {
+  const kept = servers[ordinal];
+  const [destroyed] = servers.toSpliced(ordinal, 1).toSorted((a, b) => (b.keys ?? -1) - (a.keys ?? -1));
+  if (!kept || !destroyed) return '';
+  const refusal = kept.keys === 0 && destroyed.keys ? whyNotReplace({ kept, destroyed }) : undefined;
+  if (refusal) throw new Error(`Nothing was done. ${refusal}`);
+  return ` ${describeReplacement({ kept, destroyed }).replace('\n', '. ').replace(/ +/g, ' ')}.`;
+}
+
+/** Throws if the request would promote an empty server. The agent checks that again, because its peers may change. */
+async function checkHasData(settings: AgentSettings, acceptsEmpty: boolean): Promise<void> {
+  const { memory, known } = JSON.parse(await status(settings).catch(() => '{}')) as {
+    memory?: Memory;
+    known?: { agents: Record<number, ObservedAgent> };
+  };
   const { report } = memory?.member ?? {};
-  if (report?.server === 'recovering') return;
+  const peers = Object.values(known?.agents ?? {}).map((agent) => agent.report);
+  const refusal = report && whyNotForce(report, peers, true);
+  if (refusal) throw new Error(`Nothing was done. ${refusal}`);
+  if (report?.server === 'recovering' || acceptsEmpty) return;
   const volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots);
   // A server has a position only during an election.
   const isEmpty = report?.position
@@ -94,7 +119,7 @@ async function checkHasData(settings: AgentSettings): Promise<void> {
     : settings.persistent && !hasData(await volume.read('', undefined));
   if (!isEmpty) return;
   throw new Error(
-    "Nothing was done, because this server has no usable data. Promote a server that has data. If none has, run 'promote --empty', which erases the data of every server that returns later.",
+    "Nothing was done, because this server has no usable data. Promote a server that has data. If none has, run 'promote --empty', which replaces the data of every server that returns later.",
   );
 }
 

@@ -7,13 +7,13 @@
 //   node backup.cjs archive          Uploads all writes until the pod is terminated.
 //   node backup.cjs archive-status   Logs the state of the archiver in this container.
 import { existsSync, writeFileSync } from 'node:fs';
-import { type BackupEvent, SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { type BackupEvent, REPLACE_VARIABLE, SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { createLogger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
 import { fetchArchiveStatus, serveArchive } from './archive/serve.js';
 import { runBackup } from './backup-job.js';
-import { replicaDumps } from './dump.js';
+import { replicaDumps, serverToDump } from './dump.js';
 import { findBackup, type Restorable, readCatalog } from './find.js';
 import { runRestoreJob } from './restore/job.js';
 import { loadIntoScratchServer } from './restore/scratch-server.js';
@@ -47,7 +47,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
       topology: read.text('TOPOLOGY'),
       retention: readRetention(read),
     }));
-    await waitForSource(() => Promise.all([source.incarnation(), source.replicas()]));
+    await waitForSource(() => Promise.all([source.incarnation(), serverToDump(source)]));
     return runBackup(replicaDumps(source), root, { ...options, namespace, log });
   },
 
@@ -72,24 +72,27 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
 
   async restore() {
     const { root, namespace } = await openBucket();
-    const { folder, selector, ownRoot, job } = settings((read) => ({
+    const { folder, selector, ownRoot, replace, job } = settings((read) => ({
       folder: read.text('FOLDER'),
       selector: readSelector(read),
       ownRoot: read.has('OWN_FOLDER') ? readStore(read, 'OWN_FOLDER') : undefined,
+      replace: read.has(REPLACE_VARIABLE) ? JSON.parse(read.text(REPLACE_VARIABLE)) : undefined,
       job: restoreSettings(read),
     }));
+    const onProgress = (message: string) => log({ event: 'progress', message });
     const find = async () => {
       const backup = await findBackup(root, selector, { namespace, ownRoot });
-      log({ event: 'progress', message: `Restoring ${backup.description}.` });
+      onProgress(`Restoring ${backup.description}.`);
       return backup;
     };
     const request = `${folder} ${JSON.stringify(selector)}`;
     const onWait = (message: string) => log({ event: 'waiting', message });
     // The settings have getters that read rotated passwords, so they are extended instead of copied.
-    const result = await runRestoreJob(Object.assign(job, { request, find, onWait }));
+    const result = await runRestoreJob(Object.assign(job, { request, replace, find, onProgress, onWait }));
     if (result.outcome === 'skipped') return { event: 'restore-skipped', message: 'This restore was already done.' };
-    const { backup, keys } = result;
-    return { event: 'restored', backup, keys, message: `Restored ${keys} keys. The topology accepts writes.` };
+    const { backup, keys, dumpLocation = '' } = result;
+    const message = `Restored ${keys} keys. The topology accepts writes. ${dumpLocation}`.trim();
+    return { event: 'restored', backup, keys, message };
   },
 
   async archive() {

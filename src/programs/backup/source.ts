@@ -1,5 +1,5 @@
 import { request as httpRequest } from 'node:http';
-import { INCARNATION_PATH, type IncarnationStatus, isSyncedStandby } from '../../contract/receiving.js';
+import { hasReadOnlyData, INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
 import type { Address } from '../../redis/address.js';
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
@@ -56,7 +56,7 @@ export class SentinelSource implements BackupSource {
     const { masterName, sentinels, standbyServers = [], agentPort: port } = this.options;
     const status = await leadingStatus(standbyServers.map(({ host }) => statusAt({ host, port })));
     const head = standbyServers[status?.head ?? -1];
-    if (head && isSyncedStandby(status)) return this.endpoint(head);
+    if (head && hasReadOnlyData(status)) return this.endpoint(head);
     const discovery = {
       masterName,
       sentinels: () => sentinels.map((address) => this.endpoint(address)),
@@ -102,7 +102,7 @@ export function activeIncarnation(agents: readonly Address[]): Promise<string> {
 
 async function incarnationAt(agent: Address): Promise<string> {
   const status = await statusAt(agent);
-  if ((status?.phase === 'active' || isSyncedStandby(status)) && status?.id !== undefined) return status.id;
+  if ((status?.phase === 'active' || hasReadOnlyData(status)) && status?.id !== undefined) return status.id;
   throw new Error(`The agent at ${agent.host} does not report an active data set yet.`);
 }
 

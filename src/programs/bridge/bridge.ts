@@ -1,4 +1,5 @@
 import { EventEmitter, once } from 'node:events';
+import { isRestoring, RESTORING } from '../../contract/receiving.js';
 import {
   type BridgeEvent,
   type BridgeStatus,
@@ -8,6 +9,7 @@ import {
 } from '../../contract/site.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
 import { NO_HEAD, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
+import { prepareReplacement } from '../replication/replace-data.js';
 import { errorCount } from '../replication/verify-copy.js';
 import { deferred } from '../runtime/deferred.js';
 import type { Logger } from '../runtime/log.js';
@@ -182,13 +184,14 @@ export class Bridge {
     if (step.do === 'refuse') open.outcome.reject(new Error(step.text));
     if (step.do !== 'save' || this.open !== open) return step;
     if (lacksHead(observed)) return { do: 'wait', text: NO_HEAD };
-    if (step.needsDump) open.report({ event: 'progress', message: await this.local.keepDump(observed) });
+    const report = (message: string) => open.report({ event: 'progress', message });
+    if (step.replace) await prepareReplacement(this.local.topology, { ...step.replace, report });
     // After a dump, the agents are polled again, because their nonces are outdated. The site's record keeps the version
     // from before the dump, so the save fails if the site has changed since then.
-    const { agents } = step.needsDump ? await this.local.observe() : observed;
+    const { agents } = step.replace ? await this.local.observe() : observed;
     if (this.open !== open) return step;
     await this.save({ ...observed, agents }, step.record);
-    open.report({ event: 'progress', message: step.text });
+    report(step.text);
     open.deadline = performance.now() + REQUEST_TIMEOUT_MS;
     return step;
   }
@@ -200,6 +203,9 @@ export class Bridge {
     const { version, ...record } = observed.status.record;
     const isPeerLost = this.peer.isLost || this.open?.request.command === 'force-promote';
     const { state, text, save, action } = decideRoutine(observed.status, peer, { claim, isPeerLost, now: Date.now() });
+    // The agents refuse the bridge's orders during a restore, and each refusal would disturb the restore Job.
+    if (isRestoring(observed.agents[observed.head ?? -1]) && save?.role !== 'fenced')
+      return this.describe({ state: 'starting', text: RESTORING });
     if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${failure}` });
     else if (state === 'syncing' && lacksHead(observed)) this.describe({ state, text: `${text} ${NO_HEAD}` });
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });

@@ -1,25 +1,18 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { DATA_DIR } from '../../contract/paths.js';
 import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
 import type { SiteStatus } from '../../contract/site.js';
 import { compareWriters } from '../../contract/writer.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info } from '../../redis/info.js';
 import { within } from '../../redis/timer.js';
-import { infoIn, query, queryInfo, totalKeys } from '../replication/query.js';
+import { infoIn } from '../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
-import { retry } from '../runtime/retry.js';
 import type { SiteChange } from './decide/routine.js';
 import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
 import { PolledConnection } from './polled-connection.js';
-import { positionOf, recordOf, type SiteReplies, summarize } from './summary.js';
+import { recordOf, type SiteReplies, summarize } from './summary.js';
 
 /** The timeout for a reply from an agent or a server. A pod that is down delays each poll of the site by this long. */
 const REPLY_TIMEOUT_MS = 1000;
 const HEARTBEAT_INTERVAL_MS = 1000;
-const DUMP_POLL_MS = 100;
-/** How long `BGSAVE` is retried. A server refuses it while another background save or AOF rewrite is running. */
-const DUMP_START_TIMEOUT_MS = 60_000;
 
 /** The result of polling a site once: the replies of its agents and servers, and the status derived from them. */
 export interface ObservedSite extends SiteReplies {
@@ -111,22 +104,6 @@ export class LocalSite {
     await Promise.allSettled(orders);
   }
 
-  /** Saves a dump on the volume of the most up-to-date server. Returns a message for the user with the file's path. */
-  async keepDump({ infos }: ObservedSite): Promise<string> {
-    const [ordinal = 0] = [...infos.keys()].toSorted((a, b) => compareData(infos[b], infos[a]));
-    const server = this.server(ordinal);
-    const before = await queryInfo(server);
-    await retry(() => query(server, 'BGSAVE'), { delayMs: DUMP_POLL_MS, timeoutMs: DUMP_START_TIMEOUT_MS });
-    let info = await queryInfo(server);
-    for (; info.get('rdb_bgsave_in_progress') === '1'; info = await queryInfo(server)) await sleep(DUMP_POLL_MS);
-    if (info.get('rdb_last_bgsave_status') !== 'ok' || info.get('run_id') !== before.get('run_id')) {
-      throw new Error(`Server ${ordinal} could not write a dump. Free space on its volume, or add --skip-dump.`);
-    }
-    const file = `diverged-${new Date().toISOString().replace(/[-:.]/g, '')}.rdb`;
-    await this.topology.order(ordinal, await this.topology.status(ordinal), { order: 'keep-dump', file });
-    return `Server ${ordinal} keeps a dump of this site's data in ${DATA_DIR}/redis/${file}.`;
-  }
-
   close(): void {
     for (const connection of [...this.connections, ...this.heartbeatConnections]) connection.close();
   }
@@ -135,14 +112,4 @@ export class LocalSite {
 /** Returns the ordinal of the first master, or -1. */
 function masterIn(infos: SiteReplies['infos']): number {
   return infos.findIndex((info) => info?.get('role') === 'master');
-}
-
-/**
- * Compares how much data two servers have, for sorting. The replication offsets are compared first. If they are equal,
- * or both missing as after a restart, the numbers of keys are compared.
- */
-function compareData(one: Info | undefined, other: Info | undefined): number {
-  const offset = (info?: Info) => positionOf(info)?.offset ?? -1;
-  const keys = (info?: Info) => (info ? totalKeys(info) : -1);
-  return offset(one) - offset(other) || keys(one) - keys(other);
 }

@@ -88,7 +88,7 @@ function needsSentinel({ role }: WriterRecord, { lacksSentinel = false }: Incarn
  * Returns a server's position in the replication stream, or undefined if it has none. For example, a replica that has
  * restarted from its append-only file has data, but no position.
  */
-export function positionOf(info: Info | undefined): SitePosition | undefined {
+function positionOf(info: Info | undefined): SitePosition | undefined {
   if (info?.get('loading') !== '0') return undefined;
   const isMaster = info.get('role') === 'master';
   if (!isMaster && info.get('repl_backlog_active') !== '1') return undefined;

@@ -1,8 +1,11 @@
 import { queryInfo, totalKeys } from '../replication/query.js';
+import type { ReplaceOptions } from '../replication/replace-data.js';
 import { deferred } from '../runtime/deferred.js';
 import type { Roles } from './roles.js';
 import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
+
+export type DiscardOptions = Omit<ReplaceOptions, 'keys'>;
 
 /**
  * One attempt to keep a migration's copy in sync with the side that accepts writes, which can be the source or the
@@ -24,8 +27,8 @@ export class Attempt {
   /** Resolves when a full sync starts. */
   readonly copyStarted = this.copying.promise;
 
-  /** @param isDiscarded whether a user has asked to delete the copy and start again */
-  constructor(readonly isDiscarded: boolean) {}
+  /** @param discard set if a user has asked to replace the copy */
+  constructor(readonly discard?: DiscardOptions) {}
 
   onCopying(): void {
     this.isCopying = true;

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MIGRATION_SIDES, type MoverCommand, type MoverEvent } from '../../contract/mover.js';
 import type { CommandHandler } from '../runtime/command-socket.js';
@@ -12,11 +13,23 @@ const WRITER_TIMEOUT_MS = 1000;
  * the pod's log, because these commands modify the source or the target.
  */
 export function commandHandler(mover: Mover, podLog: Logger<MoverEvent>): CommandHandler<MoverCommand> {
-  return (command, reply) =>
-    execute(mover, command, (event) => {
+  return (command, reply, flush) => {
+    if (command.command === 'dump') return sendDump(mover, reply, flush);
+    return execute(mover, command, (event) => {
       reply(event);
       if (command.command === 'cutover' || command.command === 'discard') podLog(event);
     });
+  };
+}
+
+async function sendDump(mover: Mover, reply: Logger<MoverEvent>, flush: () => Promise<void>): Promise<void> {
+  const digest = createHash('sha256');
+  for await (const chunk of mover.dumpExternal()) {
+    digest.update(chunk);
+    reply({ event: 'dump-chunk', base64: chunk.toString('base64'), message: '' });
+    await flush();
+  }
+  reply({ event: 'dump-end', sha256: digest.digest('hex'), message: '' });
 }
 
 async function execute(mover: Mover, command: MoverCommand, log: Logger<MoverEvent>): Promise<void> {
@@ -32,9 +45,15 @@ async function execute(mover: Mover, command: MoverCommand, log: Logger<MoverEve
       return mover.check({ ...command, to: sideIn(command.to) }, command.compare, log);
     case 'cutover':
       return mover.cutOver({ ...command, to: sideIn(command.to) }, log);
-    case 'discard':
-      await mover.discard(sideIn(command.side));
-      return log({ event: 'progress', message: `The data of the ${command.side} is being replaced by a new copy.` });
+    case 'check-discard':
+      return log({ event: 'replacement', replacement: await mover.checkDiscard(sideIn(command.side)), message: '' });
+    case 'discard': {
+      const report = (message: string) => log({ event: 'progress', message });
+      await mover.discard(sideIn(command.side), { skipDump: command.skipDump, report });
+      return report(
+        `The data of the ${command.side} is being replaced by a new copy. 'cdkrs status' shows the progress.`,
+      );
+    }
     case 'disconnect-clients':
       return mover.disconnectClients();
     default:

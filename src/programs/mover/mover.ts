@@ -1,15 +1,18 @@
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../contract/mover.js';
+import type { Replacement } from '../../contract/replacement.js';
 import { hasCutOver } from '../../contract/writer.js';
 import { NO_HEAD, ReceivingTopology } from '../replication/receiving-topology.js';
+import { prepareReplacement } from '../replication/replace-data.js';
 import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
-import { Attempt } from './attempt.js';
+import { Attempt, type DiscardOptions } from './attempt.js';
 import { disconnectClients, disconnectFrom, disconnectWriters } from './clients.js';
 import type { CompareExtent } from './compare/compare.js';
 import { type CutoverContext, CutoverSteps } from './cutover-steps.js';
 import { describeFencedWriter } from './decide/advice.js';
 import { type CutoverState, RECOVERY, startCutover } from './decide/cutover.js';
 import type { Ownership } from './decide/ownership.js';
+import { checkDiscard, externalDump } from './discard.js';
 import { assertReady, inspect } from './preflight.js';
 import { type MoverOptions, Roles } from './roles.js';
 import { runCutover } from './run-cutover.js';
@@ -31,8 +34,8 @@ export class Mover {
   private readonly store: WriterStore;
   private readonly head: HeadConnector;
   private readonly inbound: Inbound;
-  private attempt = new Attempt(false);
-  private nextAttempt = new Attempt(false);
+  private attempt = new Attempt();
+  private nextAttempt = new Attempt();
   private failure?: Error;
   /** The side that accepts writes and the side that holds the copy, as last reported by the agents. */
   private roles?: Roles;
@@ -48,6 +51,8 @@ export class Mover {
   private mayProbe = false;
   /** Whether the side that should accept writes was last found read-only. See `Roles.isWriterFenced`. */
   private isWriterFenced = false;
+  /** The time at which a sync last stopped, as an ISO 8601 timestamp. */
+  private lastSyncEnd?: string;
   private isStopped = false;
 
   constructor(
@@ -73,7 +78,7 @@ export class Mover {
     while (!this.isStopped) {
       const attempt = this.nextAttempt;
       this.attempt = attempt;
-      this.nextAttempt = new Attempt(false);
+      this.nextAttempt = new Attempt();
       this.delay = new AbortController();
       attempt.task.spawn(this.follow(attempt));
       const reason = await attempt.task.ended;
@@ -117,14 +122,22 @@ export class Mover {
     await this.cutover;
   }
 
-  /**
-   * Replaces the data of `side` with a new copy. Throws if `side` accepts writes. Resolves when copying has started.
-   */
-  async discard(side: MigrationSide): Promise<void> {
+  /** Returns the data of both sides. Throws if the data of `side` must not be replaced. */
+  async checkDiscard(side: MigrationSide): Promise<Replacement> {
     const { roles } = this;
     if (!roles || this.cutover) throw new Error(this.status.text);
     if (side === roles.writerName) throw new Error(`The ${side} accepts writes, so its data cannot be discarded.`);
-    const attempt = new Attempt(true);
+    return checkDiscard(roles, this.attempt.session ? 'now' : this.lastSyncEnd);
+  }
+
+  dumpExternal(): AsyncIterable<Buffer> {
+    return externalDump(this.options.sides.external);
+  }
+
+  /** Replaces the data of `side` with a new copy. Resolves when copying has started. */
+  async discard(side: MigrationSide, options: DiscardOptions = { report() {} }): Promise<void> {
+    await this.checkDiscard(side);
+    const attempt = new Attempt(options);
     this.nextAttempt = attempt;
     this.restart();
     await Promise.race([attempt.copyStarted, attempt.task.ended.then((reason) => Promise.reject(reason))]);
@@ -138,7 +151,7 @@ export class Mover {
   }
 
   private async follow(attempt: Attempt): Promise<void> {
-    const { task, isDiscarded } = attempt;
+    const { task, discard } = attempt;
     const measure = setInterval(() => attempt.measure().catch(() => {}), MONITOR_INTERVAL_MS);
     task.own({ close: () => clearInterval(measure) });
     const start = async (): Promise<SyncSession> => {
@@ -146,7 +159,17 @@ export class Mover {
       attempt.roles = roles;
       task.signal.throwIfAborted();
       if (roles.ownership.isReceiving && roles.ownership.head === undefined) throw new Error(NO_HEAD);
-      const options = { task, isDiscarded, mayProbe: this.mayProbe, onCopying: () => attempt.onCopying() };
+      if (discard) {
+        // Either side may have changed since the user's request was checked.
+        const { keys = 0 } = (await checkDiscard(roles)).kept;
+        if (roles.ownership.isReceiving) await prepareReplacement(this.head.topology, { ...discard, keys });
+      }
+      const options = {
+        task,
+        isDiscarded: discard !== undefined,
+        mayProbe: this.mayProbe,
+        onCopying: () => attempt.onCopying(),
+      };
       return roles.ownership.isReceiving ? this.inbound.start(roles, options) : startOutbound(roles, options);
     };
     const session = await this.track(start());
@@ -288,6 +311,7 @@ export class Mover {
   }
 
   private onEnded(attempt: Attempt, reason: Error): void {
+    if (attempt.session) this.lastSyncEnd = new Date().toISOString();
     attempt.session = undefined;
     attempt.isCopying = false;
     // A cutover closes the links on purpose, and reports its own failures.

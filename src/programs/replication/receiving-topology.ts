@@ -53,11 +53,15 @@ export class ReceivingTopology {
   /**
    * Asks the agents which server is the head, and returns the status of its agent. The other methods use that server
    * until the next call, so a load fails instead of continuing on another server.
+   * @param replaced the ID of a data set that a restore replaces. Agents that still report it are ignored.
    * @returns the status of any agent if the topology has been promoted
    * @throws Error - if there is no head yet
    */
-  async findHead(): Promise<IncarnationStatus> {
-    const status = await leadingStatus(this.options.agents.map((_, ordinal) => this.status(ordinal)));
+  async findHead(replaced?: string): Promise<IncarnationStatus> {
+    const replies = this.options.agents.map((_, ordinal) => this.status(ordinal));
+    const status = await leadingStatus(
+      replies.map((reply) => reply.then((one) => (one.id === replaced ? undefined : one))),
+    );
     if (!status) throw new Error(NO_HEAD);
     this.foundHead = status.head;
     this.last = undefined;

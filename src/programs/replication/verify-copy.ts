@@ -25,6 +25,11 @@ export interface VerifyCopyOptions {
    * @default 0
    */
   readonly head?: number;
+  /**
+   * Whether it is enough that a majority of the servers, including the head, has the data.
+   * @default false
+   */
+  readonly needsOnlyMajority?: boolean;
   readonly signal?: AbortSignal;
   /** Called after each poll with the reason for waiting. */
   onWait?(reason: string): void;
@@ -64,7 +69,9 @@ export async function verifyCopy(
     if (!isLinked(head, expected.position)) throw new LinkClosed('The receiving server has lost its replication link.');
     const reasons = infos.map((info) => (info instanceof Error ? info.message : waitReason(info, expected.position)));
     const waiting = reasons.findIndex((reason) => reason !== undefined);
-    if (waiting < 0) return checkCopy(head, infos as Info[], expected);
+    const ready = infos.map((info, ordinal) => (reasons[ordinal] === undefined ? (info as Info) : undefined));
+    const hasMajority = ready.includes(head) && ready.filter(Boolean).length > servers.length / 2;
+    if (waiting < 0 || (options.needsOnlyMajority && hasMajority)) return checkCopy(head, ready, expected);
     onWait?.(`Waiting for server ${waiting}: ${reasons[waiting]}`);
     await sleep(delay, undefined, { signal });
   }
@@ -86,7 +93,7 @@ function waitReason(info: Info, position: ReplicationPosition): string | undefin
   return isRewriting ? 'it is rewriting its append-only file' : undefined;
 }
 
-function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): number {
+function checkCopy(head: Info, infos: readonly (Info | undefined)[], expected: ExpectedCopy): number {
   const failed = errorCount(head) - expected.errors;
   if (failed !== 0) {
     throw new InvalidCopy(
@@ -99,6 +106,7 @@ function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): 
   }
   const counts = (info: Info) => [...keyCounts(info)].map(([database, count]) => `db${database}=${count}`).join(' ');
   for (const [ordinal, info] of infos.entries()) {
+    if (!info) continue;
     // While writes continue, only servers at the same offset can be compared.
     const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
     if (isComparable && counts(info) !== counts(head)) {

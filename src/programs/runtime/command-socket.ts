@@ -5,8 +5,15 @@ import { createInterface } from 'node:readline';
 import { type LogEvent, type ProgramName, parseLogLine } from '../../contract/log.js';
 import { createLogger, type Logger } from './log.js';
 
-/** Runs one command, and passes its events to `reply`. Throws if the command fails. */
-export type CommandHandler<Command> = (command: Command, reply: Logger<LogEvent>) => Promise<void>;
+/**
+ * Runs one command, and passes its events to `reply`. Throws if the command fails.
+ * @param flush waits until the events so far have been sent, and rejects if the client has disconnected
+ */
+export type CommandHandler<Command> = (
+  command: Command,
+  reply: Logger<LogEvent>,
+  flush: () => Promise<void>,
+) => Promise<void>;
 
 /**
  * Accepts commands on a Unix socket, which only processes in the same container can open. A loopback TCP port would not
@@ -31,7 +38,9 @@ async function serve<Command>(socket: Socket, reply: Logger<LogEvent>, handler: 
       createInterface({ input: socket }).on('error', () => {}),
       'line',
     );
-    await handler(JSON.parse(line), reply);
+    const flush = () =>
+      new Promise<void>((resolve, reject) => socket.write('', (error) => (error ? reject(error) : resolve())));
+    await handler(JSON.parse(line), reply, flush);
     reply({ event: 'done', message: 'done' });
   } catch (error) {
     reply({ event: 'failed', message: (error as Error).message });

@@ -77,6 +77,16 @@ async function keysAtMasterService(): Promise<true | Pending> {
 
 const runningIn = (listing: string) => /Data set (\w+) .*\(running\)/.exec(listing)?.[1] ?? '';
 const addresses = async () => (await deployment.kubectl.list<Service>('services')).map(({ spec }) => spec.clusterIP);
+const volumes = async () => (await deployment.kubectl.list<KubeObject>('pvc')).map(({ metadata }) => metadata.uid);
+
+/** Gives only the last server's pod a node selector, or removes it again. */
+async function recreateLastPod(nodeSelector: Record<string, string> | null): Promise<void> {
+  const { kubectl } = deployment;
+  const updateStrategy = { type: 'RollingUpdate', rollingUpdate: { partition: nodeSelector ? 2 : 0 } };
+  const patch = JSON.stringify({ spec: { updateStrategy, template: { spec: { nodeSelector } } } });
+  await kubectl.run(['patch', 'statefulset', 'cache', '--type=merge', '-p', patch]);
+  await kubectl.run(['delete', 'pod', 'cache-2', '--ignore-not-found'], { timeout: 120_000 });
+}
 
 it('backups are set up as documented', () =>
   withDiagnostics([deployment], async () => {
@@ -89,9 +99,9 @@ it('backups are set up as documented', () =>
     await statusShows(/^cache: healthy.*\nlast good backup: \d+ min ago .*\nrecovery window: 2/, 0);
   }));
 
-it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
+it('a FLUSHALL is undone under the old address in three commands, while a pod cannot be scheduled', () =>
   withDiagnostics([deployment], async () => {
-    const before = await addresses();
+    const before = [await addresses(), await volumes()];
     await write('archived');
     await application('FLUSHALL; cli SET newer value');
     const listing = await until('the flush is listed', 60, async () => {
@@ -103,15 +113,18 @@ it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
       [EXAMPLE.running]: runningIn(listing),
     };
     const restore = example('docs/backups.md', 'Z --replace', values);
+    await recreateLastPod({ missing: 'label' });
     expect(await shell.run(example('docs/backups.md', '--before-flush', values))).toEqual({
       code: 1,
-      text: expect.stringContaining('Nothing has been changed'),
+      text: expect.stringMatching(/Replaces: .*\(1 key, still receiving writes\).*Nothing has been changed/s),
     });
     const started = Date.now();
     console.log(await shell.must(restore), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);
     await until('the old address', 60, keysAtMasterService);
+    await recreateLastPod(null);
+    await deployment.ready(120);
     expect(await application('DBSIZE; cli EXISTS newer')).toBe('2000\n0');
-    expect(await addresses()).toEqual(before);
+    expect([await addresses(), await volumes()]).toEqual(before);
     expect(await shell.run(restore)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
     await statusShows(/^cache: healthy.*\nlast good backup: .* 2000 keys/, 0);
   }));
@@ -206,6 +219,15 @@ it('row 37: a second topology restores a point in time with the same password', 
     await shell.must(example('docs/backups.md', 'topology=cache-restored'));
     const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
     expect(there.trim()).toBe('3000\n0');
+  }),
+);
+
+it('the second topology keeps its backups after the original is uninstalled', long, () =>
+  withDiagnostics([deployment], async () => {
+    const owned = 'serviceaccount,secret -l redis-sentinel.cdk8s.io/topology=cache';
+    await shell.must(`kubectl get ${owned} -o yaml > owned.yaml && kubectl delete ${owned}`);
+    expect(await shell.must('cdkrs backup cache-restored')).toContain('with 3000 keys');
+    await shell.must('kubectl create -f owned.yaml');
     await shell.must('kubectl delete statefulset,deployment -l app.kubernetes.io/instance=cache-restored');
   }),
 );

@@ -91,7 +91,7 @@ it('a forced promotion takes at most 5 s and loses at most the reported lag; the
     await standby.deployment.apply();
     await standby.until('blocked');
     await standby.deployment.ready(60);
-    expect(await standby.cdkrs('follow', '--yes')).toMatch(/keeps a dump .* in \/data\/redis\/diverged-/);
+    expect(await standby.cdkrs('follow', '--yes')).toMatch(/keeps a dump .* in \/data\/redis\/replaced-/);
     await standby.until('following');
     expect(await stop()).toEqual([]);
   }));

@@ -110,7 +110,7 @@ it('after a forced promotion, the old site is fenced, keeps its data, and follow
   expect([await read(east, 'only in the east'), await read(east, 'only in the west')]).toEqual([null, 'value']);
   const folders = east.rehearsal.servers.map((pod) => join(east.rehearsal.folder, pod, 'volumes/data/redis'));
   const [[folder = '', file = ''] = []] = folders.flatMap((one) =>
-    readdirSync(one).flatMap((name) => (name.startsWith('diverged-') ? [[one, name]] : [])),
+    readdirSync(one).flatMap((name) => (name.startsWith('replaced-') ? [[one, name]] : [])),
   );
   const reader = await server(undefined, ['--dir', folder, '--dbfilename', file, '--appendonly', 'no']);
   await expect.poll(() => reader.ask('GET', 'only in the east'), SOON).toBe('value');
@@ -149,7 +149,7 @@ it('a site that returns without its volumes is read-only, and the standby keeps 
   await expect.poll(async () => (await east.status()).site?.isSettled, SOON).toBe(true);
   expect(east.acknowledged.size).toBe(0);
   await east.stopWriting();
-  await expect(east.send({ command: 'force-promote' })).rejects.toThrow('This site is empty');
+  await expect(east.send({ command: 'force-promote' })).rejects.toThrow('this site is empty');
   // Even a person who promotes the wrong site during a partition does not lose the only copy.
   west.link.cut();
   await east.until('disconnected');

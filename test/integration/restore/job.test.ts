@@ -1,11 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { SELECTOR_VARIABLE } from '../../../src/contract/backup.js';
-import { type RestoreJobOptions, runRestoreJob } from '../../../src/programs/backup/restore/job.js';
+import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import type { Loadable } from '../../../src/programs/backup/restore/load.js';
 import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { ask, type Endpoint } from '../../../src/redis/connection.js';
@@ -16,29 +15,11 @@ import { realStore } from '../backup/store.js';
 import { keyCounts, receivingRehearsal } from '../topology/support/receiving.js';
 import { rehearsed } from '../topology/support/rehearsed.js';
 import { SECRET, USERS } from '../topology/support/users.js';
+import { jobOptions } from './job-options.js';
 import { runBackupProgram } from './program.js';
 import { backupOf, dumpOf, startServer, withSegment } from './support.js';
 
 const LIBRARY = "#!lua name=library\nredis.register_function('one', function() return 1 end)";
-
-function jobOptions({ endpoints, servers }: Rehearsal, request: string, backup: Loadable): RestoreJobOptions {
-  const { password } = endpoints;
-  const hosts = servers.map((pod) => endpoints.addressOf(pod));
-  return {
-    topology: {
-      agents: hosts.map((host) => ({ host, port: endpoints.agentPort })),
-      servers: hosts.map((host) => ({ host, port: endpoints.redisPort, password })),
-      password,
-    },
-    feed: { host: '127.0.0.1', port: 0, password },
-    host: '127.0.0.1',
-    allowFunctions: false,
-    request,
-    find: async () => backup,
-    onWait() {},
-    retryDelayMs: 100,
-  };
-}
 
 async function queueBackup(): Promise<Loadable> {
   const source = await startServer();

@@ -1,6 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
+import { keysInKeptFiles } from '../restore/job-options.js';
 import { promote, untilLogged } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
@@ -33,15 +34,23 @@ it('does not start the first server empty if it lost its volume in a full outage
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('refuses to promote an empty server without --empty', async () => {
+it('promotes an empty server only if no reachable server has data, and keeps the files of one that returns', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   await fill(rehearsal, master);
+  const keys = await rehearsal.view.redis(master, 'DBSIZE');
   await crashAll(rehearsal);
   for (const pod of ['cache-0', 'cache-1']) rehearsal.loseVolume(pod);
   rehearsal.start();
   await untilLogged(rehearsal, 'Data has been lost', ['cache-0']);
+  expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 1 });
+  await untilLogged(rehearsal, 'The data of server 2 cannot be replaced, because server 0 is empty', ['cache-0'], 5000);
+
+  await rehearsal.crashPod('cache-2');
   expect(await promote(rehearsal, 'cache-0')).toMatchObject({ code: 1 });
   await untilLogged(rehearsal, 'this server has no usable data', ['cache-0'], 5000);
   expect(await promote(rehearsal, 'cache-0', '--empty')).toMatchObject({ code: 0 });
+  await untilLogged(rehearsal, 'elected', ['cache-0']);
+  rehearsal.start(['cache-2']);
   expect(await rehearsal.healthy()).toBe('cache-0');
+  expect(await keysInKeptFiles(rehearsal, 'cache-2')).toBe(keys);
 });

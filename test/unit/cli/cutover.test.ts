@@ -200,3 +200,19 @@ test('does not cut over if a preflight check fails', async () => {
     writersStopped: true,
   });
 });
+
+test('shows both sides before it discards one, and discards nothing if the dump is incomplete', async () => {
+  const replacement = { kept: { name: 'one', keys: 7, lastWrite: 'now' }, destroyed: { name: 'other', keys: 5 } };
+  const standIn = new FakeKubectl({
+    ...cluster(),
+    [command('check-discard')]: output({ event: 'replacement', replacement, message: '' }),
+    [command('dump')]: output({ event: 'dump-chunk', base64: 'UkVESVM=', message: '' }),
+    [command('discard')]: {},
+  });
+  const hasDiscarded = () => standIn.calls.some(({ words }) => words.join(' ').includes('"discard"'));
+  const { status, stdout, stderr } = await standIn.run('cutover', 'cache', '--discard', 'source', '--yes');
+  expect(stdout).toMatch(/Keeps: +the topology cache \(7 keys, still .*\nReplaces: the Redis at other \(5 keys/);
+  expect([status, stderr, hasDiscarded()]).toEqual([1, expect.stringContaining('was incomplete'), false]);
+  await standIn.run('cutover', 'cache', '--discard', 'source', '--yes', '--skip-dump');
+  expect(hasDiscarded()).toBe(true);
+});

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { describeLoss, describeReplacement, planSwitch } from '../../../src/cli/promote/plan.js';
+import { describeLoss, planSwitch, summarizeSite } from '../../../src/cli/promote/plan.js';
 import { switchSites } from '../../../src/cli/promote/switch.js';
 import type { BridgeState, BridgeStatus, SiteStatus } from '../../../src/contract/site.js';
 import { siteStatus } from '../programs/bridge/status.js';
@@ -43,8 +43,9 @@ test('a forced promotion only recommends a planned switch if one is possible', (
   expect(describeLoss(bridge('blocked', west, east))).not.toContain('would lose nothing');
 });
 
-test('follow shows how many keys each site has', () => {
-  expect(describeReplacement(bridge('blocked', west, siteStatus('east', { keys: 0 })), 'cache')).toBe(
-    'This replaces the 10 keys of cache with the 0 keys of the other site.',
-  );
+test('the last write of a read-only site is its last heartbeat, and a site without servers is not called empty', () => {
+  const stale = siteStatus('west', { heartbeats: [['stream', 60]] });
+  expect(summarizeSite('west', stale)).toEqual({ name: 'west', keys: 10, lastWrite: '1970-01-01T00:01:00.000Z' });
+  expect(summarizeSite('east', east).lastWrite).toBe('now');
+  expect(summarizeSite('east', siteStatus('east', { servers: 0, keys: 0 })).keys).toBeUndefined();
 });

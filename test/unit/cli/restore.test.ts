@@ -26,62 +26,44 @@ const LISTED = EVENTS.listed(catalogOf(FLUSHED));
 const FAILED = { event: 'failed', message: 'The dump is invalid.' } as const;
 const UNDO = ['restore', 'cache', '--before-flush', FLUSH_TIME];
 
-function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
-  return new FakeKubectl({
-    ...jobAnswers(...events),
-    ...memberAnswers(...phases),
-    auth: {},
-    apply: {},
-    delete: {},
-    'get configmap': {},
-    ...more,
-  });
+function cluster(phase: Phase, events: BackupEvent[], more: Answers = {}) {
+  return new FakeKubectl({ ...jobAnswers(...events), ...memberAnswers(phase), ...more });
 }
 
 /** The Jobs that were created and the changes to the topology, in order. */
 function steps({ calls }: FakeKubectl): string[] {
   return calls.flatMap(({ words, stdin = '' }) => {
     if (words[0] === 'create') return JSON.parse(stdin).spec.template.spec.containers[0].command.at(-1);
-    if (words[0] === 'apply') return `apply ${JSON.parse(stdin).metadata.name}`;
     return words[0] === 'delete' && words[1] !== 'job' ? words.filter((word) => !word.startsWith('-')).join(' ') : [];
   });
 }
 
 describe('restore in place', () => {
   test('changes nothing without --replace, and prints the command that does', async () => {
-    const standIn = cluster(['active'], [LISTED]);
+    const standIn = cluster('active', [LISTED]);
     const { status, stdout } = await standIn.run(...UNDO, '-n', 'shop');
     expect(status).toBe(1);
+    expect(stdout).toContain(`Replaces: the running data set ${RUNNING} (3 keys, still receiving writes)`);
     expect(stdout).toContain(
       `restore cache --incarnation shop_${RUNNING} --before-flush ${FLUSH_TIME} --replace ${RUNNING} -n shop\n`,
     );
     expect(standIn.calls.filter(({ words }) => words.includes('delete') && !words.includes('job'))).toEqual([]);
   });
 
-  test('row 40: tests the restore and backs up the current data before it deletes anything', async () => {
-    const standIn = cluster(
-      ['active', 'active', 'receiving'],
-      [LISTED, EVENTS.tested, EVENTS.taken, EVENTS.restored, EVENTS.taken],
-    );
+  test('tests the restore and backs up the current data first, needs only a majority, and deletes nothing', async () => {
+    const events = [LISTED, EVENTS.tested, EVENTS.taken, EVENTS.restored, EVENTS.taken];
+    const standIn = cluster('active', events, { 'exec cache-2 ': { code: 1 } });
     const { status, stdout, stderr } = await standIn.run(...UNDO, '--replace', RUNNING);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(stdout).toContain(`(1000 keys, writes up to ${FLUSH_TIME})`);
     expect(stdout).toContain('The replaced data is in the backup last-state.');
-    expect(steps(standIn)).toEqual([
-      'list',
-      'test',
-      'take',
-      'apply cache-recovery',
-      'delete persistentvolumeclaim data-cache-0 data-cache-1 data-cache-2',
-      'delete pod cache-0 cache-1 cache-2',
-      'restore',
-      'delete configmap cache-recovery',
-      'take',
-    ]);
+    expect(steps(standIn)).toEqual(['list', 'test', 'take', 'restore', 'take']);
     const jobs = standIn.calls.filter(({ words }) => words[0] === 'create').map(({ stdin = '' }) => JSON.parse(stdin));
     const variable = (index: number, wanted: string) =>
       jobs[index].spec.template.spec.containers[0].env.find(({ name }: { name: string }) => name === wanted)?.value;
     const selector = JSON.stringify({ incarnation: `shop_${RUNNING}`, beforeFlush: FLUSH_TIME });
     expect([variable(1, 'RESTORE_SELECTOR'), variable(3, 'RESTORE_SELECTOR')]).toEqual([selector, selector]);
+    expect(JSON.parse(variable(3, 'RESTORE_REPLACE'))).toMatchObject({ id: RUNNING, keys: 1000 });
     // Retention during the safety backup could delete the backup that is about to be restored.
     expect([variable(2, 'KEEP'), variable(4, 'KEEP')]).toEqual([undefined, '14']);
   });
@@ -90,43 +72,34 @@ describe('restore in place', () => {
     ['another incarnation is running, as after a repeated command', 'cccc3333cccc3333', [], {}],
     ['the test restore fails', RUNNING, [LISTED, FAILED], {}],
     ['the current data cannot be backed up', RUNNING, [LISTED, EVENTS.tested, FAILED], {}],
-    ['a permission is missing', RUNNING, [LISTED], { auth: { code: 1 } }],
-    ['an agent does not reply', RUNNING, [], { 'exec cache-2 ': { code: 1 } }],
-  ])('deletes nothing if %s', async (_, replace, events, more) => {
-    const standIn = cluster(['active'], events, more);
+    ['the test restore ends without keys', RUNNING, [LISTED, { ...EVENTS.tested, keys: 0 }], {}],
+    ['two agents do not reply', RUNNING, [], { 'exec cache-1 ': { code: 1 }, 'exec cache-2 ': { code: 1 } }],
+  ])('changes nothing if %s', async (_, replace, events, more) => {
+    const standIn = cluster('active', events, more);
     const { status, stderr } = await standIn.run(...UNDO, '--replace', replace);
-    expect([status, stderr]).toEqual([1, expect.stringMatching(/Nothing was changed|Only 2 of 3 agents/)]);
-    expect(steps(standIn).filter((step) => /^(apply|delete|restore)/.test(step))).toEqual([]);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/Nothing was changed|1 of 3 reply/)]);
+    expect(steps(standIn)).not.toContain('restore');
   });
 
-  test('continues an interrupted restore without deleting again', async () => {
-    const standIn = cluster(['receiving'], [LISTED, EVENTS.restored, EVENTS.taken]);
+  test('continues an interrupted restore without a backup of the partly replaced data', async () => {
+    const standIn = cluster('receiving', [LISTED, EVENTS.tested, EVENTS.restored, EVENTS.taken]);
     expect((await standIn.run(...UNDO, '--replace', RUNNING)).status).toBe(0);
-    expect(steps(standIn)).toEqual(['list', 'restore', 'delete configmap cache-recovery', 'take']);
+    expect(steps(standIn)).toEqual(['list', 'test', 'restore', 'take']);
   });
 
   test('only previews without --replace, even if a restore is unfinished', async () => {
-    const standIn = cluster(['receiving'], [LISTED, EVENTS.restored, EVENTS.taken]);
+    const standIn = cluster('receiving', [LISTED, EVENTS.restored, EVENTS.taken]);
     const { status, stdout } = await standIn.run(...UNDO);
     expect([status, steps(standIn)]).toEqual([1, ['list']]);
-    expect(stdout).toContain('--replace bbbb2222bbbb2222');
+    expect(stdout).toContain(`--replace ${RUNNING}`);
   });
 
   test('does not take the backup of the replaced data for the latest point when it is repeated', async () => {
     const flushed = incarnation(RUNNING, { backups: [backupOn(23, { keys: 0 }), backupOn(22)] });
-    const standIn = cluster(['receiving'], [EVENTS.listed(catalogOf(flushed)), EVENTS.restored, EVENTS.taken]);
+    const standIn = cluster('receiving', [EVENTS.listed(catalogOf(flushed)), EVENTS.restored, EVENTS.taken]);
     const { status, stderr } = await standIn.run('restore', 'cache', '--replace', RUNNING);
     expect([status, steps(standIn)]).toEqual([1, ['list']]);
     expect(stderr).toContain('--backup, --time or --before-flush');
-  });
-
-  test.each([
-    ['cccc3333', ['delete configmap cache-recovery']],
-    [RUNNING, []],
-  ])('cleans up after a Job that outlived the command, if the ConfigMap replaces %s', async (replaces, expected) => {
-    const standIn = cluster(['active'], [], { 'get configmap': { out: replaces } });
-    expect((await standIn.run(...UNDO, '--replace', 'cccc3333')).status).toBe(1);
-    expect(steps(standIn)).toEqual(expected);
   });
 });
 
@@ -182,21 +155,29 @@ describe('restore --output', () => {
     };
   }
 
-  test.each(['', 'auth: { generated: {} }\n', 'auth: { generated: {}, users: [{ name: web }] }\n'])(
-    'row 37: keeps the password with %j',
-    async (auth) => {
-      const { file } = await copy(`# Carts.\n${auth}${BACKUP}`).written;
-      const { cache } = synth(loadTopologies([file])[0]?.props);
-      expect(cache.password).toMatchObject({ name: 'shop-auth', key: 'password' });
-      const text = readFileSync(file, 'utf8');
-      expect(text).toContain('# Carts.');
-      expect(parse(text).restore).toEqual({
-        from: 's3:bucket/redis/shop',
-        config: 'shop-backup',
-        incarnation: 'shop_1234',
-      });
-    },
-  );
+  test('shares the Secrets that the user has created', async () => {
+    const { file } = await copy(`# Carts.\n${BACKUP}`).written;
+    const { cache } = synth(loadTopologies([file])[0]?.props);
+    expect(cache.password).toMatchObject({ name: 'shop-auth', key: 'password' });
+    const text = readFileSync(file, 'utf8');
+    expect(text).toContain('# Carts.');
+    expect(parse(text).restore).toEqual({
+      from: 's3:bucket/redis/shop',
+      config: 'shop-backup',
+      incarnation: 'shop_1234',
+    });
+  });
+
+  test('creates its own ServiceAccount and generated password, which outlive the original', async () => {
+    const backup = BACKUP.replace(' }', ', serviceAccount: { annotations: { role: backups } } }');
+    const { file, notes } = await copy(`auth: { generated: {} }\n${backup}`).written;
+    const { cache, all } = synth(loadTopologies([file])[0]?.props);
+    const accounts = all('ServiceAccount').map(({ metadata }) => metadata.name);
+    for (const { spec } of all('CronJob'))
+      expect(accounts).toContain(spec.jobTemplate.spec.template.spec.serviceAccountName);
+    expect(cache.password?.name).not.toBe('shop-auth');
+    expect(notes.join()).toMatch(/same access to the bucket.*kubectl get secret shop-auth/);
+  });
 
   test.each([
     ["has no 'backup'", 'memory: 1Gi\n', 'other'],

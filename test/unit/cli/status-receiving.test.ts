@@ -29,7 +29,13 @@ test.each([
     "the load of old failed: key 'a' was refused",
   ],
   ['a missing head', judged({ head: undefined }), 'healthy', 'no server has been elected'],
-  ['a missing feeder', judged({ attached: false }), 'healthy', 'no mover or restore Job is connected'],
+  ['a missing feeder', judged({ attached: false }), 'unhealthy', 'no mover or restore Job is connected'],
+  [
+    'an interrupted restore in place',
+    judged({ attached: false, load: { source: 'old', state: 'loading', replaces: { id: 'b', epoch: 1 } } }),
+    'unhealthy',
+    'a restore did not finish',
+  ],
   ['a server that is down', judged({}, { 1: null }), 'unhealthy', 'The server of cache-1 is down'],
   [
     'a replica without a link',

@@ -1,4 +1,3 @@
-import { link as hardLink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
@@ -7,12 +6,13 @@ import type { Order, VolumeFact } from '../decide/orders.js';
 import type { HostOrder } from '../drive/driver.js';
 import type { OrderResults } from '../drive/results.js';
 import { event } from '../events.js';
-import { remove, syncDirectory, writePrivate } from '../files.js';
+import { remove, writePrivate } from '../files.js';
 import { Link } from '../observe/link.js';
 import { type Mark, markCommands } from '../observe/marks.js';
 import { type ServerConnections, serverLink } from '../observe/servers.js';
 import { blockedSentinels } from './blocked-clients.js';
 import type { Engines } from './engines.js';
+import { keepDump, keepFiles } from './kept-data.js';
 import { Lease } from './lease.js';
 import { probe } from './probe.js';
 import { resultOf } from './result-of.js';
@@ -79,6 +79,7 @@ export class Executor {
         () => this.results.set(number, 'failed'),
       ),
     'keep-dump': ({ file, number }) => this.enqueueWrite('keep-dump', () => this.keepDump(file, number)),
+    'keep-files': ({ folder }) => this.enqueueWrite('keep-files', () => this.keepFiles(folder)),
     'drop-clients': () => this.sendToLocal(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
     pause: (order) => this.pause(order),
     'hold-lease': (order) => this.lease.hold(order),
@@ -108,20 +109,19 @@ export class Executor {
     this.unwritten.delete(fact);
   }
 
-  /**
-   * Keeps the current `dump.rdb` under the name `file`, as a hard link. The server replaces `dump.rdb` by renaming
-   * another file, so the link keeps the old content.
-   */
   private async keepDump(file: string, number: number): Promise<void> {
-    const folder = join(this.context.settings.dataDir, 'redis');
     try {
-      await hardLink(join(folder, 'dump.rdb'), join(folder, file));
-      await syncDirectory(folder);
+      await keepDump(this.context.settings.dataDir, file);
       this.results.set(number, 'done');
     } catch (error) {
       this.results.set(number, 'failed');
       throw error;
     }
+  }
+
+  private async keepFiles(name: string): Promise<void> {
+    const folder = await keepFiles(this.context.settings.dataDir, name);
+    if (folder) this.context.log(event('files-kept', { folder }));
   }
 
   private sendToLocal(command: readonly string[], number?: number): void {

@@ -49,6 +49,8 @@ export interface AgentSettings extends Policy {
    * then wait for that data instead of starting empty. Ignored if the volume is already in use.
    */
   readonly mayReceive: boolean;
+  /** Whether the topology has backups, so that `cdkrs restore` may replace its data. */
+  readonly mayRestore: boolean;
   /** Whether the topology is one of two disaster recovery sites, that is, `standbyOf` names another topology. */
   readonly isSite: boolean;
   /** Whether the topology sets `standbyOf: none`, which marks it as a former disaster recovery site. */
@@ -161,6 +163,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     snapshots: persistent === 'snapshots',
     isSite: read.has('STANDBY') && read.oneOf('STANDBY', ['yes', 'no']) === 'yes',
     isFormerSite: read.optional('STANDBY') === 'no',
+    mayRestore: read.has('RESTORE') && read.oneOf('RESTORE', ['yes', 'no']) === 'yes',
     mayReceive: read.has('RECEIVE') && read.oneOf('RECEIVE', ['yes', 'no']) === 'yes',
     memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
     passwordFile: read.passwordFile('PASSWORD_FILE'),

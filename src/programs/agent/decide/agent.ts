@@ -4,6 +4,7 @@ import { decideClientRedirect } from './client-redirect.js';
 import { decideDownAfter } from './down-after.js';
 import { decideFailover } from './failover.js';
 import { decideFence } from './fence.js';
+import { decideForcedPromotion } from './forced-promotion.js';
 import { decideHang } from './hang.js';
 import { decideIncarnationId } from './incarnation-id.js';
 import { decideLease } from './lease.js';
@@ -76,6 +77,7 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
   memory.start = round.add('start', holdStart(observed, memory.start) ?? decideStart(observed, memory.start, member));
   const { report } = memory.member;
   if (!report) return;
+  round.add('forced-promotion', decideForcedPromotion(observed, report));
   memory.announcement = round.add('announcement', decideAnnouncement(observed, memory.announcement, report));
   const promotion = announceSentinelPromotion(observed, memory.sentinelPromotion, report, nextNumber);
   memory.sentinelPromotion = round.add('sentinel-promotion', promotion);

@@ -1,3 +1,4 @@
+import { isRestoring } from '../../../contract/receiving.js';
 import { newestWriter } from '../../../contract/writer.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
@@ -35,7 +36,11 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
   const record = incarnation?.record;
   if (!incarnation || record?.phase !== 'active' || !info) return idle(EMPTY_MEMORY, 'no active server');
   if (incarnation.isSaving) return idle(memory, 'writing the ID of the data set to the volume');
-  const idOf = (address: MemberAddress) => incarnation.peers.get(address)?.record.id;
+  const idOf = (address: MemberAddress) => {
+    const peer = incarnation.peers.get(address)?.record;
+    // An active member with the ID of an unfinished restore would make the other members end that restore.
+    return isRestoring(peer) ? undefined : peer?.id;
+  };
   if (info.role === 'master') {
     if (record.id !== undefined) return idle(EMPTY_MEMORY, 'the master has an ID for its data set');
     const askingSince = memory.askingSince ?? now;

@@ -188,6 +188,8 @@ export interface ObservedIncarnation {
    * of starting empty.
    */
   readonly mayReceive: boolean;
+  /** Whether the topology has backups, so that `cdkrs restore` may replace its data. */
+  readonly mayRestore?: boolean;
   /**
    * Whether the topology is one of two disaster recovery sites (`standbyOf`). The bridge between the sites may then
    * make the topology read-only.
@@ -277,6 +279,8 @@ export interface ObservedState {
   readonly divergedRun?: string;
   /** Whether an operator has run `promote` for this server, and so accepts a possible loss of data. */
   readonly promoteOrdered: boolean;
+  /** Whether that operator has added `--empty`, and so accepts a master without data. */
+  readonly acceptsEmpty?: boolean;
   /** The local Sentinel's CPU usage since the previous sample, in percent of one core, and when it was measured. */
   readonly sentinelCpu?: { readonly at: number; readonly percent: number };
   /** The results of recently finished orders, by order number. */

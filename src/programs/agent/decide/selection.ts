@@ -1,8 +1,10 @@
+import { isRestoring } from '../../../contract/receiving.js';
 import { FIRST_EPOCH } from '../protocol/local-position.js';
 import { isMajority, sizesInForce } from '../protocol/membership.js';
 import { compareFiles, type Position } from '../protocol/position.js';
 import { isElectable } from '../protocol/rules.js';
 import type { Choice, Term } from '../protocol/state.js';
+import { mayForce } from './forced-promotion.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { addressOf, isWritable, nameServers, recentReport } from './reports.js';
 import { freshInfo, isOpaque, isSilent, reportedMaster } from './views.js';
@@ -50,7 +52,7 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const { plan, now } = observed;
   const { promises, own, since } = input;
   const ranked = promises.filter(({ server }) => server !== 'incompatible').sort((a, b) => compare(b, a, input));
-  const forced = observed.promoteOrdered && ranked.find(({ ordinal }) => ordinal === plan.ordinal);
+  const forced = mayForce(observed, own) && ranked.find(({ ordinal }) => ordinal === plan.ordinal);
   if (forced) return { choice: { ...choiceOf(forced), isForced: true }, isCertain: false };
 
   const length = Math.max(plan.servers.length, ...sizesInForce([own, ...promises].map(({ membership }) => membership)));
@@ -64,7 +66,7 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
     (ordinal) =>
       ordinal !== lost && (conditionOf(ordinal) === 'running' || (!isLive && conditionOf(ordinal) === 'stopped')),
   );
-  if (!best || (awaited.length > 0 && now - since < PROMISE_WAIT_MS)) return waitFor(best ? awaited : missing);
+  if (!best || (awaited.length > 0 && awaitsPromises(observed, best, since))) return waitFor(best ? awaited : missing);
 
   // The Sentinels of a new topology start with server 0 as master.
   if (lastTerm?.epoch === 0 && missing.includes(0) && conditionOf(0) !== undefined) return waitFor([0]);
@@ -82,14 +84,24 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
       return { waitsFor: `the last master, server ${master}, is not back. ${limit}` };
   }
   const certain = ranked.find((candidate) => isElectable(candidate, promises));
-  // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
-  const needsProof = plan.strict && lastTerm?.isWritable && (plan.syncsWrites || missing.length > 0);
+  const needsProof = lastTerm?.isWritable && requiresProof(observed, missing);
   if (certain && (needsProof || (certain === best && isLive))) return { choice: choiceOf(certain), isCertain: true };
   if (needsProof) return waitForProof(missing);
   const isLoading = (ordinal: number) => !isLive && conditionOf(ordinal) === 'loading';
   const rivals = missing.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
   if (rivals.length > 0) return waitFor(rivals);
   return whyNotBest(observed, input, best, missing) ?? { choice: choiceOf(best), isCertain: best === certain };
+}
+
+/** A restore dumps the head's data, so an empty server never becomes its head while a running one may have data. */
+function awaitsPromises({ now, incarnation }: ObservedState, best: Promised, since: number): boolean {
+  return now - since < PROMISE_WAIT_MS || (isRestoring(incarnation?.record) && best.position.epoch === 0);
+}
+
+/** Whether the successor of a master must provably have every confirmed write. A restore gives up those writes anyway. */
+function requiresProof({ plan, incarnation }: ObservedState, missing: readonly number[]): boolean {
+  // Without synchronous fsync, a restart loses the proof. Once all servers have promised, waiting gains nothing.
+  return plan.strict && (plan.syncsWrites || missing.length > 0) && !isRestoring(incarnation?.record);
 }
 
 /** Returns the master of `term` if the election is about its failure, and its agent has been silent since the time `since`. */

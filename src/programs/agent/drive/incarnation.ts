@@ -15,6 +15,7 @@ const REQUEST_RETRY_MS = 250;
  */
 export interface IncarnationHost {
   readonly mayReceive: boolean;
+  readonly mayRestore?: boolean;
   /**
    * Whether the topology is one of two disaster recovery sites (`standbyOf`).
    * @default false
@@ -65,10 +66,11 @@ export class IncarnationDriver {
     private readonly now: () => number,
     private readonly changed: () => void,
   ) {
-    const { mayReceive, isSite, isFormerSite, stored: record } = host;
+    const { mayReceive, mayRestore, isSite, isFormerSite, stored: record } = host;
     this.nonce = host.randomId();
     this.observed = {
       mayReceive,
+      mayRestore,
       isSite,
       isFormerSite,
       record,

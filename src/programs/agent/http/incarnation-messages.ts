@@ -6,13 +6,14 @@ import {
   MAX_ORDER_BYTES,
   PHASES,
   type ReceiveOrder,
+  type ReplacedData,
 } from '../../../contract/receiving.js';
 import { type RecordedMigration, WRITER_ROLES, type WriterRecord } from '../../../contract/writer.js';
 
 /** The pattern of a valid ID. It allows few characters, because IDs are used in file names and written into the AOF. */
 const ID = /^[\w-]{1,64}$/;
 const HOST = /^[\w.:-]{1,253}$/;
-const DUMP_FILE = /^diverged-\w{1,32}\.rdb$/;
+const DUMP_FILE = /^replaced-\w{1,32}\.rdb$/;
 const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
 /**
  * The highest accepted value of a site's promotion counter (`term`).
@@ -47,10 +48,15 @@ export async function readJson(body: Readable): Promise<{ readonly text: string;
 export function parseOrder(value: unknown): ReceiveOrder {
   const fields = object(value);
   const common = { id: text(fields, 'id', ID), nonce: text(fields, 'nonce') };
-  const order = oneOf(fields, 'order', ['attach', 'record', 'promote', 'writer', 'allow-start', 'keep-dump']);
+  const order = oneOf(fields, 'order', ['attach', 'record', 'promote', 'writer', 'allow-start', 'restore', 'replace']);
   if (order === 'writer') return { ...common, order, writer: parseWriter(fields.writer) };
   if (order === 'allow-start') return { ...common, order };
-  if (order === 'keep-dump') return { ...common, order, file: text(fields, 'file', DUMP_FILE) };
+  if (order === 'restore')
+    return { ...common, order, source: text(fields, 'source'), keys: integer(fields, 'keys', 0) };
+  if (order === 'replace') {
+    const file = fields.file === undefined ? undefined : text(fields, 'file', DUMP_FILE);
+    return { ...common, order, keys: integer(fields, 'keys', 0), file };
+  }
   if (order === 'record') return { ...common, order, load: parseLoad(fields.load) };
   if (order === 'promote') return { ...common, order, offset: integer(fields, 'offset', 0) };
   const feeder = { host: text(fields, 'host', HOST), port: integer(fields, 'port', 1, 65_535) };
@@ -84,8 +90,23 @@ export function parseStatus(value: unknown): IncarnationStatus {
 
 function parseLoad(value: unknown): LoadRecord {
   const fields = object(value);
-  const load = { source: text(fields, 'source'), state: oneOf(fields, 'state', LOAD_STATES) };
-  return fields.problem === undefined ? load : { ...load, problem: text(fields, 'problem') };
+  return {
+    source: text(fields, 'source'),
+    state: oneOf(fields, 'state', LOAD_STATES),
+    ...(fields.problem !== undefined && { problem: text(fields, 'problem') }),
+    ...(fields.replaces !== undefined && { replaces: parseReplaced(fields.replaces) }),
+  };
+}
+
+function parseReplaced(value: unknown): ReplacedData {
+  const fields = object(value);
+  const dump = fields.dump === undefined ? undefined : object(fields.dump);
+  return {
+    id: text(fields, 'id', ID),
+    epoch: integer(fields, 'epoch', 0),
+    ...(fields.keys !== undefined && { keys: integer(fields, 'keys', 0) }),
+    ...(dump && { dump: { server: integer(dump, 'server', 0), file: text(dump, 'file', DUMP_FILE) } }),
+  };
 }
 
 function parseWriter(value: unknown): WriterRecord {

@@ -1,6 +1,6 @@
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { ServerInfo } from '../../../contract/agent-status.js';
-import { serverInfo } from '../../../redis/info.js';
+import { keysIn, serverInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
 import type { AgentSettings } from '../config/agent-settings.js';
@@ -76,7 +76,7 @@ export function serverQueries(
 ): { readonly info: RespQuery } {
   return {
     info: {
-      commands: () => [['INFO', 'replication', 'persistence']],
+      commands: () => [['INFO', 'replication', 'persistence', ...(local ? ['keyspace'] : [])]],
       take: (reply, askedAt) => {
         const parsed = typeof reply === 'string' ? serverInfo(reply) : undefined;
         if (!parsed) return false;
@@ -85,7 +85,7 @@ export function serverQueries(
           ...parsed,
           master: canonical(parsed.master),
           replicas,
-          ...(local && diskState(String(reply), local)),
+          ...(local && { ...diskState(String(reply), local), keys: keysIn(String(reply)) }),
         };
         const isSame = isEquivalentInfo(info, seen.info);
         seen.info = info;

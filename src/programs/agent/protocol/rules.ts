@@ -103,9 +103,18 @@ export function beginTerm(member: Member, server: SealedServer, needsDisk: boole
   if (needsDisk && !server.info.isOnDisk) return undefined;
   const { epoch, isWritable, coordinator } = ballot;
   const lineage = record.term.lineage ?? commonLineage(peers) ?? coordinator;
-  const term = { epoch, master: ordinal, isWritable, startOffset: server.info.streamOffset ?? 0, lineage };
+  const forcedIn = choice.isForced || skipsLastMaster(member, choice) ? epoch : record.term.forcedIn;
+  const term = { epoch, master: ordinal, isWritable, startOffset: server.info.streamOffset ?? 0, lineage, forcedIn };
   const joined = join(member, server, term);
   return joined && choice.isForced ? { ...joined, membership: { settled: { size, epoch }, proposed: [] } } : joined;
+}
+
+/** Whether the topology is becoming read-only with a head that may lack the writes of the last master. */
+function skipsLastMaster({ ordinal, record, ballot, peers }: Member, { position }: Choice): boolean {
+  const { master, isWritable } = record.term;
+  if (ballot.isWritable || !isWritable || master === undefined) return false;
+  const hasPromised = peers.some((peer) => peer.ordinal === master && peer.ballot.epoch === ballot.epoch);
+  return position.epoch === 0 || (master !== ordinal && !hasPromised);
 }
 
 /** Returns the term of the member's ballot, or undefined if no master is known to have begun it. */

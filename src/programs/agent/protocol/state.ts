@@ -35,6 +35,8 @@ export interface Term {
   readonly startOffset: number;
   /** The random ID that all terms since a topology's first start share. Epochs of different lineages are unrelated. */
   readonly lineage?: string;
+  /** The last epoch whose master an operator has chosen, or whose head was elected without the last master's data. */
+  readonly forcedIn?: number;
 }
 
 /** The state that an agent keeps on its volume. The agent acts on a new record only once the record is on disk. */

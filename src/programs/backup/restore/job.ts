@@ -1,11 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { IncarnationStatus } from '../../../contract/receiving.js';
+import type { InPlaceRequest } from '../../../contract/backup.js';
+import { type IncarnationStatus, isRestoring, RESTORING } from '../../../contract/receiving.js';
+import { whyNotReplace } from '../../../contract/replacement.js';
 import { FeedServer, type FeedServerOptions } from '../../replication/feed-server.js';
-import { query } from '../../replication/query.js';
+import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../../replication/receiving-topology.js';
+import { prepareReplacement } from '../../replication/replace-data.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
-import { type Loadable, loadBackup } from './load.js';
+import { checkBackup, type Loadable, loadBackup } from './load.js';
 
 /** The settings for connections from the restore Job to the topology, and from the topology to the Job. */
 export interface RestoreSettings {
@@ -21,6 +24,12 @@ export interface RestoreJobOptions extends RestoreSettings {
   readonly request: string;
   /** Finds the requested backup in the bucket. Not called if the topology already accepts writes. */
   find(): Promise<Loadable>;
+  /**
+   * The user's consent to replace the data of a running topology.
+   * @default - the backup is only loaded into a new topology that waits for its data
+   */
+  readonly replace?: InPlaceRequest;
+  onProgress(message: string): void;
   onWait(reason: string): void;
   /**
    * The delay between attempts, in milliseconds.
@@ -31,7 +40,7 @@ export interface RestoreJobOptions extends RestoreSettings {
 
 /** The result of the restore Job. `skipped` means that an earlier run has completed the same request. */
 export type RestoreResult =
-  | { readonly outcome: 'restored'; readonly backup: string; readonly keys: number }
+  | { readonly outcome: 'restored'; readonly backup: string; readonly keys: number; readonly dumpLocation?: string }
   | { readonly outcome: 'skipped' };
 
 /**
@@ -47,7 +56,8 @@ class RestoreRefused extends Error {}
 
 /**
  * Loads a backup into a topology that is waiting for its data, and then promotes the topology so that it accepts
- * writes. Waits indefinitely for the topology to start. A topology that already accepts writes is never changed.
+ * writes. Waits indefinitely for the topology to start. A topology that already accepts writes is changed only if
+ * `replace` names its data set.
  * @throws Error - if the requested backup could not be restored
  */
 export async function runRestoreJob(options: RestoreJobOptions): Promise<RestoreResult> {
@@ -79,6 +89,7 @@ class RestoreJob {
     const topology = new ReceivingTopology(this.options.topology);
     const status = await this.waitUntilSettled(topology);
     if (status.phase === 'active') return this.resultWhenActive(status);
+    if (isRestoring(status) && !this.options.replace) throw new RestoreRefused(RESTORING);
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
     if (isOtherLoad && this.hasAttached)
@@ -97,14 +108,47 @@ class RestoreJob {
     }
   }
 
+  /** Makes the topology read-only, unless an earlier run has done so. The servers keep their data. */
+  private async stopWrites(topology: ReceivingTopology, request: InPlaceRequest): Promise<void> {
+    const { servers } = this.options.topology;
+    const [statuses, infos] = await Promise.all([
+      Promise.all(servers.map((_, ordinal) => topology.status(ordinal).catch(() => undefined))),
+      Promise.all(servers.map((server) => queryInfo(server).catch(() => undefined))),
+    ]);
+    const candidates = [...statuses.keys()].filter((ordinal) => statuses[ordinal]?.id === request.id);
+    const hasBegun = statuses.some((status) => status?.load?.replaces?.id === request.id);
+    if (hasBegun && candidates.length <= servers.length / 2) return;
+    if (!statuses.some(Boolean)) throw new Error('No agent replies.');
+    const isLeader = (at: number) => infos[at]?.get('role') === 'master' || statuses[at]?.head === at;
+    const ordinal = candidates.find(isLeader) ?? candidates[0];
+    if (ordinal === undefined)
+      throw new RestoreRefused(`The topology no longer has the data set ${request.id}, so it was not changed.`);
+    this.backup ??= await this.options.find();
+    const [info, server] = [infos[ordinal], servers[ordinal]];
+    const keys = keysOf(this.backup, request);
+    const kept = { name: `the backup ${this.backup.name}`, keys };
+    const refusal = whyNotReplace({ kept, destroyed: { name: 'the topology', keys: info && totalKeys(info) } });
+    if (refusal) throw new RestoreRefused(keys === undefined ? `${refusal} Leave out --skip-test.` : refusal);
+    if (info && server) await checkBackup(this.backup, server);
+    const order = { order: 'restore', source: this.source, keys: keys ?? 0 } as const;
+    await topology.order(ordinal, { ...(await topology.status(ordinal)), id: request.id }, order);
+    this.options.onProgress('The topology is read-only, and still has its data.');
+  }
+
   private async restore(topology: ReceivingTopology, feed: FeedServer): Promise<RestoreResult> {
     const { source, options } = this;
+    const { replace, onProgress: report } = options;
     this.backup ??= await options.find();
+    const dumpLocation =
+      replace && (await prepareReplacement(topology, { ...replace, keys: keysOf(this.backup, replace) ?? 0, report }));
+    report(`Sending the backup to server ${topology.headOrdinal}.`);
     const { keys, offset } = await loadBackup(this.backup, {
       servers: options.topology.servers,
       head: topology.headOrdinal,
+      needsOnlyMajority: replace !== undefined,
       allowFunctions: options.allowFunctions,
       onWait: (reason) => this.wait(reason),
+      onProgress: report,
       connect: async () => {
         // Data from an earlier restore can be discarded, because it is still in the bucket.
         await topology.attach({ host: options.host, port: feed.port, source, discard: true });
@@ -117,17 +161,21 @@ class RestoreJob {
       },
     });
     await topology.record({ source, state: 'complete' });
-    this.result = { outcome: 'restored', backup: this.backup.name, keys };
+    this.result = { outcome: 'restored', backup: this.backup.name, keys, dumpLocation };
     while ((await topology.promote(offset)).phase !== 'active') this.wait('the promotion is under way');
     return this.result;
   }
 
   private async waitUntilSettled(topology: ReceivingTopology): Promise<IncarnationStatus> {
+    const { replace } = this.options;
     for (; ; await sleep(STATUS_POLL_MS)) {
+      // The agents abandon a restore that a failover has overtaken, so it may have to begin again.
+      if (replace) await this.stopWrites(topology, replace);
       try {
-        const status = await topology.findHead();
+        const status = await topology.findHead(replace?.id);
         if (status.phase === 'active') return status;
-        await Promise.all(this.options.topology.servers.map((server) => query(server, 'PING')));
+        const servers = isRestoring(status) ? [topology.head()] : this.options.topology.servers;
+        await Promise.all(servers.map((server) => query(server, 'PING')));
         return status;
       } catch (error) {
         this.wait(`the topology is not ready: ${(error as Error).message}`);
@@ -136,7 +184,8 @@ class RestoreJob {
   }
 
   private resultWhenActive({ load }: IncarnationStatus): RestoreResult {
-    if (load?.source === this.source && load.state === 'complete') return this.result ?? { outcome: 'skipped' };
+    const isSameRequest = load?.source === this.source && load.replaces?.id === this.options.replace?.id;
+    if (isSameRequest && load.state === 'complete') return this.result ?? { outcome: 'skipped' };
     throw new RestoreRefused(
       "Nothing was restored or changed, because the topology already accepts writes. Restore into a new topology, or remove 'restore' from this one.",
     );
@@ -161,4 +210,13 @@ class RestoreJob {
     if (reason !== this.lastReason) this.options.onWait(reason);
     this.lastReason = reason;
   }
+}
+
+/**
+ * Returns the number of keys that the restore will load. Without a test restore, it is that of the dump, unless the
+ * archived writes may change whether there are any keys.
+ */
+function keysOf({ manifest, log }: Loadable, { keys }: InPlaceRequest): number | undefined {
+  const isUncertain = log !== undefined && (manifest?.keys === 0 || log.parts.some(({ flush }) => flush));
+  return keys ?? (isUncertain ? undefined : manifest?.keys);
 }

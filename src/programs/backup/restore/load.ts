@@ -6,6 +6,7 @@ import { newReplicationId, type ReplicaLink } from '../../replication/feed-serve
 import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
 import { queryInfo, totalKeys } from '../../replication/query.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
+import type { Chunks } from '../../replication/rdb/header.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
 import { CommandTranslator } from '../../replication/translate-command.js';
 import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/verify-copy.js';
@@ -47,7 +48,11 @@ export interface LoadOptions extends VerifyCopyOptions {
   connect(): Promise<ReplicaLink>;
   /** Whether the archived writes may include `FUNCTION LOAD` and `FUNCTION RESTORE`. */
   readonly allowFunctions: boolean;
+  /** Called at intervals with the amount of data that has been sent. */
+  onProgress?(message: string): void;
 }
+
+const PROGRESS_INTERVAL_MS = 10_000;
 
 export interface LoadResult {
   /** The engine and version of the server that loaded the backup, for example `Redis 8.2.1`. */
@@ -62,10 +67,22 @@ export interface LoadResult {
  * the restore test both use this function. The link stays open, and the caller closes it.
  * @throws BadBackup - if the backup is damaged or does not fit the target
  */
-export async function loadBackup(backup: Loadable, options: LoadOptions): Promise<LoadResult> {
+export function loadBackup(backup: Loadable, options: LoadOptions): Promise<LoadResult> {
+  return withDownload(backup, (content) => load(backup, content, options));
+}
+
+/**
+ * Runs the preflight checks of `loadBackup` against a server, without changing that server.
+ * @throws BadBackup - if the backup is damaged or does not fit the server
+ */
+export async function checkBackup(backup: Loadable, server: Endpoint): Promise<void> {
+  await withDownload(backup, (content) => preflight(backup, content, server));
+}
+
+async function withDownload<T>(backup: Loadable, use: (content: AsyncIterable<Buffer>) => Promise<T>): Promise<T> {
   const download = (await backup.store.read(backup.file))[Symbol.asyncIterator]();
   try {
-    return await load(backup, { [Symbol.asyncIterator]: () => download }, options);
+    return await use({ [Symbol.asyncIterator]: () => download });
   } catch (error) {
     throw classify(error as Error, `The dump ${backup.file}`);
   } finally {
@@ -73,20 +90,29 @@ export async function loadBackup(backup: Loadable, options: LoadOptions): Promis
   }
 }
 
-async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<LoadResult> {
-  const { manifest, log } = backup;
-  const head = options.servers[options.head ?? 0] as Endpoint;
-  const before = await queryInfo(head);
+async function preflight(backup: Loadable, content: AsyncIterable<Buffer>, server: Endpoint) {
+  const { manifest } = backup;
+  const before = await queryInfo(server);
   const engine = engineOf(before);
-  const dump = await openDump(backup, content, engine, await databaseCount(head));
+  const dump = await openDump(backup, content, engine, await databaseCount(server));
   const usedMemory = manifest?.usedMemory ?? Number(dump.header.aux.get('used-mem') ?? 0);
-  const problems = await checkCapacity({ usedMemory, databases: manifest?.databases }, head);
+  const problems = await checkCapacity({ usedMemory, databases: manifest?.databases }, server);
   if (problems.length > 0) throw new BadBackup(problems.join(' '));
+  return { before, engine, dump };
+}
 
+async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<LoadResult> {
+  const { log } = backup;
+  const head = options.servers[options.head ?? 0] as Endpoint;
+  const { before, engine, dump } = await preflight(backup, content, head);
   const link = await options.connect();
   return withSharedFork([head, ...options.servers.toSpliced(options.head ?? 0, 1)], async () => {
     const replicationId = newReplicationId();
-    await link.fullSync({ replicationId, offset: 0 }, dump.bytes);
+    // Elections compare offsets, so a server that still has the old data must never appear to be ahead.
+    await link.fullSync(
+      { replicationId, offset: Number(before.get('master_repl_offset')) + 1 },
+      withProgress(dump.bytes, 'the dump', options),
+    );
     let replay: Replay | undefined;
     link.keepAlive(() => replay?.isAtBoundary ?? true);
     checkKeyCount(backup, dump, totalKeys(await queryInfo(head)));
@@ -96,7 +122,7 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
       const translator = new CommandTranslator(engine, commands.known);
       const { allowFunctions } = options;
       replay = new Replay(log, { commands, allowFunctions, translator });
-      for await (const bytes of replay.bytes()) await link.write(bytes);
+      for await (const bytes of withProgress(replay.bytes(), 'archived writes', options)) await link.write(bytes);
     }
     const { offset } = link;
     const expected = { position: { replicationId, offset }, errors: errorCount(before) };
@@ -115,6 +141,17 @@ function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
   const check = manifest === undefined || lacksModule;
   return convertDump(manifest ? withDigest(content, manifest.sha256) : content, engine, { check, databases });
+}
+
+async function* withProgress(chunks: Chunks, name: string, { onProgress }: LoadOptions): AsyncGenerator<Buffer> {
+  let [bytes, reportedAt] = [0, performance.now()];
+  for await (const chunk of chunks) {
+    yield chunk;
+    bytes += chunk.length;
+    if (performance.now() - reportedAt < PROGRESS_INTERVAL_MS) continue;
+    reportedAt = performance.now();
+    onProgress?.(`Sent ${(bytes / 2 ** 20).toFixed(1)} MiB of ${name}.`);
+  }
 }
 
 async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): AsyncGenerator<Buffer> {

@@ -1,4 +1,5 @@
-import { claimOf, type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
+import { whyNotReplace } from '../../../contract/replacement.js';
+import { claimOf, dataOfSite, type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
 import { newPair, outranks } from '../../../contract/writer.js';
 import { fenced, following, riskOfFollowing, type SiteChange } from './routine.js';
 
@@ -8,7 +9,13 @@ import { fenced, following, riskOfFollowing, type SiteChange } from './routine.j
  */
 export type RequestStep =
   | { readonly do: 'finish' | 'wait' | 'refuse'; readonly text: string }
-  | { readonly do: 'save'; readonly text: string; readonly record: SiteChange; readonly needsDump?: boolean };
+  | {
+      readonly do: 'save';
+      readonly text: string;
+      readonly record: SiteChange;
+      /** Set if the site's data is about to be replaced by this number of keys. */
+      readonly replace?: { readonly keys: number; readonly skipDump: boolean };
+    };
 
 const UNREACHABLE = 'The other site cannot be reached.';
 const BOTH_ACTIVE =
@@ -33,9 +40,9 @@ const BOTH_ACTIVE =
  * | `force-promote` | This site is empty, and the other site has keys | Refuse |
  * | `force-promote` | In any other case | Become `active`, and raise the term |
  * | `follow` | The other site is not active, or is about to be fenced (made read-only) | Refuse |
+ * | `follow` | The other site is empty, and this site has keys | Refuse |
  * | `follow` | This site is active | Become `fenced` |
- * | `follow` | This site is read-only and must save a dump, but one of its servers is not ready | Wait |
- * | `follow` | This site is read-only, in any other case | Save a dump, then become `standby` |
+ * | `follow` | This site is read-only | Save a dump, then become `standby` |
  *
  * @param now in ms since 1970
  */
@@ -54,7 +61,9 @@ export function decideRequest(
   }
   const promoted = { role: 'active', pair: pairOf(site, peer, now) } as const;
   if (request.command === 'force-promote') {
-    if (site.keys === 0 && peer?.keys) return refuse(`This site is empty, and the other site has ${peer.keys} keys.`);
+    const refusal =
+      peer && whyNotReplace({ kept: dataOfSite('this site', site), destroyed: dataOfSite('the other site', peer) });
+    if (refusal) return refuse(refusal);
     return save('Promoting this site.', { ...promoted, term: nextTerm(site, peer), isForced: true });
   }
   if (!peer) return wait(UNREACHABLE);
@@ -80,19 +89,18 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   const { role, follows } = site.record;
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
+  const isFollowing = role === 'standby' && follows === peer.id && !riskOfFollowing(site, peer);
+  if (isFollowing) return finish("This site is the standby. 'cdkrs status' shows when it is in sync.");
+  const refusal = whyNotReplace({ kept: dataOfSite('the other site', peer), destroyed: dataOfSite('this site', site) });
+  if (refusal) return refuse(refusal);
   if (role === 'active') {
     if (outranks(claimOf(site), claimOf(peer)))
       return refuse("The other site is about to be fenced (made read-only). Check it with 'cdkrs status'.");
     return save('Stopping writes.', fenced(site, peer));
   }
-  const isFollowing = role === 'standby' && follows === peer.id && !riskOfFollowing(site, peer);
-  if (isFollowing) return finish("This site is the standby. 'cdkrs status' shows when it is in sync.");
   if (site.hasMaster) return wait('Waiting for the master to stop accepting writes.');
-  // A server that is down or loading may be the only one that has the last writes.
-  if (!site.isSettled && !skipDump)
-    return wait('All pods of this site must be running before its data can be dumped. Start them, or add --skip-dump.');
   const text = "Replacing this site's data with a copy from the other site.";
-  return { do: 'save', text, record: following(site, peer), needsDump: !skipDump };
+  return { do: 'save', text, record: following(site, peer), replace: { keys: peer.keys, skipDump } };
 }
 
 /** Prefers the other site's pair, so that the terms of the two sites are comparable even if this site has lost its record. */

@@ -66,7 +66,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   } else {
     await assertCapacity(roles, info, master);
     onCopying();
-    if (isDiscarded) await deleteAll(client);
+    if (isDiscarded) await deleteAll(client, roles.marker.incomplete);
     link = task.own(await SourceLink.open(source));
     const { header, bytes } = await peekHeader(link.dump());
     await Promise.all([client.select(0), client.ask('SET', MARKER_KEY, roles.marker.incomplete)]);
@@ -120,15 +120,16 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
   }
 }
 
-async function deleteAll(client: ByteClient): Promise<void> {
-  // The checkpoint is deleted first, so that a partly deleted copy is never resumed.
-  await client.ask('DEL', MARKER_KEY);
+async function deleteAll(client: ByteClient, incomplete: string): Promise<void> {
+  // With this marker, a partly deleted copy is never resumed, but can be discarded again.
+  await Promise.all([client.select(0), client.ask('SET', MARKER_KEY, incomplete)]);
   await client.ask('FUNCTION', 'FLUSH').catch(nullIfUnavailable);
   if ((await client.ask('FLUSHALL', 'ASYNC').catch(nullIfUnavailable)) !== null) return;
   // Some charts disable FLUSHALL.
   for (const database of (await client.databases()).keys()) {
     for await (const keys of client.scan(database)) {
-      if (keys.length > 0) await client.send(['UNLINK', ...keys.map(bufferOf)]);
+      const others = keys.filter((key) => database !== 0 || key !== MARKER_KEY);
+      if (others.length > 0) await client.send(['UNLINK', ...others.map(bufferOf)]);
     }
   }
 }

@@ -73,12 +73,12 @@ it('a standby without a bridge is promoted by hand, and the old site rejoins aft
   await fenced('east');
   await east.ready(120);
   const output = await shell.must(example('docs/disaster-recovery.md', 'follow cache --context east'), CONFIRMED);
-  const [, ordinal, dump = ''] = /Server (\d) keeps a dump .*\/(diverged-\w+\.rdb)/.exec(output) ?? [];
+  const [, ordinal, dump = ''] = /Server (\d) keeps a dump .*\/(replaced-\w+\.rdb)/.exec(output) ?? [];
   const pod = `cache-${ordinal}`;
-  const values = { 'cache-0': pod, 'diverged-20270115T093000000Z.rdb': dump };
-  await shell.must(example('docs/disaster-recovery.md', 'diverged.rdb', values));
-  expect(shell.read('diverged.rdb')).toMatch(/^REDIS/);
-  expect(await shell.must(`kubectl exec ${pod} -c redis -- ls /data/redis`)).not.toContain('diverged');
+  const values = { 'cache-0': pod, 'replaced-20270115T093000000Z.rdb': dump };
+  await shell.must(example('docs/disaster-recovery.md', 'replaced.rdb', values));
+  expect(shell.read('replaced.rdb')).toMatch(/^REDIS/);
+  expect(await shell.must(`kubectl exec ${pod} -c redis -- ls /data/redis`)).not.toContain('replaced');
   await expectRoles('west', 'east');
   await toEast();
   await expectRoles('east', 'west');
@@ -87,7 +87,7 @@ it('a standby without a bridge is promoted by hand, and the old site rejoins aft
 it('the bridge of the active site is deleted, and the standby is promoted by force', async () => {
   const bridges = () => shell.must('kubectl get deployment,service,networkpolicy -o name');
   await apply('east', 'none');
-  await shell.must(example('docs/disaster-recovery.md', 'delete deployment cache-bridge'));
+  await shell.must('kubectl --context east delete deployment cache-bridge');
   await withoutBridge('east');
   await shell.must(example('docs/disaster-recovery.md', 'west --force'), CONFIRMED);
   await shell.until('cdkrs cli cache --context west -- SET forced yes', /^OK/);

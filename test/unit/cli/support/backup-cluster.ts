@@ -69,25 +69,21 @@ export function jobAnswers(...events: BackupEvent[]): Answers {
   };
 }
 
-/** The replies for three servers whose agents report these phases, one observation after the other. */
-export function memberAnswers(...phases: Phase[]): Answers {
+/** The replies for three servers with three keys. In the phase `receiving`, a restore of `RUNNING` is unfinished. */
+export function memberAnswers(phase: Phase): Answers {
   const labels = labelsOf('cache', 'server');
-  const members = (kind: string, prefix: string, uid: string) =>
-    SERVERS.map((ordinal) => ({
-      kind,
-      metadata: { name: `${prefix}cache-${ordinal}`, uid: `${uid}-${prefix}${ordinal}`, labels },
-      spec: { nodeName: 'node' },
-    }));
-  const generation = (uid: string) => [...members('Pod', '', uid), ...members('PersistentVolumeClaim', 'data-', uid)];
+  const pods = SERVERS.map((ordinal) => ({
+    kind: 'Pod',
+    metadata: { name: `cache-${ordinal}`, labels },
+    spec: { nodeName: 'node' },
+  }));
   const set = { kind: 'StatefulSet', metadata: { name: 'cache', labels }, spec: { replicas: SERVERS.length } };
-  const backupClaim = { kind: 'PersistentVolumeClaim', metadata: { name: 'backups', uid: 'stays' } };
-  const status = (ordinal: number, phase: Phase) =>
-    out({ ...statusOf(ordinal), incarnation: { phase, id: phase === 'active' ? RUNNING : 'bbbb2222bbbb2222' } });
+  const load = { source: 'restore', state: 'loading', replaces: { id: RUNNING, epoch: 1, keys: 3 } };
+  const incarnation = phase === 'active' ? { phase, id: RUNNING } : { phase, id: 'bbbb2222bbbb2222', load };
+  const deviation = { servers: { 0: { keys: 3, role: phase === 'active' ? 'master' : 'replica' } } } as const;
+  const status = (ordinal: number) => out({ ...statusOf(ordinal, deviation), incarnation });
   return {
-    'get pods,statefulsets': out({ items: [set, ...members('Pod', '', 'old')] }),
-    'get pods,persistentvolumeclaims': ['old', 'new'].map((uid) => out({ items: [...generation(uid), backupClaim] })),
-    ...Object.fromEntries(
-      SERVERS.map((ordinal) => [`exec cache-${ordinal} `, phases.map((phase) => status(ordinal, phase))]),
-    ),
+    'get pods,statefulsets': out({ items: [set, ...pods] }),
+    ...Object.fromEntries(SERVERS.map((ordinal) => [`exec cache-${ordinal} `, status(ordinal)])),
   };
 }

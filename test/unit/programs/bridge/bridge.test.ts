@@ -4,6 +4,7 @@ import { Bridge } from '../../../../src/programs/bridge/bridge.js';
 import { LocalSite } from '../../../../src/programs/bridge/local-site.js';
 import { PolledConnection } from '../../../../src/programs/bridge/polled-connection.js';
 import { Replication } from '../../../../src/programs/bridge/replication.js';
+import * as replaceData from '../../../../src/programs/replication/replace-data.js';
 import { deferred } from '../../../../src/programs/runtime/deferred.js';
 import { parseInfo } from '../../../../src/redis/info.js';
 import { siteStatus } from './status.js';
@@ -49,14 +50,14 @@ test('a standby that loses its volumes during a network outage no longer reports
 test('a follow that another command replaces during the dump does not discard the data', async () => {
   const peer = siteStatus('west', { role: 'active', term: 2 });
   const { bridge, save } = startBridge({ site: siteStatus('east', { role: 'fenced', term: 2 }), peer });
-  const dump = deferred<string>();
-  const keepDump = vi.spyOn(LocalSite.prototype, 'keepDump').mockReturnValue(dump.promise);
+  const dump = deferred<undefined>();
+  const keepDump = vi.spyOn(replaceData, 'prepareReplacement').mockReturnValue(dump.promise);
   await expect.poll(() => bridge.status.peer, SOON).toBeDefined();
   const follow = bridge.submit({ command: 'follow' }, () => {});
   await expect.poll(() => keepDump, SOON).toHaveBeenCalled();
   const other = bridge.submit({ command: 'demote' }, () => {});
   await expect(follow).rejects.toThrow('This command was canceled by a newer command.');
-  dump.resolve('The dump is written.');
+  dump.resolve(undefined);
   await other;
   expect(save).not.toHaveBeenCalled();
 });

@@ -162,10 +162,13 @@ test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, s
   ['force-promote', 'no link', west(), undefined, 'active 2'],
   ['force-promote', 'a peer in a higher term', west(), east({ term: 7 }), 'active 8'],
   ['force-promote', 'an empty site', west(NEW), east(), 'refuse'],
+  ['force-promote', 'an empty site whose peer has no server', west(NEW), east({ keys: 0, servers: 0 }), 'refuse'],
   ['force-promote', 'a repetition', west(PROMOTED), undefined, 'finish'],
   ['follow', 'a fenced site', east({ role: 'fenced', term: 2 }), west(PROMOTED), 'dump, standby 2'],
   ['follow', 'a peer on old snapshots', west(), east(restartedFrom(900)), 'dump, standby 1'],
-  ['follow', 'a server down', east({ role: 'fenced', term: 2, isSettled: false }), west(PROMOTED), 'wait'],
+  ['follow', 'a server down', east({ role: 'fenced', term: 2, isSettled: false }), west(PROMOTED), 'dump, standby 2'],
+  ['follow', 'an empty peer', east({ role: 'fenced', term: 2 }), west({ ...PROMOTED, keys: 0 }), 'refuse'],
+  ['follow', 'an empty peer in a split brain', east(), west({ role: 'active', keys: 0 }), 'refuse'],
   ['follow', 'split brain', east(), west({ role: 'active' }), 'fenced 1'],
   ['follow', 'the winner of equal terms', west({ role: 'active' }), east(), 'refuse'],
   ['follow', 'the site with the higher term', west(PROMOTED), east(), 'refuse'],
@@ -174,13 +177,8 @@ test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, s
   ['follow', 'a repetition', west({ syncedAt: undefined }), east({ ...EMPTIED, keys: 0 }), 'finish'],
 ])('%s with %s', (command, _, site, peer, expected) => {
   const step = decideRequest({ command }, site, peer, 1);
-  const saved = step.do === 'save' && `${step.needsDump ? 'dump, ' : ''}${step.record.role} ${step.record.term}`;
+  const saved = step.do === 'save' && `${step.replace ? 'dump, ' : ''}${step.record.role} ${step.record.term}`;
   expect(saved || step.do).toBe(expected);
-});
-
-test('follow with --skip-dump does not need all servers', () => {
-  const site = east({ role: 'fenced', term: 2, isSettled: false });
-  expect(decideRequest({ command: 'follow', skipDump: true }, site, west(PROMOTED), 1).do).toBe('save');
 });
 
 test('a forced promotion reports that the other site is still active', () => {

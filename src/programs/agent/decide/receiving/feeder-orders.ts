@@ -1,6 +1,8 @@
 import {
   type IncarnationRecord,
+  isRestoring,
   type LoadRecord,
+  RESTORING,
   type ReceiveOrder,
   STALE_NONCE,
 } from '../../../../contract/receiving.js';
@@ -20,6 +22,8 @@ import {
   waitOrRefuse,
 } from './order-steps.js';
 import { save } from './phase.js';
+import { executeReplace, replacedKeys, whyNotReplaceLocal } from './replace.js';
+import { beginRestore } from './restore.js';
 import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
 import { asPromoting, executeWriterOrder, isWriterOrder } from './writer-orders.js';
 
@@ -39,6 +43,7 @@ const NO_FEEDER = 'The head has no link to the feeder (the process that imports 
  * |---|---|
  * | The order repeats a `promote` that has succeeded | Report success again |
  * | The order lacks the current data set ID or nonce (a single-use token) | Refuse |
+ * | The order is `restore` or `replace` | Apply the rules for replacing data |
  * | The phase is not `receiving`, or a peer is `active` | Refuse |
  * | This pod is not the head | Refuse |
  * | The topology has `standbyOf`, and the order is not an `attach` to the other site's data set | Refuse |
@@ -49,6 +54,7 @@ const NO_FEEDER = 'The head has no link to the feeder (the process that imports 
  * | `record` reports the import as `complete`, but the head has no link to a feeder | Refuse |
  * | The order is `record` | Store the state of the import |
  * | The order is `promote`, but the import is incomplete or a server is not in sync within 2 s | Refuse |
+ * | The order is `promote`, but an in-place restore has replaced data with no keys | Refuse |
  * | The order is `promote` | Detach from the feeder, check the servers again, then enter the phase `promoting` |
  */
 export function decideFeederOrder(
@@ -68,6 +74,7 @@ export function decideFeederOrder(
       epochRecord?.term.isWritable && sentinels.get(observed.plan.nearest)?.view?.epoch === epochRecord.term.epoch;
     return isAnnounced || isOverdue ? reply(order) : { ...idle({}, 'promoting', { nearest: 10 }), again: 100 };
   }
+  if (order.order === 'restore' && isRestoring(record) && order.id === record.load?.replaces?.id) return reply(order);
   // The status names a head slightly before its server has taken that role.
   if (
     !observed.isHead &&
@@ -86,27 +93,34 @@ export function decideFeederOrder(
 
 function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending: PendingOrder): string | undefined {
   const { order, hasCurrentNonce } = pending;
-  if (!isWriterOrder(order)) {
-    if (record.phase !== 'receiving')
-      return `The topology is ${record.phase}. Data can only be imported while its phase is 'receiving'.`;
-    if (!observed.isHead) return 'Only the agent of the head accepts this order.';
-    const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
-    if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
-    const { writer } = record;
-    const site = isSiteRecord(writer) ? writer : undefined;
-    // A promotion is final once two members have recorded it, and an earlier head may have begun one.
-    if (!site && record.load?.state === 'complete' && unconfirmedMembers(observed).length > 1) {
-      return 'Several members do not reply, so the topology may already have been promoted.';
-    }
-    if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
-      return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
-    }
-    if (order.order === 'promote' && writer && writer.role !== 'active' && hasCutOver(writer) && !writer.isPending) {
-      return `A cutover has moved the topology's writes to ${writer.migration?.external}.`;
-    }
-  }
+  const isImport = order.order === 'attach' || order.order === 'record' || order.order === 'promote';
+  const refusal = isImport ? whyNotImport(observed, record, order) : undefined;
+  if (refusal) return refusal;
   if (order.id !== record.id) return 'The order is for another data set of the topology.';
   return hasCurrentNonce ? undefined : STALE_NONCE;
+}
+
+function whyNotImport(observed: ReceivingState, record: IncarnationRecord, order: ReceiveOrder): string | undefined {
+  if (record.phase !== 'receiving')
+    return `The topology is ${record.phase}. Data can only be imported while its phase is 'receiving'.`;
+  if (!observed.isHead) return 'Only the agent of the head accepts this order.';
+  const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
+  if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
+  const { writer } = record;
+  const site = isSiteRecord(writer) ? writer : undefined;
+  // A promotion is final once two members have recorded it, and an earlier head may have begun one.
+  const isExempt = isRestoring(record) ? order.order !== 'attach' : site !== undefined;
+  if (!isExempt && record.load?.state === 'complete' && unconfirmedMembers(observed).length > 1) {
+    return 'Several members do not reply, so the topology may already have been promoted.';
+  }
+  if (isRestoring(record)) return order.order === 'attach' && !order.discard ? RESTORING : undefined;
+  if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
+    return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
+  }
+  if (order.order === 'promote' && writer && writer.role !== 'active' && hasCutOver(writer) && !writer.isPending) {
+    return `A cutover has moved the topology's writes to ${writer.migration?.external}.`;
+  }
+  return undefined;
 }
 
 function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
@@ -118,12 +132,16 @@ function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
       return recordLoad(context, order);
     case 'promote':
       return promote(context, order);
+    case 'restore':
+      return beginRestore(context, order);
+    case 'replace':
+      return executeReplace(context, order);
   }
 }
 
 function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
   const { record } = context;
-  if (isSiteRecord(record.writer)) return followFeeder(context, order);
+  if (isSiteRecord(record.writer) && !isRestoring(record)) return followFeeder(context, order);
   const { source, discard } = order;
   const { load } = record;
   if (load?.state === 'complete' && !discard) {
@@ -146,7 +164,7 @@ function awaitIncompleteLoad(context: OrderContext, order: ReceiveOrder): OrderS
   if (record.load?.state === 'complete' || memory.command) return undefined;
   const behind = otherServers(observed).find((address) => {
     const peer = observed.incarnation.peers.get(address);
-    return !peer || peer.record.load?.state === 'complete';
+    return peer ? peer.record.load?.state === 'complete' : !isRestoring(record);
   });
   if (behind === undefined) return undefined;
   const ordinal = observed.plan.servers.indexOf(behind);
@@ -169,7 +187,7 @@ function followFeeder(context: OrderContext, order: OrderOf<'attach'>): OrderSte
 
 function recordLoad(context: OrderContext, order: OrderOf<'record'>): OrderStep {
   const { observed, record, receivedAt } = context;
-  if (JSON.stringify(order.load) === JSON.stringify(record.load))
+  if (JSON.stringify(withLoad(record, order.load)) === JSON.stringify(record))
     return awaitIncompleteLoad(context, order) ?? reply(order);
   if (order.load.state === 'complete' && record.load?.state !== 'complete') {
     const info = freshInfo(localServer(observed), receivedAt);
@@ -185,6 +203,8 @@ function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
     const info = freshInfo(localServer(observed), receivedAt);
     const problem = info && isInSync(info) ? whyBehind(observed, info, order.offset, receivedAt) : NO_FEEDER;
     if (problem) return waitOrRefuse(context, order, problem);
+    const refusal = whyNotReplaceLocal(info?.keys ?? 0, replacedKeys(record));
+    if (refusal) return reply(order, refusal);
     // From here on the feeder cannot start another full sync, so the second check stays true.
     return send(context, (number) => ({ do: 'set-feeder', number }));
   }
@@ -197,30 +217,36 @@ function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
 
 /**
  * Returns why a server has not reached `offset`, or undefined if all have. Every server must hold all imported data,
- * because any of them may be elected if the head fails during the promotion.
+ * because any of them may be elected if the head fails during the promotion. For an in-place restore, a majority is
+ * enough: its offsets start above those of the old data, so an election prefers a server with the new data.
  */
 function whyBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): string | undefined {
-  const { plan } = observed;
+  const { plan, incarnation } = observed;
   if (head.loading || head.offset < offset) return `The head has not reached offset ${offset}.`;
-  for (const address of otherServers(observed)) {
+  const behind = otherServers(observed).filter((address) => {
     const info = freshInfo(observed.servers.get(address), since);
     const isListed = head.replicas.some((replica) => replica.address === address && replica.online);
-    if (!isListed || !info || !isInSync(info) || info.offset < offset || info.priority <= 0) {
-      return `Server ${plan.servers.indexOf(address)} is not in sync at offset ${offset}.`;
-    }
-  }
-  return undefined;
+    return !isListed || !info || !isInSync(info) || info.offset < offset || info.priority <= 0;
+  });
+  const [first] = behind;
+  if (first === undefined || (isRestoring(incarnation.record) && behind.length < plan.servers.length / 2))
+    return undefined;
+  return `Server ${plan.servers.indexOf(first)} is not in sync at offset ${offset}.`;
 }
 
 function isInSync({ linkUp, syncing, loading }: ServerInfo): boolean {
   return linkUp && !syncing && !loading;
 }
 
+function withLoad(record: IncarnationRecord, load: LoadRecord): IncarnationRecord {
+  return { ...record, load: { ...load, replaces: record.load?.replaces } };
+}
+
 function saveLoad(record: IncarnationRecord, load: LoadRecord): OrderStep {
   const log = [event('load', { state: load.state, source: load.source }, load.problem)];
   return {
     memory: {},
-    orders: [{ do: 'save-incarnation', record: { ...record, load } }],
+    orders: [{ do: 'save-incarnation', record: withLoad(record, load) }],
     needs: {},
     why: 'saving',
     log,

@@ -7,6 +7,7 @@ import { decideFeederOrder } from './feeder-orders.js';
 import type { FeederOrderMemory } from './order-steps.js';
 import { decidePhase, expectsToReceive } from './phase.js';
 import { decideManualPromotion, decidePromotion } from './promotion.js';
+import { decideRestore, withoutReplacedPeers } from './restore.js';
 import { isAttached, type ReceivingState } from './state.js';
 import { decideWriter, mayChangeWriter, withoutOutdatedPeers } from './writer.js';
 
@@ -38,10 +39,12 @@ export function decideReceiving(
   const mayChange = mayChangeWriter(input);
   if (record?.phase === 'active' && !mayChange && !pending) return memory;
   const isHead = own?.isLeading === true && !own.term.isWritable;
-  const observed = withoutOutdatedPeers({ ...input, incarnation, isHead });
+  const unfiltered = { ...input, incarnation, isHead };
+  round.add('restore', decideRestore(unfiltered));
+  const observed = withoutOutdatedPeers(withoutReplacedPeers(unfiltered));
   // Allow one write of the record per round. A second one would be based on the old record, and undo the first.
   const current = () => (round.hasOrdered('save-incarnation') ? whileSaving(observed) : observed);
-  if (mayChange) round.add('writer', decideWriter(observed));
+  if (mayChange) round.add('writer', decideWriter(current()));
   if (record?.phase === 'promoting') round.add('promotion', decidePromotion(current(), record));
   else if (record?.phase !== 'active') round.add('phase', decidePhase(current()));
   const feederOrder = round.add('feeder-order', decideFeederOrder(current(), memory.feederOrder, round.nextNumber));

@@ -1,14 +1,14 @@
-import type { IncarnationRecord, ReceiveOrder } from '../../../../contract/receiving.js';
+import { type IncarnationRecord, isRestoring, RESTORING, type ReceiveOrder } from '../../../../contract/receiving.js';
 import { isSameWriter, isSiteRecord, isSuccessor, promoted, type WriterRecord } from '../../../../contract/writer.js';
 import { freshInfo, localServer } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
 import { save } from './phase.js';
 import type { ReceivingState } from './state.js';
 
-export type WriterOrder = OrderOf<'writer' | 'allow-start' | 'keep-dump'>;
+export type WriterOrder = OrderOf<'writer' | 'allow-start'>;
 
 export function isWriterOrder(order: ReceiveOrder): order is WriterOrder {
-  return order.order === 'writer' || order.order === 'allow-start' || order.order === 'keep-dump';
+  return order.order === 'writer' || order.order === 'allow-start';
 }
 
 /**
@@ -19,20 +19,19 @@ export function isWriterOrder(order: ReceiveOrder): order is WriterOrder {
  * |---|---|---|
  * | Any from a bridge | The topology file has no `standbyOf` | Refuse |
  * | `writer` | The new record's version is not the stored version plus 1, or its term is lower | Refuse |
+ * | `writer` | An in-place restore is unfinished, and the new role is not `fenced` | Refuse |
  * | `writer` | The pod is `active`, and so is the new role | Store the record |
  * | `writer` | The pod is `active`, and the new role is `demoted` or `fenced` | Enter the phase `receiving` |
  * | `writer` | The pod is the head of a site, and the new role is `active` | Stop replicating, enter `promoting` |
  * | `writer` | The pod is the head of a site or is `receiving` in a migration, and the new role is not `active` | Store the record |
  * | `writer` | Otherwise | Refuse |
  * | `allow-start` | Always | Allow the waiting server to start |
- * | `keep-dump` | The pod is `receiving` | Preserve `dump.rdb` under a second file name |
  */
 export function executeWriterOrder(context: OrderContext, order: WriterOrder): OrderStep {
   const isFromMover = order.order === 'writer' && !isSiteRecord(order.writer);
   if (!isFromMover && !context.observed.incarnation.isSite)
     return reply(order, "This pod's topology has no 'standbyOf'.");
-  if (order.order === 'writer') return changeWriter(context, order);
-  return order.order === 'keep-dump' ? keepDump(context, order) : reply(order);
+  return order.order === 'writer' ? changeWriter(context, order) : reply(order);
 }
 
 function changeWriter(context: OrderContext, order: OrderOf<'writer'>): OrderStep {
@@ -42,6 +41,7 @@ function changeWriter(context: OrderContext, order: OrderOf<'writer'>): OrderSte
   if (isSameWriter(writer, record.writer)) return reply(order);
   if (!isSuccessor(writer, record.writer))
     return reply(order, 'The role of the topology was changed by another request.');
+  if (isRestoring(record) && role !== 'fenced') return reply(order, RESTORING);
   const store = (next: IncarnationRecord): OrderStep => ({ ...save(next, `role-${role}`), memory: {} });
   if (record.phase === 'active') {
     if (role === 'standby') return reply(order, 'An active topology can only be demoted or fenced.');
@@ -68,15 +68,6 @@ function detach(context: OrderContext, order: WriterOrder): OrderStep | undefine
   if (memory.command) return poll(memory, 'detaching from the bridge');
   if (!info || info.loading) return waitOrRefuse(context, order, 'The head is not running, or is loading its data.');
   return send(context, (number) => ({ do: 'set-feeder', number }));
-}
-
-function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep {
-  const { observed, record, memory } = context;
-  if (record.phase !== 'receiving') return reply(order, 'The site is not read-only.');
-  if (!memory.command) return send(context, (number) => ({ do: 'keep-dump', file: order.file, number }));
-  const result = observed.results.get(memory.command.number);
-  if (result === undefined) return poll(memory, 'keeping the dump');
-  return reply(order, result === 'done' ? undefined : "The dump could not be saved to disk. See the agent's log.");
 }
 
 /**

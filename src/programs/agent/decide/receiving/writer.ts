@@ -1,4 +1,4 @@
-import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { type IncarnationRecord, isRestoring } from '../../../../contract/receiving.js';
 import { isSiteRecord, newestWriter } from '../../../../contract/writer.js';
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
@@ -16,8 +16,8 @@ const AWAITS_BRIDGE =
 
 /** Whether another member may have a newer record of which side accepts writes, so that the agent must watch its peers. */
 export function mayChangeWriter(observed: ObservedState): boolean {
-  const { mayReceive, isSite, record } = observed.incarnation ?? {};
-  if (mayReceive || isSite || record?.writer?.isPending || !isWritable(observed)) return true;
+  const { mayReceive, mayRestore, isSite, record } = observed.incarnation ?? {};
+  if (mayReceive || mayRestore || isSite || record?.writer?.isPending || !isWritable(observed)) return true;
   // This pod may have been down during a cutover, and have returned after the migration was removed from the file.
   return peerReports(observed).some(({ ballot }) => !ballot.isWritable);
 }
@@ -30,7 +30,7 @@ export function mayChangeWriter(observed: ObservedState): boolean {
  * |---|---|
  * | The peer's volume is from an earlier topology (its data set ID, site pair and migration all differ) | Ignore the peer |
  * | The peer's record is not newer than this pod's | None |
- * | The record's role is `active`, and this pod is `receiving` | Copy the record and become `active` |
+ * | The record's role is `active`, this pod is `receiving`, and the peer is not restoring | Copy the record and become `active` |
  * | The record's role is read-only, and this pod is `active` or `promoting` | Copy the record and become `receiving` |
  * | Otherwise | Copy the record and keep the phase |
  */
@@ -43,9 +43,11 @@ export function decideWriter(observed: ReceivingState): Step<undefined> {
   if (!writer || writer === record.writer) return noAction;
   const reason = `role-${writer.role}`;
   const isActive = writer.role === 'active';
-  if (isActive === isPastReceiving(record)) return { ...save({ ...record, writer }, reason), log: [] };
+  const holder = peers.find((peer) => peer.writer === writer);
+  if (isActive === isPastReceiving(record) || (isActive && isRestoring(holder)))
+    return { ...save({ ...record, writer }, reason), log: [] };
   if (!isActive) return save(asReadOnly(record, writer), reason);
-  const { load, promotedOffset } = peers.find((peer) => peer.writer === writer) ?? {};
+  const { load, promotedOffset } = holder ?? {};
   return save({ ...record, phase: 'active', load, promotedOffset, writer }, reason);
 }
 

@@ -1,0 +1,52 @@
+// The limits of an operator's `promote`, which makes one server the master and so replaces the data of all others.
+
+import { whyNotReplace } from '../../../contract/replacement.js';
+import { event } from '../events.js';
+import type { EpochRecord } from '../protocol/state.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
+import { idle, type Step } from './orders.js';
+import { isWritable, recentReports } from './reports.js';
+
+/**
+ * Returns why the server of `own` must not be promoted by force, or undefined if it may. An empty server never replaces
+ * the data of a reachable one, even with `--empty`.
+ * @param peers the reports of the other reachable agents
+ */
+export function whyNotForce(
+  own: AgentReport,
+  peers: readonly AgentReport[],
+  acceptsEmpty: boolean,
+): string | undefined {
+  if (own.position?.epoch !== 0) return undefined;
+  const holder = peers.find(({ position }) => position !== undefined && position.epoch > 0);
+  if (holder) {
+    const kept = { name: `server ${own.ordinal}`, keys: 0 };
+    return `${whyNotReplace({ kept, destroyed: { name: `server ${holder.ordinal}` } })} Promote server ${holder.ordinal} instead.`;
+  }
+  return acceptsEmpty ? undefined : 'This server has no usable data. Promote a server that has data.';
+}
+
+/** Whether an operator's request lets the election choose the local server now. */
+export function mayForce(observed: ObservedState, own: AgentReport): boolean {
+  if (!observed.promoteOrdered || refusalOf(observed, own) !== undefined) return false;
+  // An empty server waits for the positions of the reachable servers, because one of them may have data.
+  const isUnknown = ({ position, server }: AgentReport) => !position && server !== 'recovering' && server !== 'down';
+  return own.position?.epoch !== 0 || !recentReports(observed).some(isUnknown);
+}
+
+/** Drops a request that `whyNotForce` refuses. Otherwise, it would take effect once the server with data is unreachable. */
+export function decideForcedPromotion(observed: ObservedState, own: AgentReport): Step<undefined> {
+  const refusal = observed.promoteOrdered && !own.isPreparing ? refusalOf(observed, own) : undefined;
+  if (refusal === undefined) return idle(undefined, 'no request is refused');
+  const log = [event('order-refused', { order: 'promote' }, refusal)];
+  return { ...idle(undefined, refusal), orders: [{ do: 'forget-promote' }], log };
+}
+
+/** Whether a server may lose writes that no other server has, by following the master of `after`. */
+export function mayLoseOnlyCopy(ordinal: number, { term: before }: EpochRecord, { term: after }: EpochRecord): boolean {
+  return after.master !== ordinal && (after.forcedIn ?? 0) > before.epoch;
+}
+
+function refusalOf(observed: ObservedState, own: AgentReport): string | undefined {
+  return whyNotForce(own, recentReports(observed), observed.acceptsEmpty === true || !isWritable(observed));
+}

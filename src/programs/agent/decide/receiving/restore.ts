@@ -1,0 +1,105 @@
+// An in-place restore makes a running topology read-only, and gives it a new data set ID. From then on, it is an import
+// like any other. Each server keeps its old data until a full sync has delivered the new data.
+
+import { type IncarnationRecord, isRestoring, type ReplacedData } from '../../../../contract/receiving.js';
+import { isMajority } from '../../protocol/membership.js';
+import { idle, type Step } from '../orders.js';
+import { recentReports } from '../reports.js';
+import { freshInfo, localServer } from '../views.js';
+import { type OrderContext, type OrderOf, type OrderStep, reply, waitOrRefuse } from './order-steps.js';
+import { save } from './phase.js';
+import { whyNotReplaceLocal } from './replace.js';
+import { type ReceivingState, WATCH_PEERS } from './state.js';
+
+/**
+ * Executes or refuses the order that begins an in-place restore. Only the master or the head accepts it, if there is one.
+ * If that pod is then cut off, the other servers elect a new one, which makes the restore expire (see `decideRestore`).
+ */
+export function beginRestore(context: OrderContext, order: OrderOf<'restore'>): OrderStep {
+  const { observed, record, receivedAt } = context;
+  const { plan, incarnation, epochRecord } = observed;
+  if (!incarnation.mayRestore) return reply(order, "This pod's topology has no 'backup' setting.");
+  if (isRestoring(record)) return reply(order);
+  if (!epochRecord || (record.phase !== 'active' && record.phase !== 'receiving'))
+    return reply(order, 'The topology is starting, or is being promoted.');
+  if (record.writer?.migration && record.writer.role !== 'active')
+    return reply(order, `A cutover has moved the topology's writes to ${record.writer.migration.external}.`);
+  const peers = recentReports(observed).filter(({ server }) => server !== 'recovering');
+  if (peers.some(({ isLeading }) => isLeading)) return reply(order, 'Another server is the master or the head.');
+  if (!isMajority([plan.ordinal, ...peers.map(({ ordinal }) => ordinal)], plan.servers.length))
+    return waitOrRefuse(context, order, 'A restore needs a majority of the servers.');
+  const info = freshInfo(localServer(observed), receivedAt);
+  if (!info && observed.server.state === 'running') return waitOrRefuse(context, order, 'The server does not reply.');
+  const keys = info?.loading ? undefined : info?.keys;
+  const refusal = whyNotReplaceLocal(order.keys, keys);
+  if (refusal) return reply(order, refusal);
+  const replaces = { id: order.id, epoch: epochRecord.term.epoch, keys };
+  const load = { source: order.source, state: 'loading', replaces } as const;
+  return { ...save(asRestoring(record, { id: incarnation.unusedId, load }), 'restore-started'), memory: {} };
+}
+
+/**
+ * Spreads an in-place restore from the agent that accepted it to the other members. The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | A server is restoring this pod's data set, and no master has been elected since it began | Join the restore |
+ * | A majority of the servers is restoring | Join the restore |
+ * | This pod is restoring, but a master of a later epoch has another data set | Abandon the restore |
+ * | This pod has only a Sentinel and is restoring, but a majority of the servers has another data set | Abandon the restore |
+ */
+export function decideRestore(observed: ReceivingState): Step<undefined> {
+  const { record, isSaving, mayRestore } = observed.incarnation;
+  const noAction = idle(undefined, 'no restore begins or expires', mayRestore ? WATCH_PEERS : undefined);
+  if (!record || isSaving || record.phase === 'promoting') return noAction;
+  const restoring = serverRecords(observed).filter((peer) => isRestoring(peer) && peer.id !== record.id);
+  const begun = restoring.find((peer) => isCurrent(observed, peer) || isOfMajority(observed, peer));
+  if (begun) return save(asRestoring(record, begun), 'restore-joined');
+  const replaces = isRestoring(record) ? record.load?.replaces : undefined;
+  const current = replaces && laterDataSet(observed, replaces);
+  if (!current || current.id === record.id || isRestoring(current)) return noAction;
+  return save({ ...record, phase: current.phase, id: current.id, load: current.load }, 'restore-abandoned');
+}
+
+/**
+ * Returns `observed` without the peers that have not joined this pod's restore. Their phase is that of the old data set,
+ * so copying it would make the topology writable in the middle of the restore.
+ */
+export function withoutReplacedPeers(observed: ReceivingState): ReceivingState {
+  const { record, peers } = observed.incarnation;
+  if (!record?.load?.replaces || record.phase === 'active') return observed;
+  const joined = new Map([...peers].filter(([, peer]) => peer.record.id === record.id));
+  return { ...observed, incarnation: { ...observed.incarnation, peers: joined } };
+}
+
+function asRestoring(record: IncarnationRecord, { id, load }: Partial<IncarnationRecord>): IncarnationRecord {
+  return { ...record, phase: 'receiving', id, load, hasReceived: true, promotedOffset: undefined };
+}
+
+function serverRecords({ plan, incarnation }: ReceivingState): IncarnationRecord[] {
+  return plan.servers.flatMap((address) => incarnation.peers.get(address)?.record ?? []);
+}
+
+function isCurrent({ incarnation, epochRecord }: ReceivingState, { load }: IncarnationRecord): boolean {
+  const { id, epoch = -1 } = load?.replaces ?? {};
+  return id === incarnation.record?.id && epochRecord !== undefined && epochRecord.term.epoch <= epoch;
+}
+
+function isOfMajority(observed: ReceivingState, { id, phase }: IncarnationRecord): boolean {
+  const same = serverRecords(observed).filter((peer) => peer.id === id && peer.phase === phase);
+  return same.length > observed.plan.servers.length / 2;
+}
+
+/** Returns the record of the data set that the topology has continued with since the restore began, if it is known. */
+function laterDataSet(observed: ReceivingState, replaces: ReplacedData): IncarnationRecord | undefined {
+  const { plan, epochRecord, incarnation } = observed;
+  if (!plan.hasServer) {
+    const settled = serverRecords(observed).filter(({ phase }) => phase === 'active' || phase === 'receiving');
+    return settled.find((peer) => isOfMajority(observed, peer));
+  }
+  const term = epochRecord?.term;
+  if (term?.master === undefined || term.epoch <= replaces.epoch) return undefined;
+  if (term.master === plan.ordinal) return term.isWritable ? { phase: 'active', id: replaces.id } : undefined;
+  const master = incarnation.peers.get(plan.servers[term.master] ?? '')?.record;
+  return master?.phase === (term.isWritable ? 'active' : 'receiving') ? master : undefined;
+}
