@@ -88,6 +88,9 @@ export interface MemoryLimitStatus {
   readonly isLowered: boolean;
 }
 
+/** The `why` of a certificate once the pod's processes use it, and its Sentinel announces the right form of address. */
+export const CERTIFICATE_IN_USE = 'in use';
+
 export interface CertificateStatus {
   /** A human-readable description of the state of the certificate's renewal. */
   readonly why: string;

@@ -9,7 +9,6 @@ import {
   clockFindings,
   imageFindings,
   memoryFindings,
-  transitionFindings,
   trustFindings,
   versionFindings,
 } from './findings.js';
@@ -30,6 +29,7 @@ import { asSymptomsOf, NO_SERVERS, rootCauses, withTarget } from './root-causes.
 import { connectionFindings, deploymentFindings, serviceFindings } from './routing-findings.js';
 import { settingFindings } from './setting-findings.js';
 import { siteFindings, siteOf } from './site.js';
+import { stageFindings } from './stage-findings.js';
 import { switchedServiceFindings } from './switched-services.js';
 import { transferFindings } from './transfer.js';
 
@@ -90,7 +90,7 @@ export function evaluate(observation: Observation): Evaluation {
     ...versionFindings(observation),
     ...certificateFindings(pods),
     ...trustFindings(agents, podOf),
-    ...transitionFindings(pods),
+    ...stageFindings(observation),
     ...passwordFindings(passwords),
     ...rotationFindings(topology, target, pods),
     ...leftoverFindings(topology, target, observation.leftovers),

@@ -21,25 +21,6 @@ export function* clientFindings(agents: readonly AgentView[]): Generator<Finding
 }
 
 /**
- * Reports pods that still accept plain-text connections because `tls.transition` is set. Without this check, a
- * forgotten transition would go unnoticed.
- */
-export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Finding> {
-  const found = new Map<string, string[]>();
-  for (const { name, agent } of pods) {
-    const stage = agent?.transition;
-    if (stage !== undefined) found.set(stage, [...(found.get(stage) ?? []), name]);
-  }
-  for (const [stage, names] of found) {
-    yield {
-      kind: 'error',
-      message: `Connections without TLS are still accepted by ${names.join(', ')} (tls.transition: ${stage}).`,
-      fix: 'Finish or roll back the transition. See docs/day-2.md#turn-tls-on-or-off',
-    };
-  }
-}
-
-/**
  * Matches the Kubernetes versions with the bug kubernetes#136910: after a restart, the kubelet loses track of running
  * sidecars that have a startup probe.
  */

@@ -6,7 +6,7 @@ import type { SidecarOptions } from './sidecar.js';
 /** Options for connecting an application's container to the topology. */
 export interface BindOptions {
   /**
-   * The name of the container to bind, if the workload has several.
+   * The name of the container or init container to bind, if the workload has several.
    * @default - the first container
    */
   readonly container?: string;
@@ -17,7 +17,8 @@ export interface BindOptions {
    */
   readonly prefix?: string;
   /**
-   * The user from `auth.users` that the application logs in as. Required if there are several users.
+   * The user from `auth.users` that the application logs in as. Required if there are several users. During the
+   * stage `defaultUser: used`, the application still logs in as the default user.
    * @default - the only user
    */
   readonly user?: string;

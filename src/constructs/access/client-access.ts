@@ -1,7 +1,8 @@
-import { ApiObject, JsonPatch } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
 import { clientLabels } from '../../contract/labels.js';
 import type { PartProps } from '../kube/objects.js';
 import { nameOf } from '../kube/reference.js';
+import type { Network } from '../network/network.js';
 import { type BindableContainer, type BindableWorkload, type BindOptions, PlainVolume } from './bindable.js';
 import { type ClientFacts, type ClientSecret, clientEnvironment, userOf } from './client-facts.js';
 import type { Sidecar, SidecarVolume } from './sidecar.js';
@@ -21,12 +22,19 @@ export class ClientAccess {
   private readonly volumes = new Map<string, PlainVolume>();
   /** The other namespaces that already have a copy of the sidecar's ConfigMap. */
   private readonly copies = new Set<string>();
+  private hasForeignPolicy = false;
 
   constructor(
     private readonly facts: ClientFacts,
     private readonly sidecar: Sidecar,
     private readonly part: PartProps,
+    private readonly network: Network,
   ) {}
+
+  /** Records that `connections.allowTo()` of cdk8s-plus has added a NetworkPolicy for the topology's pods. */
+  addForeignPolicy(): void {
+    this.hasForeignPolicy = true;
+  }
 
   /**
    * Adds the topology's connection settings to a workload or a single container. A workload also gets the pod label
@@ -42,6 +50,8 @@ export class ClientAccess {
       }
       if (options.sidecar) this.addSidecar(target, options);
       this.bindContainer(container, options);
+      // This is checked at synthesis, because `allowTo()` may be called after `bind()`.
+      target.node.addValidation({ validate: () => this.networkErrors(target) });
     } else {
       if (options.sidecar) throw new Error(NO_WORKLOAD);
       this.checkPrefix(target, options);
@@ -70,17 +80,21 @@ export class ClientAccess {
     const spec = this.sidecar.container(sidecarOptions);
     if (workload.initContainers.some(({ name }) => name === spec.name)) return;
     this.copyConfig(workload);
-    const pointer = `${podPathOf(workload)}/initContainers/${workload.initContainers.length}`;
     const container = workload.addInitContainer({ name: spec.name, image: spec.image });
     for (const { mount, volume } of this.sidecar.mounts(sidecarOptions)) {
       container.mount(mount.mountPath, this.volumeOf(volume), { readOnly: true });
     }
     // Versions of cdk8s-plus that predate native sidecars drop `restartPolicy`, even from JSON patches. The placeholder
-    // container is therefore replaced after rendering.
-    const object = objectOf(workload);
+    // container is therefore replaced after rendering. The sidecar goes first, because init containers may need it.
+    const object = ApiObject.of(workload);
     const originalToJson = object.toJson.bind(object);
-    object.toJson = () =>
-      JsonPatch.apply(originalToJson(), JsonPatch.replace(pointer, JSON.parse(JSON.stringify(spec))));
+    object.toJson = () => {
+      const manifest = originalToJson();
+      const pod = podSpecOf(manifest);
+      const others = pod.initContainers.filter(({ name }) => name !== spec.name);
+      pod.initContainers = [JSON.parse(JSON.stringify(spec)), ...others];
+      return manifest;
+    };
     for (const [key, value] of Object.entries(this.sidecar.annotations)) workload.podMetadata.addAnnotation(key, value);
   }
 
@@ -132,6 +146,15 @@ export class ClientAccess {
     return existing;
   }
 
+  private networkErrors({ metadata: { namespace: theirs } }: BindableWorkload): string[] {
+    const { namespace: ours, topology } = this.facts;
+    if (ours === undefined || theirs === undefined || ours === theirs) return [];
+    if (this.hasForeignPolicy || this.network.mayAdmit(theirs)) return [];
+    return [
+      `The NetworkPolicy of the topology '${topology}' blocks clients in the namespace '${theirs}'. Allow them with 'network: Network.clients({ namespaces: ['${theirs}'] })'.`,
+    ];
+  }
+
   private assertSameNamespace(workload: BindableWorkload, options: BindOptions): void {
     const theirs = workload.metadata.namespace;
     const { namespace: ours, password, sentinelPassword, tls } = this.facts;
@@ -150,20 +173,14 @@ export class ClientAccess {
 const NO_WORKLOAD =
   "'bind' must be given a workload if 'sidecar' is set, got a container. Pass the Deployment, Job or other workload, and select the container with 'container'. The sidecar has to be added to a pod.";
 
-function objectOf(workload: BindableWorkload): ApiObject {
-  return ApiObject.of(workload);
+/** A rendered workload, or one of the templates that are nested in it. */
+interface Template {
+  readonly spec: { readonly jobTemplate?: Template; readonly template?: Template; initContainers: { name: string }[] };
 }
 
-/** Returns the JSON pointer to the pod spec in the workload's manifest. */
-function podPathOf(workload: BindableWorkload): string {
-  switch (objectOf(workload).kind) {
-    case 'Pod':
-      return '/spec';
-    case 'CronJob':
-      return '/spec/jobTemplate/spec/template/spec';
-    default:
-      return '/spec/template/spec';
-  }
+function podSpecOf({ spec }: Template): Template['spec'] {
+  const nested = spec.jobTemplate ?? spec.template;
+  return nested ? podSpecOf(nested) : spec;
 }
 
 function isWorkload(target: BindableContainer | BindableWorkload): target is BindableWorkload {
@@ -171,7 +188,7 @@ function isWorkload(target: BindableContainer | BindableWorkload): target is Bin
 }
 
 function containerOf(workload: BindableWorkload, name?: string): BindableContainer {
-  const { containers } = workload;
+  const containers = [...workload.containers, ...(name === undefined ? [] : workload.initContainers)];
   const container = name === undefined ? containers[0] : containers.find((each) => each.name === name);
   if (container) return container;
   const names = containers.map((each) => `'${each.name}'`).join(', ') || 'none';

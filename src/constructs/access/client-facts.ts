@@ -80,6 +80,12 @@ export interface ClientFacts {
    */
   readonly users?: readonly ClientUser[];
   /**
+   * The ACL users that applications must not log in as yet, because servers without them may still be running. Set
+   * instead of `users` during the stage `defaultUser: used`.
+   * @default - no users are being rolled out
+   */
+  readonly pendingUsers?: readonly ClientUser[];
+  /**
    * The Secret and key with the password of the servers' default user.
    * @default - no password is required, or `users` is set
    */
@@ -119,8 +125,9 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
   const { name, masterName, hasSeparateSentinels, access } = settings;
   const names = new Names(name);
   const { servers, sentinels } = secretsOf(name, settings.auth);
-  const users = listedUsers(name, settings.auth, false);
-  const hasUsers = users.length > 0;
+  const users = listedUsers(name, settings.auth, false).map((user) => ({ name: user.name, password: user.secret }));
+  const arePending = settings.auth.defaultUser === 'used';
+  const hasUsers = users.length > 0 && !arePending;
   const ports = serverPortsOf(settings);
   const count = hasSeparateSentinels ? settings.sentinels : settings.servers;
   const pod = (ordinal: number) => (hasSeparateSentinels ? names.sentinel(ordinal) : names.server(ordinal));
@@ -134,10 +141,11 @@ export function clientFacts(settings: ClientSettings): ClientFacts {
     read: access?.read ? address(names.read, REDIS_PORT, settings) : undefined,
     ports: [...new Set([ports.master, SENTINEL_PORT, ports.read])],
     labels: clientLabels(name),
-    ...(hasUsers && { users: users.map((user) => ({ name: user.name, password: user.secret })) }),
+    ...(hasUsers && { users }),
+    ...(arePending && { pendingUsers: users }),
     password: hasUsers ? undefined : keyOf(servers),
     sentinelPassword: hasUsers ? undefined : keyOf(sentinels),
-    tls: settings.tls?.isInUse ? tlsFacts(name, settings.tls) : undefined,
+    tls: settings.tls?.isUsedByClients ? tlsFacts(name, settings.tls) : undefined,
     waitReplicas: settings.profile?.values.holdsReplies ? 0 : settings.minReplicasToWrite,
   };
 }
@@ -176,10 +184,16 @@ export interface ClientSecret {
 }
 
 /**
- * Returns the named user. Without a name, returns the only user, or undefined if there are no users.
+ * Returns the named user. Without a name, returns the only user. Returns undefined if clients log in as the default
+ * user. The name of a pending user is validated too, so that the next stage needs no other change.
  * @throws Error if the name is unknown, or if it is omitted and there are several users.
  */
-export function userOf({ topology, users = [] }: ClientFacts, name: string | undefined): ClientUser | undefined {
+export function userOf({ topology, users, pendingUsers }: ClientFacts, name?: string): ClientUser | undefined {
+  const user = selectUser(topology, users ?? pendingUsers ?? [], name);
+  return pendingUsers ? undefined : user;
+}
+
+function selectUser(topology: string, users: readonly ClientUser[], name: string | undefined): ClientUser | undefined {
   const [first] = users;
   const names = users.map((user) => user.name).join(', ');
   if (name === undefined && users.length <= 1) return first;
@@ -218,9 +232,17 @@ export function clientEnvironment(facts: ClientFacts, prefix = 'REDIS', user?: s
   const variables: Record<string, string> = {
     [`${prefix}_SENTINELS`]: facts.sentinels.join(','),
     [`${prefix}_MASTER_NAME`]: facts.masterName,
+    ...serviceVariables(facts, prefix),
     ...(tls && { [`${prefix}_TLS`]: 'true' }),
     ...(chosen && { [`${prefix}_USERNAME`]: chosen.name }),
     ...Object.fromEntries(secrets.map(({ variable, directory, file }) => [variable, `${directory}/${file}`])),
   };
   return { variables, secrets };
+}
+
+/** Returns the variables with the addresses of the master and read Services, each with and without its port. */
+export function serviceVariables({ master, read }: ClientFacts, prefix = 'REDIS'): Record<string, string> {
+  const variablesOf = (name: string, address: string | undefined) =>
+    address === undefined ? {} : { [name]: address, [`${name}_HOST`]: address.replace(/:\d+$/, '') };
+  return { ...variablesOf(`${prefix}_MASTER`, master), ...variablesOf(`${prefix}_READ`, read) };
 }

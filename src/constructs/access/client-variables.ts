@@ -1,11 +1,11 @@
-import type { ClientFacts, ClientUser } from './client-facts.js';
+import { type ClientFacts, type ClientUser, serviceVariables } from './client-facts.js';
 
 /**
  * Returns the data of the ConfigMap `<name>-client`, which applications use with `envFrom` or as a volume. The variable
  * names match those that `bind()` sets. The data contains no passwords, only the names and keys of their Secrets.
  */
 export function clientVariables(facts: ClientFacts): Record<string, string> {
-  const { sentinels, master, password, sentinelPassword, users, tls } = facts;
+  const { sentinels, password, sentinelPassword, users, tls } = facts;
   const [redisPort, sentinelPort] = facts.ports;
   const labels = Object.entries(facts.labels).map(([key, value]) => `${key}=${value}`);
   return {
@@ -16,7 +16,7 @@ export function clientVariables(facts: ClientFacts): Record<string, string> {
     REDIS_SENTINEL_PORT: String(sentinelPort),
     REDIS_SERVER_PORT: String(redisPort),
     REDIS_MASTER_NAME: facts.masterName,
-    ...(master && { REDIS_MASTER: master, REDIS_MASTER_HOST: hostAndPort(master).host }),
+    ...serviceVariables(facts),
     REDIS_CLIENT_LABEL: labels.join(','),
     ...(users && { REDIS_USERS_JSON: JSON.stringify(users.map(userFields)), ...singleUserVariables(users) }),
     ...(password && { REDIS_SECRET: password.name, REDIS_SECRET_KEY: password.key }),

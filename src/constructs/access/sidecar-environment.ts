@@ -11,7 +11,7 @@ export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}
   const { prefix = 'REDIS', user } = options;
   const { port, readPort } = portsOf(optionsOf(options.sidecar) ?? {});
   const { secrets, variables } = clientEnvironment(
-    { ...facts, tls: undefined, sentinelPassword: undefined },
+    { ...facts, tls: undefined, master: undefined, read: undefined, sentinelPassword: undefined },
     prefix,
     user,
   );

@@ -121,6 +121,20 @@ export class Network {
     return this.mode === 'clients' && !this.from.some(isAnyAddress) && !admitsAll;
   }
 
+  /**
+   * Whether a client in another namespace may be admitted. Returns true if that depends on labels or addresses that are
+   * known only in the cluster.
+   * @internal
+   */
+  mayAdmit(namespace: string): boolean {
+    const mayMatch = ({ ipBlock, namespaceSelector }: NetworkPeer) => {
+      const name = namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'];
+      return name === undefined ? Boolean(ipBlock ?? namespaceSelector) : name === namespace;
+    };
+    if (this.mode !== 'clients' || this.namespaces.includes(namespace) || this.from.some(mayMatch)) return true;
+    return this.ingress.some(({ from = [] }) => from.length === 0 || from.some(mayMatch));
+  }
+
   // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
 }

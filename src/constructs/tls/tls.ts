@@ -11,13 +11,14 @@ export type TlsClients = (typeof TLS_CLIENTS)[number];
 export const TLS_CLIENTS = ['none', 'optional', 'required'] as const;
 
 /**
- * A stage of enabling or disabling TLS on a running topology. Both stages accept TLS and plain text on the same ports.
- * In the `accept` stage, the topology's own components connect in plain text. In the `prefer` stage, they use TLS.
+ * A stage of enabling or disabling TLS on a running topology. All stages accept TLS and plain text on the same ports.
+ * With `accept`, all connections use plain text. With `internal`, the topology's own components use TLS. With `prefer`,
+ * the settings for applications use TLS too.
  * @useDeclaredType
  */
 export type TlsTransition = (typeof TLS_TRANSITIONS)[number];
 
-export const TLS_TRANSITIONS = ['accept', 'prefer'] as const;
+export const TLS_TRANSITIONS = ['accept', 'internal', 'prefer'] as const;
 
 /** Options that all `Tls` methods accept. */
 export interface TlsOptions {
@@ -27,9 +28,9 @@ export interface TlsOptions {
    */
   readonly clients?: TlsClients;
   /**
-   * A temporary stage for enabling or disabling TLS on a running topology. To enable TLS, roll out `accept`, then
-   * `prefer`, then remove this setting. To disable TLS, reverse the order. Both stages also accept plain-text
-   * connections.
+   * A temporary stage for enabling or disabling TLS on a running topology. To enable TLS, roll out `accept`,
+   * `internal` and `prefer`, and then remove this setting. To disable TLS, reverse the order. All stages also accept
+   * plain-text connections.
    * @default - only TLS connections are accepted
    */
   readonly transition?: TlsTransition;
@@ -124,11 +125,20 @@ export class Tls {
   }
 
   /**
-   * Whether clients and the topology's own components connect with TLS.
+   * Whether the topology's own components connect with TLS.
    * @internal
    */
   get isInUse(): boolean {
     return this.transition !== 'accept';
+  }
+
+  /**
+   * Whether applications get the TLS settings. They follow one stage after the components, because a client can verify
+   * a server's certificate only once every Sentinel announces host names.
+   * @internal
+   */
+  get isUsedByClients(): boolean {
+    return this.isInUse && this.transition !== 'internal';
   }
 
   // This private member keeps other objects from matching the type, whose internal members are not published.

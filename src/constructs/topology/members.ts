@@ -67,7 +67,11 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
       drillUser: settings.verification?.drill?.mode === 'switchover' ? VERIFICATION_USER : undefined,
       hasBackupUser: hasBackupUser(settings),
     },
-    tls: settings.tls && { clients: settings.tls.clients, transition: settings.tls.transition },
+    tls: settings.tls && {
+      clients: settings.tls.clients,
+      // The stages `internal` and `prefer` differ only for applications, so a change between them replaces no server.
+      transition: settings.tls.transition === 'internal' ? 'prefer' : settings.tls.transition,
+    },
   };
 }
 

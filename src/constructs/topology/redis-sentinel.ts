@@ -140,7 +140,7 @@ export class RedisSentinel extends Construct {
     new ClientConfig(this, 'ClientConfig', { ...context.part, facts });
     const sidecar = new Sidecar(settings);
     new SidecarConfigMap(this, 'SidecarConfig', { ...context.part, sidecar });
-    this.clients = new ClientAccess(facts, sidecar, context.part);
+    this.clients = new ClientAccess(facts, sidecar, context.part, settings.network);
     this.masterService = addProxyService(context, 'master');
     this.readService = addProxyService(context, 'read');
 
@@ -176,7 +176,8 @@ export class RedisSentinel extends Construct {
    * Call the workload's `connections.allowTo()` if, and only if, its egress is already restricted. On an unrestricted
    * workload, that call blocks all other egress, including DNS.
    *
-   * A workload in another namespace needs the option `secret` for a password, and `caSecret` for TLS.
+   * A workload in another namespace needs the option `secret` for a password, and `caSecret` for TLS. Synthesis fails
+   * if the NetworkPolicy blocks that namespace.
    *
    * @param target A workload or a container from cdk8s-plus.
    * @throws `Error` if the container or the ACL user does not exist, or if the container is already bound with the same
@@ -241,6 +242,7 @@ export class RedisSentinel extends Construct {
           'Use Network.clients(), or pass { isolation: PodConnectionsIsolation.POD } to allowTo().',
       );
     }
+    this.clients.addForeignPolicy();
     const { podSelector } = this.toNetworkPolicyPeerConfig();
     // Returns a derived object with the selector method. If the topology itself had that method, cdk8s-plus could
     // isolate the topology's pods by mistake.

@@ -99,15 +99,6 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'an unfinished TLS transition',
-    { agents: { 0: { transition: 'accept' }, 1: { transition: 'prefer' }, 2: { transition: 'prefer' } } },
-    'unhealthy',
-    [
-      'Connections without TLS are still accepted by cache-0 (tls.transition: accept).',
-      'Connections without TLS are still accepted by cache-1, cache-2 (tls.transition: prefer).',
-    ],
-  ],
-  [
     'clock skew',
     { agents: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
     'unhealthy',

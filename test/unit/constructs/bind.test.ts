@@ -3,7 +3,7 @@ import { Container, CronJob, Deployment, Pod, Secret } from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import { describe, expect, test } from 'vitest';
 import application from '../../../charts/application.js';
-import { Auth, RedisSentinel, SentinelAuth } from '../../../src/index.js';
+import { Auth, Network, RedisSentinel, type RedisSentinelProps, SentinelAuth, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
@@ -134,7 +134,7 @@ describe('bind', () => {
   });
 
   test('rejects a workload in another namespace unless it is given a copy of the Secret', () => {
-    const { chart, cache } = setup();
+    const { chart, cache } = setup({ network: Network.clients({ namespaces: ['shop'] }) });
     const shop = deployment(chart, 'shop');
     expect(() => cache.bind(shop)).toThrow(
       /'bind' must be given a 'secret', .* is in the namespace 'shop'.*'cache-auth' is in 'caches'/,
@@ -150,6 +150,78 @@ describe('bind', () => {
       "'bind' must be given a workload with the container 'worker', but 'chart/shop' has 'main'",
     );
     expect(() => cache.bind(new Deployment(chart, 'empty'))).toThrow(/with a container, but 'chart\/empty' has none/);
+  });
+
+  test('binds an init container, and starts the sidecar before it', () => {
+    const { chart, cache } = setup();
+    const shop = deployment(chart);
+    shop.addInitContainer({ name: 'migrate', image: IMAGE });
+    cache.bind(shop, { container: 'migrate', sidecar: true });
+    cache.bind(shop, { sidecar: true });
+    const [proxy, migrate, ...others] = manifest(chart, 'Deployment').spec.template.spec.initContainers;
+    expect(proxy).toMatchObject({ name: 'cache-proxy', restartPolicy: 'Always' });
+    expect(environment(migrate)).toMatchObject({ REDIS_HOST: '127.0.0.1' });
+    expect(others).toEqual([]);
+  });
+
+  test('gives the addresses of the master and read Services', () => {
+    expect(bound({ access: { master: true, read: true } })).toMatchObject({
+      REDIS_MASTER: 'cache-master.caches.svc.cluster.local:6379',
+      REDIS_MASTER_HOST: 'cache-master.caches.svc.cluster.local',
+      REDIS_READ: 'cache-read.caches.svc.cluster.local:6379',
+    });
+  });
+
+  const named = (name: string) => ({ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } });
+
+  test.each([
+    ['the default policy', undefined, false],
+    ['a policy for another namespace', Network.clients({ namespaces: ['blog'], from: [named('mail')] }), false],
+    ['a policy for pods in its own namespace', Network.clients({ from: [{ podSelector: {} }] }), false],
+    ['a peer with that name', Network.clients({ from: [named('shop')] }), true],
+    ['a peer with a label', Network.clients({ from: [{ namespaceSelector: { matchLabels: { a: 'b' } } }] }), true],
+    ['an open network', Network.open(), true],
+  ])('checks whether %s admits a workload in another namespace', (_, network, isAdmitted) => {
+    const { chart, cache } = setup({ network });
+    cache.bind(deployment(chart, 'shop'), { secret: 'copy' });
+    const synthesis = expect(() => chart.toJson());
+    if (isAdmitted) synthesis.not.toThrow();
+    else synthesis.toThrow("Network.clients({ namespaces: ['shop'] })");
+  });
+
+  test('accepts a workload in another namespace that allowTo() admits', () => {
+    const { chart, cache } = setup();
+    const shop = deployment(chart, 'shop');
+    cache.bind(shop, { secret: 'copy' });
+    shop.connections.allowTo(cache);
+    expect(() => chart.toJson()).not.toThrow();
+  });
+});
+
+describe('during a staged change, a bound workload', () => {
+  const users = [{ name: 'shop' }, { name: 'blog' }];
+
+  test('gets its user one stage after the servers', () => {
+    const inStage = (defaultUser: 'used' | 'open') =>
+      bound({ auth: Auth.fromSecret(undefined, { users, defaultUser }) }, { user: 'shop' });
+    expect(inStage('used')).toEqual(bound({}));
+    expect(inStage('open')).toMatchObject({ REDIS_USERNAME: 'shop' });
+  });
+
+  test('must name a valid user from the first stage on', () => {
+    const auth = Auth.fromSecret(undefined, { users, defaultUser: 'used' });
+    expect(() => bound({ auth }, { user: 'shopp' })).toThrow('Choose one of shop, blog');
+  });
+
+  test('gets TLS one stage after the Sentinels announce host names, which replaces no server', () => {
+    const [internal, prefer] = (['internal', 'prefer'] as const).map((transition) => ({
+      tls: Tls.fromSecret(undefined, { transition }),
+    }));
+    expect(bound(internal)).toEqual(bound({}));
+    expect(bound(prefer)).toMatchObject({ REDIS_TLS: 'true' });
+    expect(manifest(setup(internal).chart, 'StatefulSet').spec).toEqual(
+      manifest(setup(prefer).chart, 'StatefulSet').spec,
+    );
   });
 });
 
@@ -167,9 +239,17 @@ test('the example application passes Pod Security restricted and is bound', () =
   expect(environment(app)).toHaveProperty('REDIS_SENTINELS');
 });
 
-function setup() {
+function setup(props: RedisSentinelProps = {}) {
   const chart = new Chart(new App(), 'chart', { namespace: 'caches' });
-  return { chart, cache: new RedisSentinel(chart, 'cache', { name: 'cache' }) };
+  return { chart, cache: new RedisSentinel(chart, 'cache', { name: 'cache', ...props }) };
+}
+
+/** Returns the variables of a workload that is bound to a topology with these props. */
+function bound(props?: RedisSentinelProps, options = {}): Record<string, string> {
+  const { chart, cache } = setup(props);
+  cache.bind(deployment(chart), options);
+  const workloads = chart.toJson().filter((object: PlainObject) => object.kind === 'Deployment');
+  return environment(workloads.at(-1).spec.template.spec.containers[0]);
 }
 
 function deployment(chart: Chart, namespace?: string): Deployment {

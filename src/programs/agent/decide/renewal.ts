@@ -1,3 +1,4 @@
+import { CERTIFICATE_IN_USE } from '../../../contract/agent-status.js';
 import { type AgentEvent, event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
@@ -123,7 +124,8 @@ export function newRenewalMemory(): RenewalMemory {
  */
 export function decideRenewal(observed: RenewalObservation, memory: RenewalMemory): RenewalStep {
   const { current, polledAt, now } = observed;
-  if (memory.settled === current && !observed.announcesAddresses) return { memory, orders: [], why: 'in use' };
+  if (memory.settled === current && !observed.announcesAddresses)
+    return { memory, orders: [], why: CERTIFICATE_IN_USE };
   if (polledAt <= memory.polledAt) {
     return { memory, orders: [{ do: 'poll' }], why: 'checking which processes use the certificate' };
   }
@@ -140,7 +142,7 @@ export function decideRenewal(observed: RenewalObservation, memory: RenewalMemor
       memory: { settled: current, polledAt },
       orders: [],
       log: [event('certificate-in-use', { id: current })],
-      why: 'in use',
+      why: CERTIFICATE_IN_USE,
     };
   }
   if (own.id === undefined)

@@ -1,0 +1,65 @@
+import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
+import { containersOf, type Workload } from './kubernetes.js';
+import { readSummary } from './summary.js';
+
+/** A feature that a running topology turns on or off in stages, so that old and new pods stay compatible. */
+export interface StagedFeature {
+  readonly name: string;
+  /** The manifest fields that determine the stage. */
+  readonly field: string;
+  /** The stages from off to on, each as the setting that selects it. */
+  readonly stages: readonly string[];
+  /** The index of the first stage in which applications get the feature's settings. */
+  readonly applicationStage: number;
+  /** The documentation of the procedure. */
+  readonly guide: string;
+  /** Returns the index of the stage that the servers' StatefulSet specifies. */
+  stageOf(servers: Workload): number;
+}
+
+export const TLS_STAGES: StagedFeature = {
+  name: 'TLS',
+  field: 'agent TLS_DIR, TLS_TRANSITION',
+  stages: [
+    'no `tls`',
+    '`transition: accept`',
+    '`transition: internal`',
+    '`transition: prefer`',
+    '`tls` without `transition`',
+  ],
+  applicationStage: 3,
+  guide: 'docs/day-2.md#turn-tls-on-or-off',
+  stageOf(servers) {
+    if (settingOf(servers, 'TLS_DIR') === undefined) return 0;
+    const transition = settingOf(servers, 'TLS_TRANSITION');
+    if (transition !== 'prefer') return transition === 'accept' ? 1 : 4;
+    // The pods are the same in `internal` and `prefer`.
+    return servers.metadata.annotations?.[SUMMARY_ANNOTATION] && !readSummary(servers).client.tls ? 2 : 3;
+  },
+};
+
+export const USER_STAGES: StagedFeature = {
+  name: 'ACL users',
+  field: 'agent DEFAULT_USER',
+  stages: ['no `users`', '`defaultUser: used`', '`defaultUser: open`', '`users` without `defaultUser`'],
+  applicationStage: 2,
+  guide: 'docs/day-2.md#turn-on-acl-users',
+  stageOf: (servers) => ['used', 'open', 'closed'].indexOf(settingOf(servers, 'DEFAULT_USER') ?? '') + 1,
+};
+
+export const STAGED_FEATURES = [USER_STAGES, TLS_STAGES] as const;
+
+/** Describes the commit that follows a stage. `direction` is 1 to turn the feature on, and -1 to turn it off. */
+export function nextCommit(feature: StagedFeature, stage: number, direction: 1 | -1): string | undefined {
+  const { name, stages, applicationStage } = feature;
+  const next = stages[stage + direction];
+  if (next === undefined) return undefined;
+  if (direction === 1 && stage === applicationStage) return `once every application uses ${name}, commit ${next}`;
+  if (direction === -1 && stage === applicationStage - 1) return `once no application uses ${name}, commit ${next}`;
+  return `commit ${next}`;
+}
+
+function settingOf({ spec }: Workload, variable: string): string | undefined {
+  const agent = containersOf(spec.template.spec).find(({ name }) => name === 'agent');
+  return agent?.env?.find(({ name }) => name === variable)?.value;
+}

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { evaluate } from '../../../src/cli/status/evaluate.js';
+import { objectsOf } from './diff/topologies.js';
+import { observed } from './support/observed.js';
+
+const users = (stage: string) => `auth: { secret: {}, users: [{ name: shop }], defaultUser: ${stage} }`;
+const tls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
+
+/** Returns the text of the findings about stages. `why` is the state of the last pod's certificate. */
+function report(topology: string, { updatedReplicas = 3, why = 'in use' } = {}): string {
+  const status = { replicas: 3, readyReplicas: 3, updatedReplicas };
+  const found = objectsOf(topology).flatMap((object) => (object.kind === 'StatefulSet' ? { ...object, status } : []));
+  const agent = (why: string) => ({ certificate: { why, expires: '2028-01-01T00:00:00Z', days: 365 } });
+  const { findings } = evaluate({
+    ...observed({ agents: [agent('in use'), agent('in use'), agent(why)] }),
+    objects: { inventory: [], found, unreadable: {}, pods: [] },
+  });
+  return findings.flatMap(({ message, fix }) => (message.includes(': stage ') ? `${message} ${fix}` : [])).join('\n');
+}
+
+test.each([
+  [users('used'), /stage 1 of 3 .* is complete.* To continue, commit `defaultUser: open`/],
+  [users('open'), /stage 2 of 3 .* once every application uses ACL users, commit `users` without `defaultUser`/],
+  [tls('accept'), /stage 1 of 4 .* is complete.* To continue, commit `transition: internal`/],
+  [tls('internal'), /stage 2 of 4 .* commit `transition: prefer`.* once no application uses TLS, commit .*accept/],
+  [tls('prefer'), /stage 3 of 4 .* once every application uses TLS, commit `tls` without `transition`/],
+  [`${users('closed')}\ntls: { secret: {} }`, /^$/],
+])('status names the complete stage and the next commit for %s', (topology, expected) => {
+  expect(report(topology)).toMatch(expected);
+});
+
+test('a stage is not complete while an old pod runs', () => {
+  expect(report(users('used'), { updatedReplicas: 2 })).toMatch(/is in progress: not all pods of cache .* Wait/);
+});
+
+test('a TLS stage is not complete while a Sentinel waits for its restart', () => {
+  expect(report(tls('internal'), { why: 'the local Sentinel restarts next' })).toMatch(/is in progress: in cache-2/);
+});
