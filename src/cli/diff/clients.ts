@@ -1,9 +1,10 @@
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
-import { INSTANCE } from '../../contract/labels.js';
+import { INSTANCE, topologyOf } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { containersOf } from '../shared/kubernetes.js';
-import { type DiffRule, ifBoth } from './finding.js';
+import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
+import { containersOf, podSpecsIn } from '../shared/kubernetes.js';
+import { type DiffRule, type DiffSides, ifBoth, type RuleFinding } from './finding.js';
 import { textOf } from './normalize.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
@@ -29,23 +30,17 @@ export const CLIENTS: readonly DiffRule[] = [
   ),
   {
     area: 'clients',
-    field: 'ConfigMap REDIS_SECRET, REDIS_SECRET_KEY',
-    read: passwordLocation,
-    describe: (to, from) => {
-      if (to === undefined) return 'Clients no longer need a password';
-      if (from === undefined) return `Clients need the password in ${to}`;
-      return `Clients read the password from ${to} instead of ${from}. Both must contain the same password during the rolling update`;
-    },
+    field: 'ConfigMap REDIS_SECRET, REDIS_USERS_JSON',
+    read: (topology) => topology.clientVariable('REDIS_USERS_JSON') ?? passwordLocation(topology),
+    describe: (to, from, sides) =>
+      usersOf(sides.before).length + usersOf(sides.after).length > 0 ? userChange(sides) : passwordChange(to, from),
   },
-  variableRule('REDIS_USERS_JSON', (to, from) => {
-    const [now, before] = [usersIn(to), usersIn(from)];
-    const removed = before.filter((name) => !now.includes(name));
-    const added = now.filter((name) => !before.includes(name));
-    if (removed.length > 0) return `Applications can no longer log in as ${removed.join(', ')}`;
-    return added.length > 0
-      ? `Applications can log in as ${added.join(', ')}`
-      : 'The passwords of the ACL users come from different Secrets or keys';
-  }),
+  {
+    area: 'clients',
+    field: 'agent GATEWAY_PORT',
+    read: ({ isDurable }) => String(isDurable),
+    describe: (_, __, { after }) => portChange(after),
+  },
   variableRule('REDIS_MASTER', (to, from) => {
     if (to === undefined) return `The master Service ${from} is removed. Clients that use it must connect another way`;
     return from === undefined
@@ -56,11 +51,14 @@ export const CLIENTS: readonly DiffRule[] = [
     area: 'clients',
     field: 'agent MIN_REPLICAS',
     read: (topology) =>
-      topology.profile === 'strict' && !topology.setting('GATEWAY_PORT') ? topology.setting('MIN_REPLICAS') : undefined,
-    describe: ifBoth(
-      (to, from) =>
-        `A write that must not be lost now needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first. The guarantee is weaker during the rollout (see docs/guarantees.md)`,
-    ),
+      topology.profile === 'strict' && !topology.isDurable ? topology.setting('MIN_REPLICAS') : undefined,
+    describe: ifBoth((to, from) => ({
+      message: `A write that must not be lost now needs \`WAIT ${to}\` instead of \`WAIT ${from}\``,
+      overlap: {
+        message: 'The guarantee is weaker during the rollout',
+        advice: `Use \`WAIT ${Math.max(Number(to), Number(from))}\` from before the change until after it. See docs/guarantees.md#the-promise-of-strict`,
+      },
+    })),
   },
   {
     area: 'clients',
@@ -145,6 +143,63 @@ function addresses(list: string | undefined): string {
   return (list ?? '').replaceAll(',', ', ');
 }
 
-function usersIn(json: string | undefined): string[] {
-  return json === undefined ? [] : (JSON.parse(json) as { name: string }[]).map(({ name }) => name);
+function passwordChange(to: string | undefined, from: string | undefined): string | RuleFinding {
+  if (to === undefined) return 'Clients no longer need a password';
+  if (from === undefined) return `Clients need the password in ${to}`;
+  return {
+    message: `Clients read the password from ${to} instead of ${from}`,
+    overlap: { message: 'Both must contain the same password during the rolling update' },
+  };
+}
+
+function userChange({ before, after }: DiffSides): string | RuleFinding {
+  const [old, now] = [usersOf(before), usersOf(after)];
+  if (old.length === 0) return `Applications log in as ${now.join(', ')} instead of the default user`;
+  if (now.length === 0) return `Applications log in as the default user instead of ${old.join(', ')}`;
+  const removed = old.filter((name) => !now.includes(name));
+  const added = now.filter((name) => !old.includes(name));
+  const message = [
+    ...(removed.length > 0 ? [`Applications can no longer log in as ${removed.join(', ')}`] : []),
+    ...(added.length > 0 ? [`Applications can log in as ${added.join(', ')}`] : []),
+  ].join('. ');
+  if (added.length === 0) return message || 'The passwords of the ACL users come from different Secrets or keys';
+  const advice = 'Give a new user to its application in a later commit, because the old pods refuse that user';
+  const early = boundUsersOf(after).find((name) => added.includes(name));
+  if (early === undefined) return { message, overlap: { advice } };
+  return { message, overlap: { outcome: 'outage', message: `A workload is already bound to ${early}`, advice } };
+}
+
+function portChange(after: TopologyManifest): RuleFinding {
+  const restart = 'Restart the pods with a sidecar proxy that `bind()` did not add. It reads its ports only at startup';
+  const overlap = { message: 'Reads from a replica can fail until all pods are replaced' };
+  if (after.isDurable) {
+    return {
+      message: `Every reply waits for a replica. Sentinels send clients to the ports ${RELAY_MASTER_PORT} and ${RELAY_READ_PORT} instead of 6379`,
+      advice: `First allow these ports in the applications' own NetworkPolicies. ${restart}`,
+      overlap,
+    };
+  }
+  const leaving = { message: 'Sentinels send clients to port 6379 again', advice: restart };
+  if (after.profile === 'strict') return { ...leaving, overlap };
+  return {
+    ...leaving,
+    overlap: {
+      outcome: 'outage',
+      message: 'The Services no longer expose the ports of `profile: durable`, so clients cannot reach the old pods',
+      advice: 'Switch to `profile: strict` first, and wait until every pod is replaced',
+    },
+  };
+}
+
+/** Returns the ACL users that the client settings offer to applications. */
+function usersOf(topology: TopologyManifest): string[] {
+  const users: { name: string }[] = JSON.parse(topology.clientVariable('REDIS_USERS_JSON') ?? '[]');
+  return users.map(({ name }) => name);
+}
+
+/** Returns the users that `bind()` has given to the application workloads in the same manifests. */
+function boundUsersOf({ objects }: TopologyManifest): string[] {
+  return podSpecsIn(objects.filter(({ metadata }) => topologyOf(metadata.labels) === undefined))
+    .flatMap(containersOf)
+    .flatMap(({ env = [] }) => env.flatMap(({ name, value = '' }) => (name.endsWith('_USERNAME') ? value : [])));
 }

@@ -4,8 +4,8 @@ import type { KubeObject } from '../shared/kubernetes.js';
 import { withTargetFlags } from '../shared/suggested.js';
 import { CLIENTS } from './clients.js';
 import { COST } from './cost.js';
-import { DURABLE } from './durable.js';
-import { AREAS, type DiffFinding, type DiffRule } from './finding.js';
+import { DATA_SOURCES } from './data-sources.js';
+import { AREAS, type DiffFinding, type DiffRule, type DiffSides, type Fact } from './finding.js';
 import { GUARANTEES } from './guarantees.js';
 import { immutableFieldFindings } from './immutable.js';
 import { NEW_TOPOLOGY_ONLY } from './new-topology.js';
@@ -13,6 +13,7 @@ import { textOf } from './normalize.js';
 import { PODS } from './pods.js';
 import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
+import { judge, type Verdict } from './verdict.js';
 import { VOLUMES } from './volumes.js';
 
 /** The differences between two versions of one topology. */
@@ -20,6 +21,8 @@ export interface Comparison {
   readonly topology: string;
   /** Whether the topology was added, removed, changed or left unchanged. */
   readonly change: 'new' | 'gone' | 'changed' | 'none';
+  /** The forecast for the change as a whole. Undefined unless `change` is `changed`. */
+  readonly verdict?: Verdict;
   /** The effects of the change, most severe first. */
   readonly findings: readonly DiffFinding[];
   /** The added, changed and removed objects, such as `Service cache`. Empty when comparing with a live cluster. */
@@ -53,10 +56,10 @@ export interface TopologyPair {
 /** All rules that `diff` uses to describe a change. Immutable Kubernetes fields are checked in immutable.ts. */
 export const RULES: readonly DiffRule[] = [
   ...TOPOLOGY,
+  ...DATA_SOURCES,
   ...NEW_TOPOLOGY_ONLY,
   ...PODS,
   ...VOLUMES,
-  ...DURABLE,
   ...GUARANTEES,
   ...CLIENTS,
   ...COST,
@@ -85,27 +88,28 @@ export function compare({
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
   const old = byName(before);
-  const findings = [
+  const facts = [
     ...[...byName(after)].flatMap(([name, object]) => immutableFieldFindings(old.get(name), object)),
     ...RULES.flatMap((rule) => applyRule(rule, sides)),
-  ].sort(
+  ];
+  if (facts.length === 0 && Object.values(objects).every((names) => names.length === 0)) {
+    return { topology, change: 'none', findings: [], objects };
+  }
+  const { verdict, findings } = judge(facts, sides);
+  findings.sort(
     (one, other) =>
       ORDER.indexOf(one.kind) - ORDER.indexOf(other.kind) || AREAS.indexOf(one.area) - AREAS.indexOf(other.area),
   );
-  const isSame = findings.length === 0 && Object.values(objects).every((names) => names.length === 0);
   const targetFlags = place ?? { namespace: sides.after.workload('server')?.metadata.namespace };
   const withFlags = findings.map((finding) =>
     finding.commands
       ? { ...finding, commands: finding.commands.map((command) => withTargetFlags(targetFlags, command)) }
       : finding,
   );
-  return { topology, change: isSame ? 'none' : 'changed', findings: withFlags, objects };
+  return { topology, change: 'changed', verdict, findings: withFlags, objects };
 }
 
-function applyRule(
-  { area, field, read, describe }: DiffRule,
-  sides: Parameters<DiffRule['describe']>[2],
-): DiffFinding[] {
+function applyRule({ area, field, read, describe }: DiffRule, sides: DiffSides): Fact[] {
   const [from, to] = [read(sides.before), read(sides.after)];
   if (from === to) return [];
   const result = describe(to, from, sides);
@@ -114,12 +118,12 @@ function applyRule(
 }
 
 function removed(topology: TopologyManifest): DiffFinding {
-  const hasVolumes = topology.workloads.some(({ spec }) => (spec.volumeClaimTemplates ?? []).length > 0);
+  const keepsVolumes = topology.keepsVolumes('whenDeleted');
   return {
     area: 'topology',
     kind: 'danger',
     field: 'metadata.name',
-    message: `The topology '${topology.name}' is removed. Pruning (Argo CD, Flux) deletes its servers${hasVolumes ? ', and leaves their volumes' : ' with their data'}`,
+    message: `The topology '${topology.name}' is removed. Pruning (Argo CD, Flux) deletes its servers${keepsVolumes ? ', and leaves their volumes' : ' with their data'}`,
     advice: `If you only renamed or moved it, set \`name: ${topology.name}\` in its file or its props`,
   };
 }

@@ -24,11 +24,20 @@ export interface DiffFinding {
   readonly commands?: readonly string[];
 }
 
-/**
- * The effect that a `diff` rule reports: a `DiffFinding` without `area` and `field`, which come from the rule itself.
- * `kind` defaults to `change`.
- */
-export type RuleFinding = Omit<DiffFinding, 'area' | 'field' | 'kind'> & { readonly kind?: DiffFinding['kind'] };
+/** A finding before the verdict about the whole change is known. Its message must hold under every verdict. */
+export interface Fact extends DiffFinding {
+  /** The outcome that this fact forces on the whole change. @default - none */
+  readonly outcome?: 'recreated' | 'stalled' | 'outage' | 'interrupted';
+  /**
+   * The additions that apply only if old and new pods run side by side, which they do unless the topology is stopped
+   * before or after the change. The outcome `outage` makes the finding dangerous.
+   * @default - none
+   */
+  readonly overlap?: Partial<Pick<Fact, 'message' | 'advice' | 'outcome'>>;
+}
+
+/** The part of a `Fact` that a `diff` rule returns. `kind` defaults to `change`. */
+export type RuleFinding = Omit<Fact, 'area' | 'field' | 'kind'> & { readonly kind?: DiffFinding['kind'] };
 
 export interface DiffSides {
   readonly before: TopologyManifest;

@@ -29,7 +29,7 @@ export function grouped(all: readonly Comparison[]): Group[] {
   });
 }
 
-function withPlaceholders({ topology, change, findings, objects }: Comparison): Omit<Comparison, 'topology'> {
+function withPlaceholders({ topology, change, verdict, findings, objects }: Comparison): Omit<Comparison, 'topology'> {
   // Replace the topology's name only if the text uses it as an object's name. A name such as `cache` can also occur as
   // an ordinary word.
   const name = posix.basename(topology).replaceAll(/[^\w-]/g, '\\$&');
@@ -57,6 +57,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
     isShown ? list.map((object) => object.replace(` ${name}`, ' NAME').replace(/-[0-9a-f]{8,}\b/, '-HASH')) : [];
   return {
     change,
+    verdict: verdict && { ...verdict, forecast: text(verdict.forecast) },
     findings: findings.map(finding),
     objects: { new: names(objects.new), changed: names(objects.changed), gone: names(objects.gone) },
   };

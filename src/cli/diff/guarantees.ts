@@ -12,28 +12,29 @@ function settingRule(name: string, describe: (to: string, from: string) => strin
   return rule(`agent ${name}`, (topology) => topology.setting(name), describe);
 }
 
+/** Creates the `diff` rule for one row of "What can be lost" in docs/guarantees.md. */
+function lossRule(field: string, event: string, loss: DiffRule['read']): DiffRule {
+  const read = (topology: TopologyManifest) => (topology.isDurable ? NO_LOSS : loss(topology));
+  return rule(field, read, (to, from) => `${event} loses ${to} (before: ${from})`);
+}
+
+const NO_LOSS = 'no acknowledged write';
+
 /** The rules for changes to durability and availability guarantees. */
 export const GUARANTEES: readonly DiffRule[] = [
-  rule(
-    'agent MIN_REPLICAS, MAX_LAG',
-    isolationLoss,
-    (to, from) => `In a network partition, an isolated master may lose ${to}, instead of ${from}`,
-  ),
+  lossRule('agent FENCE, GATEWAY_PORT', 'A failure of the master', masterFailureLoss),
+  lossRule('agent MIN_REPLICAS, MAX_LAG', 'A partition that isolates the master', isolationLoss),
+  lossRule('redis.conf appendonly, appendfsync, save', 'A power failure of all nodes', powerFailureLoss),
   rule('agent MIN_REPLICAS', writeCondition, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
     to === 'yes'
-      ? 'A write that `WAIT` confirmed survives any single failure. A failover needs a majority of the agents, and waits until a server provably has every confirmed write. Clients and Sentinels cannot run `REPLICAOF`'
-      : 'A write that `WAIT` confirmed may be lost if one server fails. In a partition, two masters may accept writes for a second or two. If the last master does not return after a full outage, the most up-to-date server takes over',
+      ? 'A failover needs a majority of the agents, and waits until a server provably has every confirmed write. Clients and Sentinels cannot run `REPLICAOF`'
+      : 'A failover needs only a majority of the Sentinels. If the last master does not return after a full outage, the most up-to-date server takes over',
   ),
   rule(
     'agent DOWN_AFTER_MS',
     (topology) => seconds(topology.setting('DOWN_AFTER_MS')),
     (to, from) => `A master that does not reply is considered down after ${to}, instead of ${from}`,
-  ),
-  rule(
-    'redis.conf appendonly, appendfsync, save',
-    powerFailureLoss,
-    (to, from) => `A power failure of all nodes loses ${to}, instead of ${from}`,
   ),
   rule(
     'redis.conf maxmemory-policy',
@@ -75,11 +76,18 @@ export const GUARANTEES: readonly DiffRule[] = [
  */
 const LAG_MARGIN_SECONDS = 2;
 
-function isolationLoss(topology: TopologyManifest): string | undefined {
-  const replicas = topology.setting('MIN_REPLICAS');
-  if (replicas === undefined) return undefined;
-  if (replicas === '0') return 'every write that it accepts until the partition heals';
-  return `${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
+function masterFailureLoss({ profile }: TopologyManifest): string {
+  return `the writes that are not replicated yet${profile === 'strict' ? ', but none that `WAIT` confirmed' : ''}`;
+}
+
+function isolationLoss(topology: TopologyManifest): string {
+  // The loss is bounded only if a minority of the pods cannot contain enough replicas for the master to accept writes.
+  const largestMinority = Math.ceil(topology.servers / 2) - 1;
+  const replicas = Number(topology.setting('MIN_REPLICAS'));
+  if (replicas === 0 || replicas < largestMinority || topology.workload('sentinel')) {
+    return 'up to all writes until the partition heals';
+  }
+  return `up to ${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
 }
 
 function writeCondition(topology: TopologyManifest): string | undefined {
@@ -94,7 +102,7 @@ function powerFailureLoss(topology: TopologyManifest): string | undefined {
   if (appendOnly === undefined) return undefined;
   if (topology.setting('PERSISTENT') === 'no') return 'all data';
   if (appendOnly === 'no') return 'the writes since the last snapshot';
-  return topology.directive('appendfsync') === 'always' ? 'nothing' : 'the last second';
+  return topology.directive('appendfsync') === 'always' ? NO_LOSS : 'the last second';
 }
 
 function evictionText(policy: string): string {

@@ -2,27 +2,13 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { Names } from '../../contract/names.js';
 import type { Workload } from '../shared/kubernetes.js';
+import { RESTORE_IN_PLACE } from './data-sources.js';
 import { type DiffRule, ifBoth } from './finding.js';
 import { listed } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
-const RESTORE_IN_PLACE = 'To replace the data of a running topology, run `cdkrs restore`';
-
 /** The `diff` rules for changes that Kubernetes accepts, but that work as intended only on a new topology. */
 export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
-  {
-    area: 'topology',
-    field: 'agent RECEIVE',
-    // Standbys are exempt, because an existing topology can become a standby and receive data at any time.
-    read: (topology) => (topology.setting('STANDBY') === 'yes' ? undefined : topology.setting('RECEIVE')),
-    describe: (to) =>
-      to && {
-        kind: 'danger',
-        message:
-          '`restore` and `migrateFrom` only load data into a new topology. The existing topology keeps its data, and nothing is loaded',
-        advice: `To load the data, create a topology with another name. ${RESTORE_IN_PLACE}`,
-      },
-  },
   {
     area: 'topology',
     field: `Job FOLDER, ${SELECTOR_VARIABLE}`,
@@ -72,8 +58,8 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
     read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
     describe: ifBoth((to, from) => ({
       kind: 'danger',
-      message: `At startup, servers load ${to} instead of ${from}. Existing files are not converted, so if all pods stop before the update has finished, they restart without the data`,
-      advice: 'Take a backup, and apply this change as a rolling update. Do not stop all servers to apply it',
+      message: `At startup, servers load ${to} instead of ${from}. Existing files are not converted, so a server has no data until it has copied it from a running master`,
+      advice: 'Take a backup. Apply this change while the servers run, and never while all of them are stopped',
     })),
   },
   {
@@ -87,6 +73,7 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
       if (!to || !from || !hasVolumes || !keepsGroup) return;
       return {
         kind: 'danger',
+        outcome: 'stalled',
         message: `The servers run as user ${to}, but only user ${from} can read the files on their volumes`,
         advice: 'Change `pod.securityContext.fsGroup` too, so that Kubernetes updates the permissions',
       };

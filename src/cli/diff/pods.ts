@@ -1,11 +1,10 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import type { Component } from '../../contract/labels.js';
-import { recorded } from '../../simulator/scenarios/measured.js';
 import type { Workload } from '../shared/kubernetes.js';
 import { containersOf } from '../shared/kubernetes.js';
 import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { templateText, textOf } from './normalize.js';
-import { counted, inSeconds, listed } from './phrases.js';
+import { counted, listed } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The rules for changes that replace, add or remove pods. */
@@ -14,10 +13,7 @@ export const PODS: readonly DiffRule[] = [
     (component): DiffRule => ({
       area: 'pods',
       field: `${component === 'proxy' ? 'Deployment' : 'StatefulSet'} spec.template`,
-      read: (topology) => {
-        const workload = topology.workload(component);
-        return workload && workload.spec.replicas !== 0 ? templateText(workload.spec.template) : undefined;
-      },
+      read: (topology) => podTemplateOf(topology, component),
       describe: (to, from, sides) => (to && from ? replaced(component, sides) : undefined),
     }),
   ),
@@ -40,36 +36,20 @@ export const PODS: readonly DiffRule[] = [
   },
 ];
 
-function replaced(component: Component, sides: DiffSides): string {
-  const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
-  const why = `Changes in the pods: ${listed(causes(before, after, sides))}`;
-  if (component === 'proxy') {
-    return `The proxies are replaced one at a time, and their clients reconnect. ${why}`;
-  }
-  const name = after.metadata.name;
-  const remaining = Math.min(before.spec.replicas ?? 0, after.spec.replicas ?? 0);
-  const pods = Array.from({ length: remaining }, (_, i) => `${name}-${remaining - 1 - i}`);
-  const pause = after.spec.minReadySeconds ?? 0;
-  const order = `${listed(pods)} are replaced in this order, each after the previous pod has been ready for ${pause} s`;
-  return [order, ...(component === 'server' ? [switchovers(sides, `${name}-0`)] : []), why].join('. ');
+/** Returns a component's pod template as text for comparison. Undefined if the component has no pods. */
+export function podTemplateOf(topology: TopologyManifest, component: Component): string | undefined {
+  const workload = topology.workload(component);
+  return workload && workload.spec.replicas !== 0 ? templateText(workload.spec.template) : undefined;
 }
 
-/**
- * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
- *
- * Pod 0 is replaced last, so there is only one switchover if pod 0 is the master. Otherwise there are usually two,
- * because the new master tends to be a pod that has not been replaced yet: among equally up-to-date replicas, the
- * lowest ordinal is promoted.
- */
-function switchovers({ after }: DiffSides, first: string): string {
-  const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
-  const times = `${inSeconds(gap)} (the median of ${runs} test runs${after.setting('TLS_DIR') ? ' without TLS' : ''}; the longest was ${inSeconds(maxGap)})`;
-  const fullSyncNote = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
-  return `If ${first} is the master, there is one switchover; otherwise there are usually two. Writes pause for ${times}. No write is lost${fullSyncNote}`;
+function replaced(component: Component, sides: DiffSides): string {
+  const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
+  const why = `Changes in the ${component === 'sentinel' ? 'Sentinel' : component} pods: ${listed(causes(before, after, sides))}`;
+  return component === 'proxy' ? `The proxies are replaced one at a time, and their clients reconnect. ${why}` : why;
 }
 
 function resized(before: TopologyManifest, after: TopologyManifest): string | RuleFinding {
-  if (before.isStopped) return 'All servers start';
+  if (before.isStopped) return `${counted(after.servers, 'server')} start`;
   if (after.isStopped) {
     const data =
       before.setting('PERSISTENT') === 'no' ? 'They have no volumes, so all data is lost' : 'Their volumes are kept';
@@ -88,15 +68,18 @@ function resized(before: TopologyManifest, after: TopologyManifest): string | Ru
   if (to < majority && !after.workload('sentinel')) {
     return {
       kind: 'danger',
+      outcome: 'outage',
       message: `${listed(others)} stop at once. An election still needs ${majority} of the previous ${from} pods, so the remaining ${to} may be left without a master`,
       advice: `Scale down to ${majority % 2 === 1 ? majority : majority + 1} servers first, and wait until every pod is replaced`,
     };
   }
-  const outage =
-    Number(before.setting('MIN_REPLICAS')) > to - 2
-      ? ' Until the master is updated, writes fail while a replica restarts.'
-      : '';
-  return `${listed(others)} stop. If the master is among them, a switchover happens first.${outage} Their Services and volumes stay until you delete them`;
+  const leftovers = after.keepsVolumes('whenScaled') ? 'Services and volumes' : 'Services';
+  const message = `${listed(others)} stop. If the master is among them, a switchover happens first. Their ${leftovers} stay until you delete them`;
+  if (Number(before.setting('MIN_REPLICAS')) <= to - 2) return message;
+  return {
+    outcome: 'interrupted',
+    message: `${message}. Until the master is updated, writes fail while a replica restarts`,
+  };
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */

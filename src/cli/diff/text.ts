@@ -11,11 +11,12 @@ const SUMMARY = { new: 'new', gone: 'gone', changed: 'changed', none: 'no change
 /** The width of the left column, which shows a finding's severity or area. */
 const MARGIN = 12;
 
-export function comparisonText({ topology, change, findings, objects, members }: Group): string {
+export function comparisonText({ topology, change, verdict, findings, objects, members }: Group): string {
   const rest = othersText(objects, findings);
   return [
     `${colored('bold', topology)}: ${summary(change, findings)}`,
     ...(members === undefined ? [] : wrapped(members, WIDTH)),
+    ...(verdict ? ['', ...wrapped(`${plain(verdict.forecast)}.`, WIDTH)] : []),
     ...findings.flatMap((finding, i) => {
       // Blank lines set rejected and dangerous changes apart from the rest.
       const isApart = i === 0 || finding.kind !== 'change' || findings[i - 1]?.kind !== 'change';
@@ -33,12 +34,13 @@ function findingLines({ kind, area, message, advice, commands = [] }: DiffFindin
   return [`${mark}${first}`, ...below.map((line) => `${' '.repeat(MARGIN)}${line}`)];
 }
 
-export function comparisonMarkdown({ topology, change, findings, objects, members }: Group): string {
+export function comparisonMarkdown({ topology, change, verdict, findings, objects, members }: Group): string {
   const of = (kind: DiffFinding['kind']) => findings.filter((finding) => finding.kind === kind);
   const rest = othersText(objects, findings);
   return [
     `### \`${topology}\`: ${summary(change, findings)}`,
     ...(members === undefined ? [] : ['', `\`${members}\``]),
+    ...(verdict ? ['', `${verdict.forecast}.`] : []),
     ...section('Kubernetes refuses', of('refused')),
     ...section('Dangerous', of('danger')),
     ...section('Effects', of('change')),
@@ -75,7 +77,7 @@ function summary(change: Comparison['change'], findings: readonly DiffFinding[])
 function othersText(objects: Comparison['objects'], findings: readonly DiffFinding[]): string | undefined {
   const named = [...objects.new, ...objects.changed, ...objects.gone];
   if (findings.length > 0 || named.length === 0) return undefined;
-  return `No pod is replaced, and clients are not affected. Objects that differ: ${named.join(', ')}`;
+  return `Objects that differ: ${named.join(', ')}`;
 }
 
 function plain(text: string): string {

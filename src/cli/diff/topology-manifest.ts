@@ -79,6 +79,17 @@ export class TopologyManifest {
     return set.spec.replicas || (this.setting(`${component.toUpperCase()}S`)?.split(/[ ,]/).length ?? 0);
   }
 
+  /** Whether the servers have volumes that outlive the deletion or the scale-down of their StatefulSet. */
+  keepsVolumes(event: 'whenDeleted' | 'whenScaled'): boolean {
+    const set = this.workload('server');
+    return claimsOf(set).size > 0 && set?.spec.persistentVolumeClaimRetentionPolicy?.[event] !== 'Delete';
+  }
+
+  /** Whether the topology has the `durable` profile, for which `profile` returns `strict`. */
+  get isDurable(): boolean {
+    return this.setting('GATEWAY_PORT') !== undefined;
+  }
+
   get isStopped(): boolean {
     return this.workload('server')?.spec.replicas === 0;
   }

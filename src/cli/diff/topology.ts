@@ -1,10 +1,13 @@
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
+import { nextCommit, STAGED_FEATURES, type StagedFeature } from '../shared/stages.js';
 import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The first Redis version whose data files Valkey cannot read. */
 const FIRST_INCOMPATIBLE_REDIS = '7.4';
+
+const MIGRATE = 'See docs/migration.md#migrate-to-another-topology';
 
 /** The `diff` rules for changes to the whole topology, such as its namespace, its engine or TLS. */
 export const TOPOLOGY: readonly DiffRule[] = [
@@ -14,8 +17,9 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
     describe: (to, from) => ({
       kind: 'danger',
-      message: `The namespace changes from ${from} to ${to}. If the objects end up in a different namespace, a new, empty topology is created there, and pruning (Argo CD, Flux) deletes the old one`,
-      advice: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
+      outcome: 'recreated',
+      message: `The namespace changes from ${from} to ${to}. The data does not move to another namespace`,
+      advice: `Keep the namespace, or migrate the data. ${MIGRATE}`,
     }),
   },
   {
@@ -24,41 +28,15 @@ export const TOPOLOGY: readonly DiffRule[] = [
     read: engineOf,
     describe: ifBoth(describeEngineChange),
   },
-  stages(
-    'agent TLS_DIR, TLS_TRANSITION',
-    ['no TLS', '`transition: accept`', '`transition: prefer`', 'TLS only'],
-    (setting) =>
-      setting('TLS_DIR') === undefined ? 0 : ({ accept: 1, prefer: 2 }[setting('TLS_TRANSITION') ?? ''] ?? 3),
-    'Turn TLS on or off',
-  ),
-  stages(
-    'agent DEFAULT_USER',
-    ['no ACL users', '`defaultUser: used`', '`defaultUser: open`', 'ACL users only'],
-    (setting) => ({ used: 1, open: 2, closed: 3 })[setting('DEFAULT_USER') ?? ''] ?? 0,
-    'Turn on ACL users',
-  ),
-  {
-    area: 'topology',
-    field: 'agent PASSWORD_FILE',
-    read(topology) {
-      const file = topology.setting('PASSWORD_FILE');
-      return file && String(file !== 'none');
-    },
-    describe: ifBoth((to, _, { before }) =>
-      needsDowntime(
-        before,
-        `Servers require ${to === 'true' ? 'a' : 'no'} password`,
-        'pods with and without a password cannot connect to each other',
-      ),
-    ),
-  },
+  ...STAGED_FEATURES.map(stageRule),
+  passwordRule('PASSWORD_FILE', 'Servers'),
+  passwordRule('SENTINEL_PASSWORD_FILE', 'Sentinels'),
   {
     area: 'topology',
     field: 'agent MASTER_NAME',
     read: (topology) => topology.setting('MASTER_NAME'),
-    describe: ifBoth((to, from, { before }) =>
+    describe: ifBoth((to, from) =>
       needsDowntime(
-        before,
         `The Sentinel master name changes from \`${from}\` to \`${to}\``,
         'old and new Sentinels use different names, so they can lose their majority',
       ),
@@ -71,45 +49,55 @@ export const TOPOLOGY: readonly DiffRule[] = [
     describe: ifBoth((to, from) => ({
       kind: 'danger',
       message: `There are ${to} Sentinels in separate pods instead of ${from}. This change has not been tested while clients write`,
-      advice: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
+      advice: `Create a second topology, and migrate the data. ${MIGRATE}`,
     })),
   },
 ];
 
 /** Describes a change that is safe only if the servers are stopped before it. */
-function needsDowntime(before: TopologyManifest, change: string, risk: string): string | RuleFinding {
-  if (before.isStopped) return change;
+function needsDowntime(message: string, risk: string): RuleFinding {
+  const advice = 'Stop all servers first. See docs/day-2.md#apply-a-change-with-downtime';
+  return { message, overlap: { outcome: 'outage', message: `During a rolling update, ${risk}`, advice } };
+}
+
+function passwordRule(variable: string, owners: string): DiffRule {
   return {
-    kind: 'danger',
-    message: `${change}. During a rolling update, ${risk}`,
-    advice: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
+    area: 'topology',
+    field: `agent ${variable}`,
+    // Without a setting of their own, the Sentinels share the servers' password.
+    read: (topology) => ((topology.setting(variable) ?? topology.setting('PASSWORD_FILE')) === 'none' ? 'no' : 'a'),
+    describe: (to) =>
+      needsDowntime(`${owners} require ${to} password`, 'pods with and without a password cannot connect to each other'),
   };
 }
 
-type Setting = (name: string) => string | undefined;
-
-/**
- * Creates a `diff` rule for a setting that must be changed one stage at a time, such as turning on TLS.
- * @param names the descriptions of the stages, in order
- * @param section the heading in docs/day-2.md that explains the procedure
- */
-function stages(field: string, names: readonly string[], stageOf: (of: Setting) => number, section: string): DiffRule {
-  const read = (topology: TopologyManifest) =>
-    topology.setting('TOPOLOGY') && String(stageOf((name) => topology.setting(name)));
+/** Creates the `diff` rule for a feature that must be turned on or off one stage at a time. */
+function stageRule(feature: StagedFeature): DiffRule {
+  const { name, field, stages, guide } = feature;
+  const describe = (to: number, from: number): RuleFinding => {
+    const direction = to > from ? 1 : -1;
+    const message = `${name}: stage ${to} of ${stages.length - 1} (${stages[to]}) follows stage ${from} (${stages[from]})`;
+    if (to !== from + direction) {
+      const risk = 'This skips a stage, so old and new pods, or their clients, cannot connect to each other';
+      const advice = `Commit ${stages[from + direction]} first. See ${guide}`;
+      return { message, overlap: { outcome: 'outage', message: risk, advice } };
+    }
+    const next = nextCommit(feature, to, direction);
+    const before = `Apply this only if \`status\` reports that stage ${from} is complete`;
+    const steps = [
+      ...(from > 0 && from < stages.length - 1 ? [before] : []),
+      next ? `Wait until \`status\` reports that stage ${to} is complete. Then, ${next}` : 'This is the last stage',
+    ];
+    return { message, overlap: { advice: steps.join('. ') } };
+  };
   return {
     area: 'topology',
     field,
-    read,
-    describe: ifBoth((to, from, { before }) => {
-      const message = `The topology changes from ${names[Number(from)]} to ${names[Number(to)]}`;
-      if (before.isStopped) return message;
-      if (Math.abs(Number(to) - Number(from)) === 1) return `${message}. Old and new pods are compatible`;
-      return {
-        kind: 'danger',
-        message: `${message} in one step. During a rolling update, old and new pods cannot connect to each other`,
-        advice: `Apply one stage at a time. See "${section}" in docs/day-2.md`,
-      };
-    }),
+    read: (topology) => {
+      const servers = topology.workload('server');
+      return servers && String(feature.stageOf(servers));
+    },
+    describe: ifBoth((to, from) => describe(Number(to), Number(from))),
   };
 }
 
@@ -133,8 +121,9 @@ function describeEngineChange(to: string, from: string): string | RuleFinding {
   if (!isOlder && !isIncompatible) return message;
   return {
     kind: 'danger',
-    message: `${message}. The new engine cannot read the existing data files, so the rolling update stalls at the first pod`,
-    advice: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
+    outcome: 'stalled',
+    message: `${message}. The new engine cannot read the existing data files`,
+    advice: `Create a second topology, and migrate the data. ${MIGRATE}`,
   };
 }
 

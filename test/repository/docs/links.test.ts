@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
+import { slug } from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { anchorsOf, type Link, linksOf, PAGES, read, root } from './support/pages.js';
 
@@ -50,20 +51,26 @@ it('file paths in inline code exist in the repository', () => {
 });
 
 describe('a message of the CLI or an in-pod program', () => {
+  // A comment can wrap in the middle of a reference.
   const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => ({ file, text: read(join('src', file)) }));
+    .filter((file) => /\.(ts|sh|lua)$/.test(file))
+    .map((file) => ({ file, text: read(join('src', file)).replaceAll(/\n *(\*|\/\/) /g, ' ') }));
+  /** Matches a page, with either a quoted heading before it or an anchor after it. */
+  const REFERENCE = /(?:["']([^"'\n]+?)\\?["'] (?:in|of) )?(?<![\w/])(docs\/[\w/-]+\.md)(?:#([\w${}-]+))?/g;
 
-  it('links only to sections that exist', () => {
-    const links = sources.flatMap(({ file, text }) =>
-      [...text.matchAll(/(?<![\w/])(docs\/[\w-]+\.md)#([\w-]+)/g)].map(([, page = '', anchor = '']) => ({
+  it('refers only to pages and sections that exist', () => {
+    const references = sources.flatMap(({ file, text }) =>
+      [...text.matchAll(REFERENCE)].map(([, heading, page = '', anchor = heading && slug(heading)]) => ({
         file,
         page,
         anchor,
       })),
     );
-    expect(links.length).toBeGreaterThan(10);
-    expect(links.filter(({ page, anchor }) => !anchorsOf(page).has(anchor))).toEqual([]);
+    expect(references.filter(({ anchor }) => anchor).length).toBeGreaterThan(10);
+    const broken = references.filter(
+      ({ page, anchor }) => !existsSync(join(root, page)) || (anchor !== undefined && !anchorsOf(page).has(anchor)),
+    );
+    expect(broken).toEqual([]);
   });
 
   it('does not name a runbook by its title, which no test could check', () => {

@@ -7,6 +7,8 @@ const STRICT = 'profile: strict\n';
 const DURABLE = 'profile: durable\n';
 const SEPARATE = 'sentinels: { separate: { count: 3 } }\n';
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
+const tls = (stage: string) => `tls: { secret: {}, transition: ${stage} }`;
+const STANDBY = 'standbyOf: { server: west }';
 
 /** Topology changes and the findings that `diff` must report for them. */
 export const CASES: readonly Case[] = [
@@ -23,24 +25,33 @@ export const CASES: readonly Case[] = [
   ['an older engine', '', 'engine: { redis: 8.0.5 }', 'topology', 'danger', /cannot read the existing data files/],
   ['Valkey after a compatible Redis', 'engine: { redis: 7.2.9 }', 'engine: valkey', 'topology', 'change', /valkey/],
   ['Valkey after a newer Redis', '', 'engine: valkey', 'topology', 'danger', /cannot read the existing data files/],
-  ['TLS in one step', '', 'tls: { secret: {} }', 'topology', 'danger', /no TLS to TLS only in one step/],
+  ['TLS in one step', '', 'tls: { secret: {} }', 'topology', 'danger', /TLS: stage 4 of 4 .* follows stage 0 .* skips a stage/],
   [
     'TLS in steps',
     '',
     'tls: { secret: {}, transition: accept }',
     'topology',
     'change',
-    /Old and new pods are compatible/,
+    /TLS: stage 1 of 4/,
   ],
-  ['users in one step', '', `${USERS} }`, 'topology', 'danger', /no ACL users to ACL users only in one step/],
-  ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /Old and new pods are compatible/],
+  ['TLS for clients too early', tls('accept'), tls('prefer'), 'topology', 'danger', /skips a stage/],
+  ['TLS for clients', tls('internal'), tls('prefer'), 'topology', 'change', /TLS: stage 3 of 4/],
+  ['users in one step', '', `${USERS} }`, 'topology', 'danger', /ACL users: stage 3 of 3 .* skips a stage/],
+  ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /ACL users: stage 1 of 3/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
+  ['no password for Sentinels', '', 'auth: { secret: {}, sentinels: none }', 'topology', 'danger', /^Sentinels require no/],
   ['the master name', '', 'masterName: shop', 'topology', 'danger', /from `mymaster` to `shop`/],
   ['separate Sentinels', '', SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
-  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /acknowledged writes survive crashes/],
+  ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /master loses no acknowledged write/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
   ['durable back to strict', DURABLE, STRICT, 'clients', 'change', /port 6379 again/],
   ['durable back to default', DURABLE, '', 'clients', 'danger', /no longer expose the ports/],
+  // Removed connections to another copy of the data.
+  ['a removed standbyOf', STANDBY, '', 'topology', 'danger', /^`standbyOf` is removed/],
+  ['a site that leaves its pair', STANDBY, 'standbyOf: none', 'topology', 'danger', /both sites accept writes/],
+  ['a removed migrateFrom', 'migrateFrom: { server: old }', '', 'topology', 'danger', /^`migrateFrom` is removed/],
+  ['a removed migrateTo', 'migrateTo: { server: new }', '', 'topology', 'danger', /^`migrateTo` is removed/],
+  ['a removed restore', 'restore: { from: s3:a }', '', 'topology', 'danger', /^`restore` is removed/],
   // Changes that only work for a new topology.
   ['a restore', '', 'restore: { from: s3:a }', 'topology', 'danger', /only load data into a new topology/],
   ['a migration', '', 'migrateFrom: { server: old }', 'topology', 'danger', /only load data into a new topology/],
@@ -92,7 +103,7 @@ export const CASES: readonly Case[] = [
     'memory: 2Gi',
     'pods',
     'change',
-    /^cache-2, cache-1 and cache-0 are replaced in this order.*15 s.*redis\.conf \(maxmemory/,
+    /^Changes in the server pods: .*redis\.conf \(maxmemory/,
   ],
   [
     'a Sentinel',
@@ -100,7 +111,7 @@ export const CASES: readonly Case[] = [
     `${SEPARATE}resources: { sentinel: { cpu: 60m } }`,
     'pods',
     'change',
-    /^cache-sentinel-2, .*resources of sentinel/,
+    /^Changes in the Sentinel pods: .*resources of sentinel/,
   ],
   [
     'the proxies',
@@ -197,10 +208,11 @@ export const CASES: readonly Case[] = [
     'profile: default',
     'guarantees',
     'change',
-    /isolated master may lose 5 s of writes, instead of 4 s of writes/,
+    /isolates the master loses up to 5 s of writes \(before: up to 4 s of writes\)/,
   ],
+  ['a minority with a replica', '', 'servers: 5', 'guarantees', 'change', /all writes until the partition heals/],
   ['no minimum of replicas', '', 'profile: cache', 'guarantees', 'change', /accepts writes without any replica/],
-  ['no fence', STRICT, '', 'guarantees', 'change', /`WAIT` confirmed may be lost/],
+  ['no fence', STRICT, '', 'guarantees', 'change', /not replicated yet \(before: .* none that `WAIT` confirmed/],
   ['downAfter', '', 'failover: { downAfter: 5s }', 'guarantees', 'change', /down after 5 s, instead of 3 s/],
   [
     'fsync',
@@ -208,7 +220,7 @@ export const CASES: readonly Case[] = [
     'persistence: { appendOnly: { fsync: always } }',
     'guarantees',
     'change',
-    /loses nothing, instead of the last second/,
+    /loses no acknowledged write \(before: the last second\)/,
   ],
   ['eviction', '', 'maxmemoryPolicy: allkeys-lru', 'guarantees', 'change', /evicts keys with the policy `allkeys-lru`/],
   ['less memory', 'memory: 2Gi', 'memory: 1Gi', 'guarantees', 'danger', /If it uses more than that, it refuses writes/],

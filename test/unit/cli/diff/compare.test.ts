@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { App, Chart } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-27';
 import { describe, expect, it, test } from 'vitest';
 import { compare, RULES } from '../../../../src/cli/diff/compare.js';
 import { IMMUTABLE_FIELDS } from '../../../../src/cli/diff/immutable.js';
 import { templateText } from '../../../../src/cli/diff/normalize.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
+import { Auth, RedisSentinel } from '../../../../src/index.js';
 import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';
 
@@ -23,14 +26,51 @@ describe('the findings for an edit', () => {
 });
 
 it.each([
-  ['restore: { from: s3:a }', ''],
-  ['migrateFrom: { server: old }', ''],
+  ['', 'migrateTo: { server: new }'],
+  ['', 'standbyOf: { server: west }'],
   ['restore: { from: s3:a }', 'restore: { from: s3:a }\nimages: { node: node:26 }'],
   ['', 'pod: { securityContext: { runAsUser: 1000 } }'],
   ['', 'modules: [redisbloom]'],
   ['auth: { secret: {}, users: [{ name: a }] }', 'auth: { secret: {}, users: [{ name: a }, { name: b }] }'],
 ])("the change from '%s' to '%s' is safe for a running topology", (before, after) => {
   expect(changed(before, after).findings.filter(({ kind }) => kind !== 'change')).toEqual([]);
+});
+
+it.each([
+  ['', 'memory: 2Gi', 'rolling', /^cache-2, cache-1 and cache-0 are replaced in this order.*15 s.*No write is lost$/],
+  ['', 'memory: 4Gi', 'rolling', /^Kubernetes refuses this change until/],
+  ['', 'engine: valkey', 'stalled', /stalls at the first pod/],
+  ['stopped: true', 'engine: valkey', 'stalled', /cannot start/],
+  ['', 'masterName: shop', 'outage', /can get stuck/],
+  ['stopped: true', 'masterName: shop', 'started', /All servers start/],
+  ['', 'masterName: shop\nstopped: true', 'stopped', /is down/],
+  ['profile: strict\nservers: 5', 'profile: strict', 'interrupted', /Expect failed writes/],
+  ['namespace: a', 'namespace: b\nmemory: 2Gi', 'recreated', /new, empty topology/],
+  ['', 'access: { master: true }', 'in-place', /No running server is replaced/],
+])("the verdict for the change from '%s' to '%s' is %s", (before, after, outcome, forecast) => {
+  expect(changed(before, after).verdict).toEqual({ outcome, forecast: expect.stringMatching(forecast) });
+});
+
+it.each([
+  ['', 'tls: { secret: {}, transition: accept }', /stage 1 is complete\. Then, commit `transition: internal`$/],
+  ['', 'tls: { secret: {} }', /^Commit `transition: accept` first/],
+  ['tls: { secret: {} }', 'tls: { secret: {}, transition: prefer }', /commit `transition: internal`$/],
+])("the change from '%s' to '%s' names the next commit", (before, after, advice) => {
+  expect(changed(before, after).findings[0]?.advice).toMatch(advice);
+});
+
+it('binding a workload to a user in the commit that adds the user is dangerous', () => {
+  const manifests = (names: string[], user: string) => {
+    const chart = new Chart(new App(), 'shop');
+    const auth = Auth.fromSecret(undefined, { users: names.map((name) => ({ name })) });
+    const shop = new Deployment(chart, 'shop', { containers: [{ image: 'shop' }] });
+    new RedisSentinel(chart, 'cache', { name: 'cache', auth }).bind(shop, { user });
+    return chart.toJson();
+  };
+  const outcome = (user: string) =>
+    compare({ topology: 'cache', operand: '-', before: manifests(['a'], 'a'), after: manifests(['a', 'b'], user) })
+      .verdict?.outcome;
+  expect([outcome('a'), outcome('b')]).toEqual(['rolling', 'outage']);
 });
 
 it('every rule has a test case', () => {
