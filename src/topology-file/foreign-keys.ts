@@ -57,7 +57,20 @@ const ADVICE: readonly Advice[] = [
   { key: 'redis', advice: advise("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
   { key: 'valkey', advice: advise("'engine: valkey'") },
   { key: 'architecture', advice: 'Remove it. A topology always uses replication with Sentinel.' },
-  { key: 'cluster', advice: unsupported('A topology has one master with replicas, and does not use Redis Cluster.') },
+  ...same(
+    [
+      'cluster',
+      'clusterMode',
+      'shards',
+      'shardCount',
+      'numShards',
+      'sharding',
+      'masters',
+      'numNodeGroups',
+      'partitions',
+    ],
+    "A topology has one master, and does not use Redis Cluster. For more replicas, use 'servers'. For more capacity, see docs/scaling.md",
+  ),
   // Images.
   { key: 'image', advice: advise(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
   { key: 'tag', advice: advise(`'engine: { redis: "${REDIS_VERSION}" }' to set the version`) },

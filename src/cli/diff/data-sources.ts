@@ -56,7 +56,8 @@ function keyRule(
     area: 'topology',
     field: key,
     read: (topology) => (isSet(topology) ? 'set' : undefined),
-    describe: (to) => (to ? added : { ...removed, kind: 'danger', message: `\`${key}\` is removed. ${removed.message}` }),
+    describe: (to) =>
+      to ? added : { ...removed, kind: 'danger', message: `\`${key}\` is removed. ${removed.message}` },
   };
 }
 

@@ -67,7 +67,10 @@ function passwordRule(variable: string, owners: string): DiffRule {
     // Without a setting of their own, the Sentinels share the servers' password.
     read: (topology) => ((topology.setting(variable) ?? topology.setting('PASSWORD_FILE')) === 'none' ? 'no' : 'a'),
     describe: (to) =>
-      needsDowntime(`${owners} require ${to} password`, 'pods with and without a password cannot connect to each other'),
+      needsDowntime(
+        `${owners} require ${to} password`,
+        'pods with and without a password cannot connect to each other',
+      ),
   };
 }
 

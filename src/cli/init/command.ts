@@ -8,7 +8,7 @@ export const init: Command = {
   summary: 'Creates a topology file with comments',
   usage: '[NAME|FILE] [--force]',
   notes: [
-    "With NAME, writes NAME.yaml (in charts/ if that folder exists). The default NAME is 'topology'. With FILE, writes to that path. With -, writes to standard output. Optional settings are included as comments.",
+    "With NAME, writes NAME.yaml (in charts/ if that folder exists). The default NAME is 'topology'. With FILE, writes to that path. With -, writes to standard output. Optional settings are included as comments. If the folder has a base file, such as _base.yaml, the new file extends it.",
   ],
   operands: { kind: 'file', min: 0, max: 1 },
   options: [{ name: '--force', meaning: 'overwrite the file if it exists' }],

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { SCHEMA_FILE, schemaLine } from '../../topology-file/json-schema.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
-import { CHARTS } from '../shared/charts.js';
+import { CHARTS, nearestBaseFiles } from '../shared/charts.js';
 import { wrapped } from '../shared/print.js';
 
 export interface InitOptions {
@@ -90,18 +90,33 @@ export function newFileOf(nameOrPath: string): string {
   throw new Error(`${file} has no YAML extension. Name it ${file}.yaml, so that editors recognize it.`);
 }
 
-/** The text of a new topology file, with a comment for each setting. */
+/**
+ * The text of a new topology file, with a comment for each setting. If there is one base file nearby, the new file
+ * extends it, and overrides none of its settings.
+ */
 export function topologyText(file: string, home: string): string {
+  const folder = dirname(file);
+  const bases = file === STDIN ? [] : nearestBaseFiles(folder).filter((base) => resolve(base) !== resolve(file));
+  const paths = bases.map((base) => relative(folder, base).replaceAll(sep, '/'));
+  // Several base files may be alternatives, so the user has to choose.
+  const extensions = paths.map((path) => `${paths.length > 1 ? '#' : ''}extends: ${path}`);
   const block = (setting: (typeof TEMPLATE_SETTINGS)[number]) => {
     const { summary, default: byDefault = 'none' } = keyDocs(setting.key.split('.'));
     const about = `${setting.key}: ${summary} Default: ${byDefault}`;
-    return [...wrapped(`# ${about}`, 120, '# '), setting.isEnabled ? setting.line : `#${setting.line}`, ''];
+    return [
+      ...wrapped(`# ${about}`, 120, '# '),
+      setting.isEnabled && paths.length !== 1 ? setting.line : `#${setting.line}`,
+      '',
+    ];
   };
   return [
     schemaLine(schemaPath(file, home)),
     '# A topology of Redis or Valkey with Sentinel. Every key is optional. To list all keys, run:',
     '#   cdk8s-redis-sentinel explain',
     '',
+    ...(paths.length > 0
+      ? ['# extends: The base file with shared settings. Keys in this file override it.', ...extensions, '']
+      : []),
     ...TEMPLATE_SETTINGS.flatMap(block),
   ]
     .join('\n')

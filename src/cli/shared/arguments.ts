@@ -14,6 +14,18 @@ const COMMAND_OPTIONS: Readonly<Record<string, string>> = {
   '--version': 'version',
 };
 
+/** The commands to suggest for the names that other tools use. */
+const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
+  'status --all': ['list', 'ls', 'get'],
+  status: ['describe', 'health', 'info', 'show'],
+  switchover: ['failover'],
+  cli: ['connect', 'exec', 'shell', 'redis-cli', 'valkey-cli'],
+  diff: ['plan'],
+  synth: ['build', 'generate', 'render', 'template'],
+  validate: ['check', 'lint'],
+  init: ['create', 'new'],
+};
+
 /**
  * Parses the command line into a command and its arguments.
  * @throws UsageError if the command line is invalid
@@ -29,6 +41,8 @@ export function parseArguments(
   if (named) return parseCall(named, others, commands);
   // If the first word is an option or a path, run the default command. Any other word is probably a mistyped command.
   if (first.startsWith('-') || /[./]/.test(first)) return parseCall(byDefault, words, commands);
+  const meant = Object.keys(SYNONYMS).find((command) => SYNONYMS[command]?.includes(first));
+  if (meant) throw new UsageError(`Unknown command '${first}', did you mean '${meant}'?`);
   const names = commands.map(({ name }) => name);
   throw new UsageError(`Unknown command '${first}'${suggest(first, names) || '.'} Commands: ${names.join(', ')}.`);
 }

@@ -85,6 +85,13 @@ export function chartFilesIn(folder: string, pattern = /\.ya?ml$/): string[] {
     });
 }
 
+/** Lists the base files in a folder or, if it has none, in the nearest folder above it that is still in charts/. */
+export function nearestBaseFiles(folder: string): string[] {
+  const bases = isFolder(folder) ? namesIn(folder).filter((name) => /^_.*\.ya?ml$/.test(name)) : [];
+  if (bases.length === 0 && belowCharts(folder)) return nearestBaseFiles(dirname(folder));
+  return bases.map((name) => join(folder, name));
+}
+
 /** Whether a command-line argument is a topology's name (`shop`) or ID (`prod/shop`) instead of a path. */
 export function isName(operand: string): boolean {
   if (/[.:]/.test(operand) || operand === '-') return false;

@@ -38,7 +38,7 @@ export const TLS_STAGES: StagedFeature = {
   },
 };
 
-export const USER_STAGES: StagedFeature = {
+const USER_STAGES: StagedFeature = {
   name: 'ACL users',
   field: 'agent DEFAULT_USER',
   stages: ['no `users`', '`defaultUser: used`', '`defaultUser: open`', '`users` without `defaultUser`'],

@@ -122,6 +122,15 @@ export class Network {
   }
 
   /**
+   * Whether any clients are admitted by their address, as clients outside the cluster must be.
+   * @internal
+   */
+  get admitsAddresses(): boolean {
+    const peers = [...this.from, ...this.ingress.flatMap(({ from = [] }) => from)];
+    return !this.isClosed || peers.some(({ ipBlock }) => ipBlock);
+  }
+
+  /**
    * Whether a client in another namespace may be admitted. Returns true if that depends on labels or addresses that are
    * known only in the cluster.
    * @internal

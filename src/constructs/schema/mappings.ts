@@ -103,7 +103,8 @@ function keysOfEmptyMappings(
   return found;
 }
 
-function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
+/** Records the error for an unknown key, with the best available hint. */
+export function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
   const missingSpaceHint = withSpace(key);
   const exact = missingSpaceHint ?? at.foreign;
   const suggestion = exact === undefined ? nearest(key, known) : undefined;

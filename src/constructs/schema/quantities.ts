@@ -1,5 +1,15 @@
 import { Duration, Size } from 'cdk8s';
-import { describeValue, type ValueKind } from './value-kind.js';
+import { describeValue, type PropClass, type ValueKind } from './value-kind.js';
+
+// These classes are recognized by a method, because an application may have its own copy of cdk8s.
+export const SIZE: PropClass = {
+  example: 'Size.mebibytes(256)',
+  isInstance: (value) => typeof (value as Size | null)?.toKibibytes === 'function',
+};
+export const DURATION: PropClass = {
+  example: 'Duration.seconds(5)',
+  isInstance: (value) => typeof (value as Duration | null)?.toMilliseconds === 'function',
+};
 
 const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
   ms: Duration.millis,
@@ -19,6 +29,7 @@ export function duration(example: string): ValueKind<Duration> {
   const allowed = `a duration such as ${example} (a whole number of ms, s, m or h)`;
   return {
     example,
+    propClass: DURATION,
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(ms|s|m|h)$' }),
     read(input, at) {
       if (typeof input === 'number') return at.error(missingUnitMessage(input, example));
@@ -59,6 +70,7 @@ export function size(example: string): ValueKind<Size> {
   const allowed = `a size such as ${example} (units: Ki, Mi, Gi, Ti, or the decimal k, M, G, T)`;
   return {
     example,
+    propClass: SIZE,
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(\\.\\d{1,3})?([kMGT]|[KMGT]i)$' }),
     read(input, at) {
       if (typeof input === 'number') {

@@ -11,9 +11,23 @@ export interface ValueKind<T> {
   /** A valid value in YAML, for error messages and documentation. */
   readonly example: string;
   readonly required?: true;
+  /** Set if the prop is an instance of a class, and so differs from the value in a topology file. */
+  readonly propClass?: PropClass;
   schema(): JsonSchema;
   /** Parses the input. If the input is invalid, records the errors in `at`. */
   read(input: unknown, at: ReadContext): T | undefined;
+}
+
+/** The class of a prop's value. */
+export interface PropClass {
+  /** An expression that creates a value, for error messages. */
+  readonly example: string;
+  isInstance(value: unknown): boolean;
+}
+
+/** Throws if plain JavaScript has passed a value of another type to a factory, such as `Persistence.appendOnly()`. */
+export function assertInstance({ example, isInstance }: PropClass, value: unknown): void {
+  if (!isInstance(value)) throw new Error(`Expected a value such as ${example}, got ${describeValue(value)}.`);
 }
 
 export function required<T>(kind: ValueKind<T>): ValueKind<T> {

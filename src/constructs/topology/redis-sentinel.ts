@@ -23,6 +23,7 @@ import { addCorePolicies, clientPorts } from './parts/network-policies.js';
 import { addMemberServices, addProxyService } from './parts/services.js';
 import { addVerification, VERIFICATION_ID } from './parts/verification.js';
 import { addProxies, addSentinels, addServers, addServiceAccount } from './parts/workloads.js';
+import { typeViolations } from './prop-types.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';
 import { SUMMARY_ANNOTATION, summaryOf } from './summary.js';
@@ -109,6 +110,8 @@ export class RedisSentinel extends Construct {
    */
   constructor(scope: Construct, id: string, props: RedisSentinelProps = {}) {
     super(scope, id);
+    const wrongTypes = typeViolations(props);
+    if (wrongTypes.length > 0) throw new TopologyValidationError(this.node.path, wrongTypes);
     const { name = defaultName(this), namespace = Chart.of(this).namespace } = props;
     const { settings, violations } = Topology.resolve({ ...props, name, namespace });
     if (violations) throw new TopologyValidationError(this.node.path, violations);

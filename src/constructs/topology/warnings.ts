@@ -1,10 +1,60 @@
+import { optionsOf } from '../schema/mappings.js';
+import { nearest } from '../schema/nearest.js';
+import { knownDirectives } from '../server/known-directives.js';
+import { canonicalDirective, whyManaged } from '../server/managed-directives.js';
+import { expressionOf } from './props/backup.js';
+import { resolveNetwork } from './props/network.js';
 import type { RedisSentinelProps } from './props.js';
 
 /** Returns a message for each combination of props that is valid, but is unlikely to work as intended. */
-export function topologyWarnings({ metrics, network }: RedisSentinelProps): string[] {
+export function topologyWarnings(props: RedisSentinelProps): string[] {
+  return [blockedScrapes, blockedServices, unknownDirectives, evictedWrites, crowdedSchedules].flatMap((rule) => [
+    ...rule(props),
+  ]);
+}
+
+function* blockedScrapes({ metrics, network }: RedisSentinelProps): Generator<string> {
   const admitsScrapes = network?.mode === 'none' || network?.metrics !== undefined || network?.ingress.length;
-  if (!metrics?.monitor || admitsScrapes) return [];
-  return [
-    "metrics.monitor is set, but the topology's NetworkPolicy blocks Prometheus. Allow its namespace with `network: { metrics: { namespaces: [monitoring] } }`.",
-  ];
+  if (!metrics?.monitor || admitsScrapes) return;
+  yield "metrics.monitor is set, but the topology's NetworkPolicy blocks Prometheus. Allow its namespace with `network: { metrics: { namespaces: [monitoring] } }`.";
+}
+
+function* blockedServices(props: RedisSentinelProps): Generator<string> {
+  if (resolveNetwork(props).network.admitsAddresses) return;
+  for (const service of ['master', 'read'] as const) {
+    const { type = 'ClusterIP' } = optionsOf(props.access?.[service]) ?? {};
+    if (type === 'ClusterIP') continue;
+    yield `access.${service} is a ${type}, but the topology's NetworkPolicy blocks clients outside the cluster. Allow the addresses of the clients and of the nodes, for example with \`network: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }\`.`;
+  }
+}
+
+/** Matches the directives of modules: `NAME.option`, or a prefix of the modules that Redis 8 includes. */
+const MODULE_DIRECTIVE = /\.|^(search|ts|bf|cf|vset)-/;
+
+function* unknownDirectives({ redisConfig = {}, engine }: RedisSentinelProps): Generator<string> {
+  const kind = engine?.kind ?? 'redis';
+  const known = knownDirectives(kind);
+  for (const name of Object.keys(redisConfig)) {
+    if (known.includes(canonicalDirective(name)) || whyManaged(name) || MODULE_DIRECTIVE.test(name)) continue;
+    const suggestion = nearest(name, known);
+    const fix = suggestion ? `Did you mean ${suggestion}?` : 'Check it with `cdkrs rehearse`.';
+    yield `redisConfig.${name} is not a known directive of ${kind}. ${fix} A server does not start with an unknown directive.`;
+  }
+}
+
+function* evictedWrites({ profile, maxmemoryPolicy = 'noeviction' }: RedisSentinelProps): Generator<string> {
+  const name = profile?.values.name;
+  if (maxmemoryPolicy === 'noeviction' || (name !== 'strict' && name !== 'durable')) return;
+  yield `With \`maxmemoryPolicy: ${maxmemoryPolicy}\`, a full server deletes keys whose writes \`profile: ${name}\` has confirmed. Remove maxmemoryPolicy, or keep data that may be evicted in a separate topology with \`profile: cache\`.`;
+}
+
+/** Matches a cron expression whose minute field was probably meant to be 0, such as `* 3 * * *`. */
+const REPEATS_WITHIN_HOUR = /^((\*|\*\/1|0-59) |\*\/\d+ \d+ )/;
+
+function* crowdedSchedules({ backup }: RedisSentinelProps): Generator<string> {
+  for (const key of ['schedule', 'restoreTest'] as const) {
+    const schedule = expressionOf(backup?.[key] ?? '');
+    if (!REPEATS_WITHIN_HOUR.test(schedule)) continue;
+    yield `backup.${key} '${schedule}' runs many times within an hour, because its first field is the minute. For one run, write '${schedule.replace(/^\S+/, '0')}'.`;
+  }
 }

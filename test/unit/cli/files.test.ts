@@ -107,6 +107,22 @@ test.each([
   expect(Object.keys(contents(cwd))).toEqual([...Object.keys(files), written].sort());
 });
 
+test.each([
+  ['charts/shop.yaml', ['charts/_base.yaml'], ['extends: _base.yaml']],
+  ['charts/prod/shop.yaml', ['charts/_base.yaml'], ['extends: ../_base.yaml']],
+  ['charts/prod/shop.yaml', ['charts/_base.yaml', 'charts/prod/_env.yaml'], ['extends: _env.yaml']],
+])('init %s extends the nearest of %j, and overrides nothing', (file, bases, expected) => {
+  const cwd = folderWith(Object.fromEntries(bases.map((base) => [base, 'profile: strict\n'])));
+  expect(run(['init', file], { cwd })).toMatchObject({ status: 0, stderr: '' });
+  expect(readFileSync(join(cwd, file), 'utf8').match(/^\w.*/gm)).toEqual(expected);
+});
+
+test('init lists several base files as comments', () => {
+  const cwd = folderWith({ 'charts/_large.yaml': 'memory: 2Gi\n', 'charts/_small.yaml': 'memory: 256Mi\n' });
+  run(['init', 'shop'], { cwd });
+  expect(readFileSync(join(cwd, 'charts/shop.yaml'), 'utf8')).toContain('#extends: _large.yaml\n#extends: _small.yaml');
+});
+
 test('init rejects an invalid topology name', () => {
   const cwd = folderWith();
   const { status, stderr } = run(['init', 'My_Shop'], { cwd });

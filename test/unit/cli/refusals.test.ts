@@ -77,6 +77,8 @@ const COMMANDS =
 
 test.each<[string[], RegExp]>([
   [['synht'], new RegExp(`^Unknown command 'synht', did you mean 'synth'\\? Commands: ${COMMANDS}\\.\n`)],
+  [['list'], /^Unknown command 'list', did you mean 'status --all'\?\n/],
+  [['failover'], /^Unknown command 'failover', did you mean 'switchover'\?\n/],
   [['deploy'], new RegExp(`^Unknown command 'deploy'\\. Commands: ${COMMANDS}\\.\n`)],
   [['help', 'stats'], /^help accepts init, .*, got 'stats', did you mean 'status'\?/],
   [

@@ -86,7 +86,7 @@ describe('access.external', () => {
     ['reserves 30100 to 30108', { access: { external, master: { type: 'NodePort', nodePort: 30108 } } }],
     ['must not be set for a NodePort Service', { access: { external: { ...external, loadBalancerClass: 'a' } } }],
     ['would block all clients', { network: Network.clients() }],
-    ["Use 'access: { external", { access: { sentinel: { type: 'LoadBalancer' } as never } }],
+    ["'access.sentinel.type' is unknown", { access: { sentinel: { type: 'LoadBalancer' } as never } }],
   ])('is refused with "%s"', (message, props) => {
     expect(() => synth({ ...EXPOSED, ...props })).toThrow(message);
   });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../../src/cli/client/sidecar.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { Auth, RedisSentinel, Tls } from '../../../src/index.js';
+import { Auth, Network, RedisSentinel, Tls } from '../../../src/index.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';
@@ -92,7 +92,7 @@ describe('bind with a sidecar', () => {
       sidecar: { port: 6390 },
     });
     const { pod, env } = podOf(chart);
-    expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['cache-proxy', 'sessions-proxy']);
+    expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['sessions-proxy', 'cache-proxy']);
     expect(env).toMatchObject({ REDIS_PORT: '6379', SESSIONS_PORT: '6390', SESSIONS_READ_PORT: '6391' });
   });
 
@@ -106,7 +106,7 @@ describe('bind with a sidecar', () => {
   });
 
   test("copies its ConfigMap once to the application's namespace, and connects to the topology's", () => {
-    const { chart, cache } = setup({ auth: Auth.none() });
+    const { chart, cache } = setup({ auth: Auth.none(), network: Network.clients({ namespaces: ['shop'] }) });
     cache.bind(deployment(chart, 'shop'), { sidecar: true });
     cache.bind(new Job(chart, 'job', { metadata: { namespace: 'shop' }, containers: [{ image: IMAGE }] }), {
       sidecar: true,

@@ -187,7 +187,12 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'tls: { secret: {}, transition: on }',
     by: 'keys',
-    message: "1:32: 'tls.transition' must be accept or prefer, got 'on'",
+    message: "1:32: 'tls.transition' must be accept, internal or prefer, got 'on'",
+  },
+  {
+    topology: 'shards: 3',
+    by: 'keys',
+    message: "1:1: 'shards' is unknown here. A topology has one master, and does not use Redis Cluster.",
   },
   {
     topology: 'ingress: {}',

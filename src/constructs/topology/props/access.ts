@@ -5,7 +5,7 @@ import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mapping
 import { required } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
 import { QUALIFIED_NAME, type Violation, violation } from '../violation.js';
-import { type ExternalAccessOptions, externalAccessRules, NODE_PORTS, USE_EXTERNAL_ACCESS } from './external-access.js';
+import { type ExternalAccessOptions, externalAccessRules, NODE_PORTS } from './external-access.js';
 import type { MemberSettings } from './members.js';
 import { annotationRules } from './naming.js';
 import type { NetworkSettings } from './network.js';
@@ -139,13 +139,6 @@ export function* accessRules(
   const { master, read, sentinel, external } = settings.access;
   const services = { master, read };
   if (external) yield* externalAccessRules(external, settings, { master: master?.nodePort, read: read?.nodePort });
-  // The TypeScript type has no `type` field, but JavaScript callers can still pass one.
-  if (((sentinel as ServiceOptions).type ?? 'ClusterIP') !== 'ClusterIP') {
-    yield {
-      path: ['access', 'sentinel', 'type'],
-      message: `'access.sentinel.type' is not supported. ${USE_EXTERNAL_ACCESS}`,
-    };
-  }
   for (const [name, service] of Object.entries({
     ...services,
     sentinel,

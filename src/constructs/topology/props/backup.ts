@@ -263,6 +263,6 @@ function locationOf(path: string, { config, claim, serviceAccount, egress }: Bac
   return { folder: folder.replace(/\/+$/, ''), config: nameOf(config), claim: nameOf(claim), serviceAccount, egress };
 }
 
-function expressionOf(schedule: string | Cron): string {
+export function expressionOf(schedule: string | Cron): string {
   return typeof schedule === 'string' ? schedule : schedule.expressionString;
 }

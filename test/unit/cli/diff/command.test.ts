@@ -93,7 +93,9 @@ describe('diff', () => {
   test('in Markdown puts commands in a code block', () => {
     const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': 'memory: 4Gi\n' });
     const { stdout } = run(['diff', 'before.yaml', 'shop.yaml', '--format', 'markdown'], { cwd });
-    expect(stdout).toMatch(/^### `shop`: changed; Kubernetes refuses a part of it\n\n.+\n\n\*\*Kubernetes refuses\*\*\n\n- /);
+    expect(stdout).toMatch(
+      /^### `shop`: changed; Kubernetes refuses a part of it\n\n.+\n\n\*\*Kubernetes refuses\*\*\n\n- /,
+    );
     expect(stdout).toContain('  ```sh\n  cdk8s-redis-sentinel resize shop.yaml\n  ```\n');
   });
 

@@ -42,9 +42,15 @@ const CONTRADICTIONS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   'replaces no server and some': [/No running server is replaced/, /Changes in the server pods|Writes pause/],
   'completes and stalls': [/are replaced in this order/, /stalls at the first pod/],
   'replaced and recreated': [/Writes pause for/, /a new, empty topology/],
-  'rolling and stopped': [/rolling update|replaced in this order|switchover/i, /All servers (stop|start)|is down until|cannot start/],
+  'rolling and stopped': [
+    /rolling update|replaced in this order|switchover/i,
+    /All servers (stop|start)|is down until|cannot start/,
+  ],
   'keeps and deletes volumes': [/volumes (stay until|are kept)/, /down deletes the volumes/],
-  'a user with the password of the topology': [/must contain the same password|no longer need a password/, /log in as (?!the default)/],
+  'a user with the password of the topology': [
+    /must contain the same password|no longer need a password/,
+    /log in as (?!the default)/,
+  ],
 };
 
 /** Statements that are false for every edit with this result. */

@@ -19,6 +19,36 @@ test.each([
   expect(topologyWarnings(parseTopology('cache.yaml', MONITOR + network).props)).toHaveLength(count);
 });
 
+const backup = (keys: string) => `backup: { to: s3:a, ${keys} }`;
+const BALANCER = 'access: { master: { type: LoadBalancer } }';
+
+test.each([
+  [
+    'redisConfig: { notify-keyspace-event: Ex }',
+    /not a known directive of redis\. Did you mean notify-keyspace-events/,
+  ],
+  ['redisConfig: { log-format: json }', /log-format is not a known directive of redis/],
+  ['profile: durable\nmaxmemoryPolicy: allkeys-lru', /deletes keys whose writes `profile: durable` has confirmed/],
+  ['profile: strict\nmaxmemoryPolicy: volatile-ttl', /deletes keys whose writes `profile: strict` has confirmed/],
+  [BALANCER, /access\.master is a LoadBalancer, but .* blocks clients outside the cluster/],
+  ['access: { read: { type: NodePort } }\nnetwork: { from: [{ podSelector: {} }] }', /access\.read is a NodePort/],
+  [backup('schedule: "* 3 * * *"'), /backup\.schedule .* write '0 3 \* \* \*'/],
+  [backup('schedule: "@daily", restoreTest: "*/5 5 * * 0"'), /backup\.restoreTest .* write '0 5 \* \* 0'/],
+])('warns about %j', (text, expected) => {
+  expect(topologyWarnings(parseTopology('cache.yaml', text).props)).toEqual([expect.stringMatching(expected)]);
+});
+
+test.each([
+  'redisConfig: { notify-keyspace-events: Ex, slave-lazy-flush: yes, databases: 16, search-timeout: 100 }',
+  'engine: valkey\nredisConfig: { log-format: json }',
+  'profile: cache\nmaxmemoryPolicy: allkeys-lfu',
+  `${BALANCER}\nnetwork: { from: [{ ipBlock: { cidr: 10.0.0.0/8 } }] }`,
+  `${BALANCER}\nnetwork: open`,
+  backup('schedule: "*/15 9-17 * * *"'),
+])('does not warn about %j', (text) => {
+  expect(topologyWarnings(parseTopology('cache.yaml', text).props)).toEqual([]);
+});
+
 test.each(['{}', '{ port: [] }', '{ from: [] }', '{ to: [{ podSelector: {} }] }', '{ from: [{}] }'])(
   'the ingress rule %s is refused, because it would allow everything',
   (rule) => expect(() => parseTopology('cache.yaml', `network: { ingress: [${rule}] }`)).toThrow(/cache\.yaml:1:/),
