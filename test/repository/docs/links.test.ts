@@ -67,8 +67,10 @@ describe('a message of the CLI or an in-pod program', () => {
       })),
     );
     expect(references.filter(({ anchor }) => anchor).length).toBeGreaterThan(10);
+    // The anchors of alerts are computed, and the tests of the alerts check them.
+    const isLiteral = (anchor?: string): anchor is string => anchor !== undefined && !anchor.includes('$');
     const broken = references.filter(
-      ({ page, anchor }) => !existsSync(join(root, page)) || (anchor !== undefined && !anchorsOf(page).has(anchor)),
+      ({ page, anchor }) => !existsSync(join(root, page)) || (isLiteral(anchor) && !anchorsOf(page).has(anchor)),
     );
     expect(broken).toEqual([]);
   });
