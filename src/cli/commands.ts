@@ -5,6 +5,7 @@ import { client } from './client/command.js';
 import { completionCommand } from './completion/command.js';
 import { convert } from './convert/command.js';
 import { cutover } from './cutover/command.js';
+import { diagnose } from './diagnose/command.js';
 import { diff } from './diff/command.js';
 import { explain } from './explain/command.js';
 import { follow } from './follow/command.js';
@@ -41,6 +42,7 @@ export const COMMANDS: readonly Command[] = [
   rehearse,
   verify,
   status,
+  diagnose,
   cli,
   switchover,
   cutover,

@@ -2,6 +2,7 @@ import { checkVersion } from './log.js';
 import type { Policy } from './policy.js';
 import type { IncarnationStatus } from './receiving.js';
 import type { SwitchoverResult } from './switchover.js';
+import type { WorkloadStatus } from './workload.js';
 
 export const AGENT_STATUS_VERSION = 1;
 
@@ -15,6 +16,10 @@ export interface AgentStatus {
   readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number }>>;
   /** The topology as this agent observes it. Undefined while the agent starts. */
   readonly known?: TopologyStatus;
+  /** The conditions that are true for this pod. Undefined while the agent starts. */
+  readonly conditions?: readonly Condition[];
+  /** The memory, clients and traffic of this pod's server. Undefined without a recent reply from that server. */
+  readonly workload?: WorkloadStatus;
   /** The ID of the topology's data, and whether the data is still being loaded. Undefined until the volume is read. */
   readonly incarnation?: IncarnationStatus;
   /** Whether this pod's agent has the command `agent.cjs connect`, which tests connections through Services. */
@@ -28,15 +33,21 @@ export interface AgentStatus {
   readonly isCandidate?: boolean;
   /** The state of the pod's TLS certificate. Undefined without TLS. */
   readonly certificate?: CertificateStatus;
-  /** How far this server's clock is ahead of the median of all servers' clocks. Negative if it is behind. */
-  readonly clockAheadMs?: number;
-  readonly memoryLimit?: MemoryLimitStatus;
   /** The managed settings of this pod's server and Sentinel that a client has changed in the last 15 minutes. */
   readonly settingChanges?: readonly SettingChange[];
   /** The value of `tls.transition`, while TLS is being turned on or off. */
   readonly transition?: string;
   /** The rotation state of each password, keyed by the password's owner. */
   readonly passwords?: Readonly<Record<string, PasswordStatus>>;
+}
+
+/** A problem that an agent has found in its pod. `CONDITIONS` defines the types. */
+export interface Condition {
+  readonly type: string;
+  /** A short, stable name for the cause, such as `NOREPLICAS`. */
+  readonly reason: string;
+  /** One or more sentences with the current figures. */
+  readonly message: string;
 }
 
 /**
@@ -56,7 +67,6 @@ export interface TopologyStatus {
     Pick<Policy, 'minReplicas' | 'maxLag'> & { readonly ordinal?: number };
   readonly servers: Readonly<Record<string, { contact: Contact; info?: ServerInfo; infoAt: number }>>;
   readonly sentinels: Readonly<Record<string, { contact: Contact; view?: MasterView; viewAt: number }>>;
-  readonly clientsDisconnected?: ClientsDisconnected;
   readonly server: { readonly state: 'absent' | 'waiting' | 'running' };
 }
 
@@ -138,15 +148,6 @@ export interface MasterView {
   /** Whether any replica's link to `master` is up. Only set for the Sentinel in the agent's own pod. */
   readonly hasLinkedReplica?: boolean;
 }
-
-/** A directive that makes a server disconnect or reject clients. */
-export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
-
-/**
- * For each client limit, the number of clients that the server has disconnected or rejected since it started (`count`),
- * and the last time that this happened (`at`).
- */
-export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
 /** The replication and persistence sections of a server's INFO. Times have a resolution of one second. */
 export interface ServerInfo {

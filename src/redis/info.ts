@@ -65,7 +65,7 @@ export function replicasIn(info: Info): ListedReplica[] {
   const found: ListedReplica[] = [];
   for (const [name, value] of info) {
     if (!/^slave\d+$/.test(name)) continue;
-    const fields = new Map(value.split(',').map((pair) => pair.split('=', 2) as [string, string]));
+    const fields = pairsIn(value);
     found.push({
       host: fields.get('ip') ?? '',
       port: numberIn(fields, 'port', 0),
@@ -77,7 +77,12 @@ export function replicasIn(info: Info): ListedReplica[] {
   return found;
 }
 
-function numberIn(fields: ReadonlyMap<string, string>, name: string, fallback: number): number {
+/** Parses a field's value such as `keys=1,expires=0`. */
+export function pairsIn(value: string): Info {
+  return new Map(value.split(',').map((pair) => pair.split('=', 2) as [string, string]));
+}
+
+export function numberIn(fields: ReadonlyMap<string, string>, name: string, fallback: number): number {
   const value = Number(fields.get(name) ?? Number.NaN);
   return Number.isNaN(value) ? fallback : value;
 }

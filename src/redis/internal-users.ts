@@ -4,7 +4,15 @@ import { createHmac } from 'node:crypto';
  * The ACL users that the topology's own processes log in as if the `users` prop is set. Each user has only the
  * permissions that its process needs.
  */
-export const INTERNAL_USERS = ['agent', 'replication', 'sentinel', 'exporter', 'mover', 'gateway'] as const;
+export const INTERNAL_USERS = [
+  'agent',
+  'replication',
+  'sentinel',
+  'exporter',
+  'mover',
+  'gateway',
+  'diagnostics',
+] as const;
 export type InternalUser = (typeof INTERNAL_USERS)[number];
 
 /**

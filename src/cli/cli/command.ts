@@ -1,5 +1,6 @@
 import type { Command } from '../shared/command.js';
 import { IN_CLUSTER } from '../shared/in-cluster.js';
+import { parseTimeout, REQUEST_TIMEOUT } from '../shared/timeout.js';
 
 export const cli: Command = {
   name: 'cli',
@@ -17,9 +18,10 @@ export const cli: Command = {
       name: '--user',
       value: 'USER',
       example: 'shop',
-      meaning: "a user from auth.users; default: 'default', or the read-only 'exporter' if 'default' is disabled",
+      meaning: "a user from auth.users; default: 'default', or the read-only 'diagnostics' if 'default' is disabled",
     },
     ...IN_CLUSTER,
+    REQUEST_TIMEOUT,
   ],
   examples: [
     { command: 'cli production', meaning: 'an interactive session on the master' },
@@ -30,6 +32,14 @@ export const cli: Command = {
     const { targetOf } = await import('../shared/target.js');
     const { runCli } = await import('./run.js');
     const target = targetOf(operand, value('--namespace'), value('--context'));
-    return runCli(target, { args, json, pod: value('--pod'), user: value('--user'), sentinel: has('--sentinel') });
+    const timeout = parseTimeout(value('--timeout'));
+    return runCli(target, {
+      args,
+      json,
+      timeout,
+      pod: value('--pod'),
+      user: value('--user'),
+      sentinel: has('--sentinel'),
+    });
   },
 };

@@ -1,5 +1,5 @@
 import type { CliLogin } from '../../contract/cli-login.js';
-import { findMaster, findPod, observeRunning, runInAgent } from '../shared/agents.js';
+import { describeSilence, findMaster, findPod, observeRunning, runInAgent } from '../shared/agents.js';
 import { UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { printError } from '../shared/print.js';
@@ -14,6 +14,8 @@ export interface CliOptions {
   readonly pod?: string;
   readonly user?: string;
   readonly sentinel: boolean;
+  /** The timeout of each request before the session starts, in milliseconds. */
+  readonly timeout?: number;
 }
 
 /** The options and commands of redis-cli that take a password. */
@@ -27,18 +29,20 @@ const READS_INPUT = ['-x', '-X', '--pipe'];
 
 /** Runs redis-cli in a pod, attached to this process's standard streams. Returns its exit status. */
 export async function runCli(target: Target, options: CliOptions): Promise<number> {
-  const { args, json, user, sentinel } = options;
+  const { args, json, user, sentinel, timeout } = options;
   if (WITH_PASSWORD.some((pattern) => pattern.test(args.join(' ')))) {
     throw new UsageError(
       "The command contains a password, which would appear in the API server's audit log. Log in with --user, or send the command through standard input.",
     );
   }
-  const kubectl = new Kubectl(target.kubectl);
-  const pod = choosePod(await observeRunning(target.name, kubectl), options).name;
+  const kubectl = new Kubectl({ ...target.kubectl, timeout });
+  const pod = choosePod(await observeRunning(target.name, kubectl, timeout), options).name;
   const container = sentinel ? 'sentinel' : 'redis';
   const login = await runInAgent<CliLogin>(kubectl, pod, ['cli-login', container, ...(user ? [user] : [])]);
   if (user === undefined && login.user !== 'default') {
-    printError(`Logged in as '${login.user}', which can only read statistics. Use --user to read or write keys.`);
+    printError(
+      `Logged in as '${login.user}', which can only read statistics, and the names and sizes of keys. Use --user to read or write values.`,
+    );
   }
   const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
   // Forward standard input only if redis-cli needs it. Otherwise kubectl would consume the input of a shell loop.
@@ -55,10 +59,10 @@ function choosePod(pods: readonly ObservedPod[], { pod, sentinel }: CliOptions):
   const candidates =
     sentinel && separate.length > 0 ? separate : pods.filter(({ component }) => component === 'server');
   if (pod !== undefined) return findPod(candidates, pod);
-  if (!sentinel) return findMaster(pods, 'Use --pod to connect to a specific server.').pod;
+  if (!sentinel) return findMaster(pods, 'Use --pod to choose a server, or a longer --timeout on a busy node.').pod;
   const running = candidates.find(
     ({ agent }) => agent?.known?.sentinels[agent.known.plan.nearest]?.contact === 'answered',
   );
-  if (!running) throw new Error('No Sentinel replies. Run status to see why.');
+  if (!running) throw new Error(describeSilence(candidates) ?? 'No Sentinel replies. Run status to see why.');
   return running;
 }

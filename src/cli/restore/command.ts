@@ -1,5 +1,6 @@
 import type { Command } from '../shared/command.js';
 import { IN_CLUSTER, MANIFESTS_NOTE } from '../shared/in-cluster.js';
+import { REQUEST_TIMEOUT } from '../shared/timeout.js';
 
 export const restore: Command = {
   name: 'restore',
@@ -14,6 +15,7 @@ export const restore: Command = {
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
     ...IN_CLUSTER,
+    REQUEST_TIMEOUT,
     {
       name: '--incarnation',
       value: 'ID',

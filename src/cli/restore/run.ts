@@ -11,6 +11,7 @@ import { print, printJson } from '../shared/print.js';
 import { withProgress } from '../shared/progress.js';
 import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 import { type Target, targetOf } from '../shared/target.js';
+import { parseTimeout } from '../shared/timeout.js';
 import { observeMembers } from '../status/observe.js';
 import { checkCopyName, sourceFileOf, writeCopy } from './copy.js';
 import { restoreProp, restorePropText } from './copy-props.js';
@@ -30,8 +31,9 @@ export async function runRestore(call: Call, signal: AbortSignal): Promise<numbe
   const [operand = ''] = call.operands;
   const selector = selectorOf(call);
   const target = targetOf(operand, value('--namespace'), value('--context'));
+  const kubectl = new Kubectl({ ...target.kubectl, timeout: parseTimeout(value('--timeout')) });
   const withJobs = <T>(work: (jobs: BackupJobs) => Promise<T>) =>
-    withProgress(json, (report) => work(new BackupJobs(target.name, new Kubectl(target.kubectl), signal, report)));
+    withProgress(json, (report) => work(new BackupJobs(target.name, kubectl, signal, report)));
   const allowFunctions = has('--allow-functions');
   const output = value('--output');
   const select = () => withJobs((jobs) => pinForCopy(jobs, selector));

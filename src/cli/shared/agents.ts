@@ -9,8 +9,12 @@ const STATUS_TIMEOUT_MS = 10_000;
  * Returns a topology's server and Sentinel pods, each with its agent's status.
  * @throws Error if the topology has no pods
  */
-export async function observeRunning(name: string, kubectl: Kubectl): Promise<ObservedPod[]> {
-  const { pods } = await observeMembers(name, kubectl, undefined, STATUS_TIMEOUT_MS);
+export async function observeRunning(
+  name: string,
+  kubectl: Kubectl,
+  timeout = STATUS_TIMEOUT_MS,
+): Promise<ObservedPod[]> {
+  const { pods } = await observeMembers(name, kubectl, undefined, timeout);
   if (pods.length === 0) throw new Error(`Topology '${name}' has no pods in this namespace. Check --namespace.`);
   return pods;
 }
@@ -33,8 +37,14 @@ export function findMaster(pods: readonly ObservedPod[], advice: string): { pod:
       viewsOf(each).some((view) => view.epoch === epoch && view.master === plan.me)
     );
   });
-  if (!pod) throw new Error(`No master was found. Run status to see why. ${advice}`);
+  if (!pod) throw new Error(`${describeSilence(pods) ?? 'No master was found. Run status to see why.'} ${advice}`);
   return { pod, epoch };
+}
+
+/** Names the agents that did not reply. Without their status, a search among the pods proves nothing. */
+export function describeSilence(pods: readonly ObservedPod[]): string | undefined {
+  const silent = pods.flatMap(({ name, silence }) => (silence === undefined ? [] : `${name} (${silence})`));
+  return silent.length > 0 ? `These agents did not report their status: ${silent.join(', ')}.` : undefined;
 }
 
 /**
@@ -63,9 +73,10 @@ export async function runInAgent<T>(
   args: readonly string[],
   timeout?: number,
   stdin?: string,
+  signal?: AbortSignal,
 ): Promise<T> {
   const exec = ['exec', ...(stdin === undefined ? [] : ['-i']), pod, '-c', 'agent', '--', ...AGENT, ...args];
-  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout, stdin });
+  const { code, stdout, stderr, timedOut } = await kubectl.attempt(exec, { timeout, stdin, signal });
   if (code === 0) return JSON.parse(stdout);
   if (stdout.includes('usage: agent.cjs [')) {
     throw new Error(

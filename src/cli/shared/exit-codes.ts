@@ -16,7 +16,7 @@ export const EXIT = {
 export const EXIT_MEANINGS: readonly (readonly [number, string])[] = [
   [EXIT.ok, 'success, or the topology is healthy; diff: no changes'],
   [EXIT.failed, 'failure, or the topology is unhealthy; diff: there are changes'],
-  [EXIT.unknown, 'verify, status and diff: the result is unknown'],
+  [EXIT.unknown, 'verify, status, diagnose and diff: the result is unknown'],
   [EXIT.refused, 'diff: a change is dangerous, or Kubernetes would reject it'],
   [EXIT.usage, 'invalid command line'],
   [EXIT.interrupted, 'interrupted by Ctrl-C'],

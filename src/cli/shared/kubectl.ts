@@ -8,6 +8,8 @@ export interface KubectlProps {
   readonly namespace?: string;
   /** The value of `--context`. @default - the current context */
   readonly context?: string;
+  /** The default timeout of a request, in milliseconds. @default 30 s */
+  readonly timeout?: number;
 }
 
 export interface RunOptions {
@@ -15,7 +17,7 @@ export interface RunOptions {
   readonly stdin?: string | Promise<string>;
   /** Aborting this signal terminates kubectl. @default - kubectl cannot be aborted */
   readonly signal?: AbortSignal;
-  /** The timeout in milliseconds, or `Infinity` for none. @default 30 s */
+  /** The timeout in milliseconds, or `Infinity` for none. @default - the timeout of the `Kubectl` */
   readonly timeout?: number;
   /** Whether to run kubectl in its own process group, so that Ctrl-C does not reach it. @default false */
   readonly uninterruptible?: boolean;
@@ -39,6 +41,11 @@ export class Kubectl {
 
   constructor(private readonly props: KubectlProps = {}) {}
 
+  /** The default timeout of a request, in milliseconds. */
+  get timeout(): number {
+    return this.props.timeout ?? KUBECTL_TIMEOUT_MS;
+  }
+
   /**
    * Runs kubectl and returns its standard output.
    * @throws if kubectl fails or times out
@@ -47,7 +54,7 @@ export class Kubectl {
     const { code, stdout, stderr, timedOut } = await this.attempt(args, options);
     if (code === 0) return stdout;
     const problem = timedOut
-      ? `no reply in ${(options.timeout ?? KUBECTL_TIMEOUT_MS) / 1000} s`
+      ? `no reply in ${(options.timeout ?? this.timeout) / 1000} s`
       : withoutKlog(stderr) || `status ${code}`;
     throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${problem}`);
   }
@@ -75,7 +82,7 @@ export class Kubectl {
 
   /** Runs kubectl and returns its result, even if the exit code is not 0. */
   attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
-    const { stdin, signal, timeout = KUBECTL_TIMEOUT_MS, uninterruptible = false, onLine } = options;
+    const { stdin, signal, timeout = this.timeout, uninterruptible = false, onLine } = options;
     return new Promise((resolve, reject) => {
       const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: uninterruptible });
       const stdout: string[] = [];

@@ -1,17 +1,11 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
+import type { WorkloadStatus } from '../../contract/workload.js';
 import { isSiteRecord } from '../../contract/writer.js';
 import { type AgentView, type CombinedInfo, infoOf, NO_REPORT, viewOf } from './agent-views.js';
 import { backupFindings, describeBackups } from './backup-findings.js';
+import { conditionFindings } from './condition-findings.js';
 import type { Evaluation, Finding, SentinelRow, ServerRow, StatusVerdict, Wait } from './evaluation.js';
-import {
-  certificateFindings,
-  clientFindings,
-  clockFindings,
-  imageFindings,
-  memoryFindings,
-  trustFindings,
-  versionFindings,
-} from './findings.js';
+import { imageFindings, trustFindings, versionFindings } from './findings.js';
 import { leftoverFindings } from './leftovers.js';
 import { objectFindings } from './object-findings.js';
 import type { Observation, ObservedPod } from './observe.js';
@@ -26,8 +20,7 @@ import {
   switchoverFindings,
 } from './replication-findings.js';
 import { asSymptomsOf, NO_SERVERS, rootCauses, withTarget } from './root-causes.js';
-import { connectionFindings, deploymentFindings, serviceFindings } from './routing-findings.js';
-import { settingFindings } from './setting-findings.js';
+import { connectionFindings, deploymentFindings, hairpinFindings, serviceFindings } from './routing-findings.js';
 import { siteFindings, siteOf } from './site.js';
 import { stageFindings } from './stage-findings.js';
 import { switchedServiceFindings } from './switched-services.js';
@@ -60,35 +53,36 @@ export function evaluate(observation: Observation): Evaluation {
   const activeFindings = () => [
     ...(plan ? masterFindings(servers, master) : []),
     ...sentinelFindings(sentinels, views, servers),
-    ...(plan ? replicaFindings(servers, infos, master, plan, podOf) : []),
+    ...(plan ? replicaFindings(servers, infos, plan, podOf) : []),
   ];
   const masters = servers.filter(({ role }) => role === 'master');
   const masterPod = masters.length === 1 ? masters[0]?.pod : undefined;
+  const conditions = conditionFindings(topology, pods);
+  const failedConnections = connectionFindings(observation.connections, objects, masterPod);
+  const isCause = ({ explains = [] }: Finding) => explains.length > 0;
   // Causes come before their symptoms.
   const findings = rootCauses([
     ...(objects ? objectFindings(topology, objects) : []),
     ...asSymptomsOf(NO_SERVERS, [
       ...podFindings(pods, sets),
+      ...hairpinFindings(observation.connections),
+      ...conditions.filter(isCause),
       ...waitFindings(waiting),
       ...serverFindings(servers),
       ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers, observation) : activeFindings()),
+      ...conditions.filter((finding) => !isCause(finding)),
       ...switchoverFindings(pods),
       ...unexplainedPodFindings(pods, waiting),
     ]),
     ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
-    ...asSymptomsOf(NO_SERVERS, connectionFindings(observation.connections, objects, masterPod)),
-    ...clientFindings(agents),
+    ...asSymptomsOf(NO_SERVERS, asSymptomsOf('condition:ConnectionFails', failedConnections)),
     ...transferFindings(observation.transfer, incarnation),
     ...siteFindings(topology, observation.bridge, incarnation?.writer),
     ...(isReceiving(incarnation) && !isSiteRecord(incarnation?.writer)
       ? []
       : backupFindings(topology, observation.backups, incarnation?.id)),
     ...switchedServiceFindings(observation.topology, observation.revertedServices),
-    ...clockFindings(pods),
-    ...memoryFindings(pods),
-    ...settingFindings(pods),
     ...versionFindings(observation),
-    ...certificateFindings(pods),
     ...trustFindings(agents, podOf),
     ...stageFindings(observation),
     ...passwordFindings(passwords),
@@ -185,7 +179,7 @@ function serverRow(
 ): ServerRow {
   const seen = pods.find(({ name }) => name === pod);
   const fenced = seen?.agent?.fenced ?? false;
-  const base = { pod, node: seen?.node, fenced };
+  const base = { pod, node: seen?.node, fenced, workload: workloadOf(seen?.agent?.workload) };
   if (!info) return { ...base, role: down ? 'down' : 'unknown' };
   if (info.role === 'master') return { ...base, role: 'master', offset: info.offset };
   const lag = master?.replicas.find((replica) => replica.address === address);
@@ -197,6 +191,22 @@ function serverRow(
     lagMs: lag?.lagMs,
     link: info.syncing || info.loading ? 'syncing' : info.linkUp ? 'up' : 'down',
     priority: info.priority,
+  };
+}
+
+function workloadOf(workload: WorkloadStatus | undefined): ServerRow['workload'] {
+  if (!workload) return undefined;
+  const { usedMemory, maxmemory, keys, clients, maxClients, rates } = workload;
+  const lookups = rates ? rates.hits + rates.misses : 0;
+  return {
+    usedMemory,
+    maxmemory,
+    keys,
+    clients,
+    maxClients,
+    commandsPerSecond: rates && Math.round(rates.commands),
+    hitRate: rates && lookups > 0 ? rates.hits / lookups : undefined,
+    evictionsPerSecond: rates && Math.ceil(rates.evictedKeys),
   };
 }
 

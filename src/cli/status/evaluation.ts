@@ -3,6 +3,7 @@ import type { MoverStatus } from '../../contract/mover.js';
 import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { BridgeStatus } from '../../contract/site.js';
 import type { Verdict } from '../../contract/verification.js';
+import type { Workload } from '../../contract/workload.js';
 import type { WriterRecord } from '../../contract/writer.js';
 
 /**
@@ -27,6 +28,15 @@ export interface ServerRow {
   readonly priority?: number;
   /** Whether the agent has paused writes on this server because it is an isolated master. */
   readonly fenced: boolean;
+  /** The server's memory, clients and recent traffic. @default - its agent has no recent figures */
+  readonly workload?: WorkloadRow;
+}
+
+export interface WorkloadRow extends Pick<Workload, 'usedMemory' | 'maxmemory' | 'keys' | 'clients' | 'maxClients'> {
+  readonly commandsPerSecond?: number;
+  /** The share of key lookups that found the key. @default - there were no lookups */
+  readonly hitRate?: number;
+  readonly evictionsPerSecond?: number;
 }
 
 export interface SentinelRow {
@@ -66,6 +76,10 @@ export interface Finding {
   readonly kind: 'error' | 'degraded' | 'unknown' | 'warning';
   readonly message: string;
   readonly fix: string;
+  /** The type of the condition that an agent has published. @default - the finding is not a condition */
+  readonly condition?: string;
+  /** The page and section with more help. */
+  readonly runbook?: string;
   /**
    * The pods, Services or components that this finding is about. If an earlier finding has one of them in its
    * `explains` list, this finding is only a symptom, and `rootCauses` hides it.

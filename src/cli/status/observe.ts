@@ -1,5 +1,5 @@
 import { type AgentStatus, parseAgentStatus } from '../../contract/agent-status.js';
-import { CONNECTION_TEST_TIMEOUT_MS } from '../../contract/connection-test.js';
+import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
@@ -77,10 +77,7 @@ const MIN_TIMEOUT_MS = 4000;
  * process.
  */
 const SLOW_CLUSTER_FACTOR = 5;
-/**
- * The longest request timeout that `status` uses if `--timeout` is not given. It is also the default timeout of
- * `observeMembers`, so that `restore` works on an overloaded cluster.
- */
+/** The longest request timeout that `status` uses if `--timeout` is not given. */
 const SLOW_TIMEOUT_MS = 30_000;
 const CONCURRENT_EXECS = 8;
 
@@ -139,7 +136,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
 }
 
 /** Lists a topology's StatefulSets and pods, and reads the status of the agent in each server and Sentinel pod. */
-export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = SLOW_TIMEOUT_MS) {
+export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = kubectl.timeout) {
   const options = { signal, timeout };
   const members = membersOf(await kubectl.listTopology('pods,statefulsets', name, options));
   return { ...members, pods: await queryAgents(members.pods, kubectl, options) };
@@ -176,7 +173,8 @@ async function observeConnections(
   kubectl: Kubectl,
   options: RequestOptions,
 ): Promise<ObservedConnections | undefined> {
-  const pod = pods.find(({ agent, problem }) => agent?.known && agent.canTestConnections && !problem)?.name;
+  const testers = pods.filter(({ agent }) => agent?.known && agent.canTestConnections);
+  const pod = (testers.find(missesOwnServer) ?? testers.find(({ problem }) => !problem))?.name;
   // If an agent did not reply, the topology is not healthy anyway, and connections to its pod would also time out.
   const hasSilentAgent = pods.some(({ silence }) => silence !== undefined);
   if (pod === undefined || hasSilentAgent || isReceiving(incarnationOf(pods))) return undefined;
@@ -185,8 +183,23 @@ async function observeConnections(
     return first ? [`${name}:${first.port}`] : [];
   });
   const longer = { ...options, timeout: options.timeout + 2 * CONNECTION_TEST_TIMEOUT_MS };
-  const { value, error } = await runAgent(pod, ['connect', ...services], JSON.parse, kubectl, longer);
-  return error === undefined ? { pod, tests: value } : { pod, error };
+  const test = (from: string) =>
+    runAgent<ConnectionTest[]>(from, ['connect', ...services], JSON.parse, kubectl, longer);
+  const { value: tests = [], error } = await test(pod);
+  if (error !== undefined) return { pod, error };
+  const failsToReach = ({ service, master, problem }: ConnectionTest) =>
+    service === pod && master === undefined && problem !== undefined;
+  const other = tests.some(failsToReach) ? testers.find(({ name }) => name !== pod)?.name : undefined;
+  const isReachable = other !== undefined && (await test(other)).value?.some(failsToReach) === false;
+  return { pod, tests, witness: isReachable ? other : undefined };
+}
+
+/** Whether a pod's Sentinel reports the running server in the same pod as down. It connects through the Service. */
+function missesOwnServer({ agent }: ObservedPod): boolean {
+  const { plan, servers, sentinels } = agent?.known ?? {};
+  if (!plan?.hasSentinel || servers?.[plan.me]?.contact !== 'answered') return false;
+  const view = sentinels?.[plan.nearest]?.view;
+  return view?.master === plan.me && view.subjectivelyDown;
 }
 
 async function runAgent<T>(

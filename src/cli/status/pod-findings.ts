@@ -34,12 +34,26 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
   }
 }
 
+/** The advice for waits that a key of the topology can cause. Each pattern matches the agent's reason. */
+const WAIT_FIXES: readonly (readonly [RegExp, string])[] = [
+  [
+    /^names do not resolve/,
+    "Set `clusterDomain` to the cluster's DNS domain, if these names end in another one. Otherwise check the DNS pods and the NetworkPolicies.",
+  ],
+  [
+    /\b(EACCES|EPERM)\b/,
+    "Set `pod.securityContext.runAsUser` and `fsGroup` to the IDs that own the volume's files, or change the owner of the files.",
+  ],
+];
+
 /** Reports what the agents are waiting for, once for each reason. */
 export function waitFindings(waiting: readonly Wait[]): Finding[] {
   return groupBy(waiting, (wait) => `${wait.process} ${wait.reason}`).map(({ pods, first }) => ({
     kind: 'error',
     message: `The ${first.process} of ${pods.join(', ')} ${first.seconds === undefined ? 'is waiting' : `has waited for ${first.seconds} s`}: ${first.reason}.`,
-    fix: `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
+    fix:
+      WAIT_FIXES.find(([reason]) => reason.test(first.reason))?.[1] ??
+      `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
     about: pods,
     explains: pods,
   }));

@@ -23,13 +23,6 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
       explains: [NO_MASTER],
     };
   }
-  for (const { pod } of servers.filter(({ fenced }) => fenced)) {
-    yield {
-      kind: 'error',
-      message: `Writes on ${pod} are paused, because it cannot reach its replicas or the Sentinels.`,
-      fix: 'Repair the network between the pods. See docs/runbooks.md#redissentinelfenced',
-    };
-  }
 }
 
 export function* sentinelFindings(
@@ -94,7 +87,6 @@ export function* serverFindings(servers: readonly ServerRow[]): Generator<Findin
 export function* replicaFindings(
   servers: readonly ServerRow[],
   infos: readonly CombinedInfo[],
-  master: ServerInfo | undefined,
   plan: TopologyStatus['plan'],
   podOf: (address: string, kind: 'server') => string,
 ): Generator<Finding> {
@@ -112,14 +104,6 @@ export function* replicaFindings(
         about: [row.pod],
       };
     }
-  }
-  const inTime = master?.replicas.filter(({ online, lagMs }) => online && lagMs <= plan.maxLag).length ?? 0;
-  if (master && inTime < plan.minReplicas) {
-    yield {
-      kind: 'error',
-      message: `The master refuses writes with NOREPLICAS: ${inTime} replicas are in sync, and it needs ${plan.minReplicas}.`,
-      fix: 'Bring the replicas back. See docs/runbooks.md#redissentinelwritesrefused',
-    };
   }
 }
 

@@ -57,6 +57,7 @@ export function withTarget(findings: readonly Finding[], target: Target): Findin
     ...finding,
     fix: finding.fix
       .replace(/\bkubectl /g, () => `kubectl ${options}`)
+      .replace(new RegExp(`\\bcdkrs (diagnose|resize) ${name}\\b`), (command) => `${command} ${options}`.trim())
       .replace(`-f dist/${name}/`, () => `-f ${shellQuote(`${outputFolder}/`)}`),
   }));
 }

@@ -11,7 +11,11 @@ import { componentSubject, MISSING_WORKLOAD, NO_MASTER } from './root-causes.js'
 
 /** The results of one pod's test connections through the Services, or the reason why the tests could not run. */
 export type ObservedConnections = { readonly pod: string } & (
-  | { readonly tests: readonly ConnectionTest[] }
+  | {
+      readonly tests: readonly ConnectionTest[];
+      /** Another pod that can connect to the Service of `pod`. Only set if `pod` itself cannot. */
+      readonly witness?: string;
+    }
   | { readonly error: string }
 );
 
@@ -65,6 +69,18 @@ export function* serviceFindings(topology: string, { found, pods }: ObservedObje
       yield { kind: 'warning', message, fix: `kubectl describe service ${name}` };
     }
   }
+}
+
+/** Reports a pod that cannot reach its own Service, although another pod can. */
+export function* hairpinFindings(seen: ObservedConnections | undefined): Generator<Finding> {
+  if (!seen || 'error' in seen || seen.witness === undefined) return;
+  yield {
+    kind: 'error',
+    message: `Pod ${seen.pod} cannot connect to its own Service, although ${seen.witness} can. Its node does not forward hairpin traffic, which the pod's Sentinel needs.`,
+    fix: "Set the kubelet's hairpinMode to hairpin-veth or promiscuous-bridge, or enable hairpin mode in the CNI plugin. Then replace the pods.",
+    about: [seen.pod],
+    explains: [seen.pod],
+  };
 }
 
 /** Reports failed test connections through the Services. `rootCauses` hides those that another finding explains. */

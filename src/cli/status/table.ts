@@ -1,6 +1,15 @@
+import { memoryText, percentText } from '../../contract/workload.js';
 import { alignColumns } from '../shared/print.js';
 import { colored } from '../shared/terminal.js';
-import type { Evaluation, Finding, PasswordRow, SentinelRow, ServerRow, StatusVerdict } from './evaluation.js';
+import type {
+  Evaluation,
+  Finding,
+  PasswordRow,
+  SentinelRow,
+  ServerRow,
+  StatusVerdict,
+  WorkloadRow,
+} from './evaluation.js';
 import { unstablePasswords } from './passwords.js';
 import { isReceiving } from './receiving.js';
 
@@ -35,14 +44,42 @@ export function evaluationText(evaluation: Evaluation): string {
     ...(evaluation.site ? [evaluation.site.text] : []),
     ...(backups === undefined ? [] : [backups]),
     ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADERS, ...servers.map(serverCells)])] : []),
+    ...workloadTable(servers),
     ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADERS, ...sentinels.map(sentinelCells)])] : []),
     ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADERS, ...passwords.flatMap(passwordCells)])] : []),
-    ...findings.flatMap(({ kind, message, fix }) => [
-      '',
-      `${colored(kind === 'error' ? 'red' : 'yellow', FINDING_LABELS[kind])}  ${message}`,
-      `  to fix: ${fix}`,
-    ]),
+    ...findings.flatMap((finding) => findingLines(finding)),
   ].join('\n');
+}
+
+/** Returns the lines that show a finding, after an empty line. */
+export function findingLines({ kind, message, fix, runbook }: Finding, evidence: readonly string[] = []): string[] {
+  return [
+    '',
+    `${colored(kind === 'error' ? 'red' : 'yellow', FINDING_LABELS[kind])}  ${message}`,
+    ...evidence.map((line) => `  ${line}`),
+    `  to fix: ${fix}`,
+    ...(runbook === undefined ? [] : [`  see ${runbook}`]),
+  ];
+}
+
+const WORKLOAD_HEADERS = ['SERVER', 'MEMORY', 'KEYS', 'CLIENTS', 'COMMANDS/S', 'HIT RATE', 'EVICTIONS/S'];
+
+/** Returns the table of the servers' workloads after an empty line, or no lines if no agent reports a workload. */
+export function workloadTable(servers: readonly ServerRow[]): string[] {
+  const rows = servers.flatMap(({ pod, workload }) => (workload ? [[pod, ...workloadCells(workload)]] : []));
+  return rows.length > 0 ? ['', ...alignColumns([WORKLOAD_HEADERS, ...rows])] : [];
+}
+
+function workloadCells(workload: WorkloadRow): string[] {
+  const { keys, clients, maxClients, commandsPerSecond, hitRate, evictionsPerSecond } = workload;
+  return [
+    memoryText(workload),
+    String(keys),
+    `${clients} of ${maxClients}`,
+    String(commandsPerSecond ?? '-'),
+    hitRate === undefined ? '-' : percentText(hitRate),
+    String(evictionsPerSecond ?? '-'),
+  ];
 }
 
 function roleText({ master, incarnation }: Evaluation): string {

@@ -12,7 +12,6 @@ export interface MonitoredTopology {
   readonly sentinels: number;
   /** The number of server and Sentinel pods, each of which has an agent. */
   readonly pods: number;
-  readonly minReplicasToWrite: number;
   /** The topology's `downAfter`, in seconds. */
   readonly downAfter: number;
   /** Whether an isolated master pauses writes. */
@@ -21,10 +20,8 @@ export interface MonitoredTopology {
   readonly hasVolumes: boolean;
   readonly appendOnly: boolean;
   readonly snapshots: boolean;
-  /** Whether a full server evicts keys instead of rejecting writes. */
-  readonly evicts: boolean;
-  /** The memory limit of a server, in bytes. */
-  readonly memory: number;
+  /** Whether the eviction policy protects some or all keys, so that a full server may reject writes. */
+  readonly keepsKeys: boolean;
   /** The size of the replication backlog, in bytes. */
   readonly backlog: number;
   /** Whether the servers have exporters. */
@@ -36,6 +33,8 @@ export interface MonitoredTopology {
   readonly hasMover: boolean;
   /** Whether pods run the gateway, the sidecar for external clients and the `durable` profile. @default false */
   readonly hasGateway?: boolean;
+  /** Whether clients connect through the relay of the `durable` profile. @default false */
+  readonly hasRelay?: boolean;
   /** Whether the topology is one site of an active-standby pair (`standbyOf`). @default false */
   readonly isSite?: boolean;
   /**

@@ -34,20 +34,19 @@ const ANY_TOPOLOGY: MonitoredTopology = {
   servers: 3,
   sentinels: 3,
   pods: 3,
-  minReplicasToWrite: 1,
   downAfter: 3,
   fence: true,
   hasVolumes: true,
   appendOnly: true,
   snapshots: true,
-  evicts: false,
-  memory: 0,
+  keepsKeys: true,
   backlog: 0,
   exporter: true,
   tls: true,
   masterProxies: true,
   hasMover: true,
   hasGateway: true,
+  hasRelay: true,
   backup: { overdueAfter: 0, testOverdueAfter: 0 },
   hasArchive: true,
   interval: 30,
@@ -70,7 +69,7 @@ export class SharedMonitoring extends Construct {
     const spec = { groups: alertGroups(ANY_TOPOLOGY, runbooks) };
     addObject(this, 'Rules', 'PrometheusRule', { name: `${NAME}-alerts`, namespace, labels }, { spec });
     const metadata = { name: `${NAME}-dashboard`, namespace, labels: { ...GRAFANA_LABEL, ...labels } };
-    const text = `${JSON.stringify(dashboard(ANY_TOPOLOGY, true), undefined, 1)}\n`;
+    const text = `${JSON.stringify(dashboard({ ...ANY_TOPOLOGY, isSite: true }, true), undefined, 1)}\n`;
     addObject(this, 'Dashboard', 'ConfigMap', metadata, { data: { [`${NAME}.json`]: text } });
   }
 }

@@ -96,6 +96,16 @@ export function serverUsers(props: AclProps): string {
       ),
     ],
     exporter: commands('ping info slowlog|get slowlog|len latency|latest latency|histogram client|setname'),
+    // This user can list keys and measure them, as `redis-cli --memkeys` and `--bigkeys` do, but cannot fetch values.
+    diagnostics: [
+      '%R~*',
+      ...commands(
+        'ping info role select readonly dbsize command|info command|docs client|setname client|list acl|log',
+        'slowlog|get slowlog|len latency|latest latency|history latency|histogram latency|doctor',
+        'memory|usage memory|stats memory|doctor object|encoding object|freq object|idletime',
+        'scan type ttl pttl strlen llen hlen scard zcard xlen',
+      ),
+    ],
     ...(hasMoverUser && { mover: ['~*', '&*', '+@all'] }),
     ...backup,
     ...(verification && {
@@ -144,6 +154,7 @@ export function sentinelUsers(props: AclProps): string {
       'ping info client|setname sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels',
       'sentinel|ckquorum',
     ),
+    diagnostics: [...discoveryCommands, ...commands('ping client|setname client|list acl|log').slice(1)],
     ...(hasMoverUser && { mover: application }),
     ...backup,
     ...(verification && { [VERIFICATION_USER]: application }),

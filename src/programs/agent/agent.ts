@@ -37,6 +37,7 @@ import { PeerNetwork } from './observe/peer-network.js';
 import type { RespQuery } from './observe/resp-connection.js';
 import { leaseEvents, sentinelEvents } from './observe/subscription.js';
 import { SocketTransport } from './observe/transport.js';
+import { WorkloadMonitor } from './observe/workload.js';
 import type { EpochRecord } from './protocol/state.js';
 import { RelayAccessWriter } from './relay.js';
 import { Counters } from './report/counters.js';
@@ -80,6 +81,8 @@ export class Agent implements DriverHost {
   readonly clockSkew?: ClockSkewMonitor;
   /** Watches the server's memory limit. Undefined in a pod without a server. */
   readonly memoryLimit?: MemoryLimitMonitor;
+  /** Reads the server's memory, clients and traffic. Undefined in a pod without a server. */
+  readonly workload?: WorkloadMonitor;
   /** Password rotation for users that have their own Secret. */
   readonly userPasswordRotation?: UserPasswordRotation;
   readonly settingsGuard: SettingsGuard;
@@ -162,6 +165,7 @@ export class Agent implements DriverHost {
     if (plan.hasServer) {
       this.clockSkew = new ClockSkewMonitor(context, servers);
       this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
+      this.workload = new WorkloadMonitor(context, servers, () => this.shouldAcceptWrites);
     }
     this.settingsGuard = new SettingsGuard(context, this.transport, {
       lastView: () => peers.sentinels.get(plan.nearest)?.view,
@@ -185,6 +189,7 @@ export class Agent implements DriverHost {
       this.staleVotes,
       this.clockSkew,
       this.memoryLimit,
+      this.workload,
       this.settingsGuard,
       hasAddressChanged(settings.runDir) &&
         new AddressRepair(context, this.transport, {
@@ -308,7 +313,6 @@ export class Agent implements DriverHost {
       this.driver.reapply('role');
     this.rolePasswords = passwords;
     observed.sentinelCpu = this.transport.sentinels.cpu;
-    observed.clientsDisconnected = this.transport.servers.disconnected;
     observed.isProxied = now - this.proxyCheckedAt < PROXY_CHECK_MAX_AGE_MS;
     observed.data = this.lifecycle.data;
     observed.sentinelState = this.lifecycle.sentinelState;
@@ -355,6 +359,12 @@ export class Agent implements DriverHost {
       this.counters.role(freshInfo(seen, observed.now - MAX_OBSERVATION_AGE_MS)?.role);
     }
     this.whenDecided();
+  }
+
+  private get shouldAcceptWrites(): boolean {
+    const { durable, switchover, member } = this.memory;
+    const isPaused = durable.fenced || switchover.current !== undefined || member.isDeposed;
+    return runningInfo(this.observed)?.role === 'master' && !isPaused;
   }
 
   private get isChangingMaster(): boolean {

@@ -30,7 +30,7 @@ export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: 
   if (!(part === 'redis' ? settings.hasServer : settings.hasSentinel)) {
     throw new Error(`Pod ${settings.podName} runs no ${part === 'redis' ? 'server' : 'Sentinel'}.`);
   }
-  const user = requestedUser ?? (settings.users?.default === 'closed' ? 'exporter' : 'default');
+  const user = requestedUser ?? (settings.users?.default === 'closed' ? 'diagnostics' : 'default');
   const password = passwordOf(settings, part, user);
   for (const { path, modifiedAt } of filesIn(settings.runDir, new RegExp(`^${PASSWORD_FILE_PREFIX}`))) {
     if (Date.now() - modifiedAt > ABANDONED_FILE_AGE_MS) remove(path);
@@ -53,12 +53,12 @@ function passwordOf(settings: AgentSettings, part: Target, user: string): string
   if (user === 'default' && isDefaultOpen) return topologyPassword(settings, part);
   const internalUser = users && INTERNAL_USERS.find((name) => name === user);
   if (internalUser) return derivedPassword(topologyPassword(settings, part) ?? '', internalUser);
-  const validUsers = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['exporter'] : [])];
+  const validUsers = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['diagnostics'] : [])];
   throw new Error(`User '${user}' cannot log in. Use one of: ${validUsers.join(', ')}.`);
 }
 
 /** Returns the password that the pod logs in with. During a rotation, the Secret may hold a different one. */
-function topologyPassword(
+export function topologyPassword(
   { passwordFile, sentinelPassword, passwordsDir }: AgentSettings,
   part: Target,
 ): string | undefined {

@@ -6,6 +6,7 @@ import { UserPasswords } from './auth/user-passwords.js';
 import { prepareCliLogin } from './cli-login.js';
 import { Clock } from './clock.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
+import { collectEvidence } from './diagnose/collect.js';
 import { event } from './events.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls } from './http/long-polls.js';
@@ -28,7 +29,7 @@ import { announcedAddresses } from './tls/tls-store.js';
 import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
 const USAGE =
-  'usage: agent.cjs [promote [--incomplete | --empty] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password]';
+  'usage: agent.cjs [promote [--incomplete | --empty] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password | diagnose SCAN_MS]';
 
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
@@ -42,6 +43,7 @@ async function main(words: readonly string[]): Promise<void> {
   if (words[0] === 'switchover') return printResult(() => requestSwitchover(settings, words.slice(1)));
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
   if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
+  if (words[0] === 'diagnose') return printResult(() => collectEvidence(settings, Number(words[1]) || 0));
   if (!['promote', 'promote --incomplete', 'promote --empty', 'status'].includes(words.join(' '))) {
     throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   }

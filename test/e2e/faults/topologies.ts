@@ -85,7 +85,8 @@ export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shap
   return shape.volume === 'small' ? manifest.with(onSmallVolume) : manifest;
 }
 
-function onSmallVolume(object: KubeObject): KubeObject {
+/** Replaces the PVCs of a StatefulSet with volumes of `SMALL_VOLUME` MiB in memory. */
+export function onSmallVolume(object: KubeObject): KubeObject {
   if (object.kind !== 'StatefulSet') return object;
   const { spec } = object as StatefulSet;
   const pod = spec.template.spec;

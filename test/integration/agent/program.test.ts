@@ -200,7 +200,7 @@ it('reports an invalid setting in one log line', () => {
 it('the status subcommand prints /status, and fails if the agent is down', async () => {
   const [pod] = await topology();
   // This key is missing at first, and must not appear between the two requests that are compared below.
-  await until(async () => 'clockAheadMs' in JSON.parse(await page(pod, '/status')), 'the clocks are compared');
+  await until(async () => 'workload' in JSON.parse(await page(pod, '/status')), 'the workload is read');
   const { status, stdout } = subCommand(pod, 'status');
   expect(status).toBe(0);
   expect(Object.keys(JSON.parse(stdout))).toEqual(Object.keys(JSON.parse(await page(pod, '/status'))));

@@ -27,8 +27,10 @@ const PROPS: RedisSentinelProps = {
   },
 };
 
-/** Metrics that an agent exports only while it waits or after a switchover. */
-const NOT_TOLD = ['redis_sentinel_agent_waiting_seconds', 'redis_sentinel_agent_last_switchover_seconds'];
+/** Metrics whose queries have a result only during a problem or a wait, or after a switchover. */
+const NOT_TOLD = ['condition', 'waiting_seconds', 'last_switchover_seconds'].map(
+  (name) => `redis_sentinel_agent_${name}`,
+);
 
 /**
  * Writes 41 MiB, which with the 32 MiB backlog exceeds 90% of maxmemory (83 MiB). Then writes 1.4 MiB/s, which overruns
@@ -102,8 +104,8 @@ it.runIf(PROMETHEUS)(
     rehearsal.signalAgent(away, 'SIGSTOP');
     rehearsal.killServer(away, 'SIGSTOP', 'sentinel');
     prometheus.endExporter(away);
-    await prometheus.fire('AgentStalls', 'AgentsMissing', 'SentinelsMissing', 'BacklogTooSmall');
-    if (EXPORTER) await prometheus.fire('MemoryNearLimit', 'ExportersMissing');
+    await prometheus.fire('AgentStalls', 'AgentsMissing', 'SentinelsMissing', 'BacklogTooSmall', 'MemoryNearLimit');
+    if (EXPORTER) await prometheus.fire('ExportersMissing');
     await Promise.all([endStalls(), endWrites()]);
     rehearsal.killServer(away, 'SIGCONT', 'sentinel');
     rehearsal.signalAgent(away, 'SIGCONT');

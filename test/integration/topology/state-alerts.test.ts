@@ -11,7 +11,7 @@ import { Tls } from '../../../src/index.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
 import { misdirectSentinel } from './support/misdirect.js';
-import { EXPORTER, PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
+import { PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 import { canMount, mountSmall, onVolume } from './support/volume.js';
@@ -80,14 +80,13 @@ describe.runIf(PROMETHEUS)(
       await rehearsal.healthy();
     });
 
-    it.skipIf(!EXPORTER)('a server can write neither its append-only file nor a snapshot', async () => {
+    it('a server can write neither its append-only file nor a snapshot', async () => {
       const props: RedisSentinelProps = {
         ...WATCHED,
-        metrics: { ...WATCHED.metrics, exporter: true },
         persistence: Persistence.of({ appendOnly: {}, snapshots: {} }),
       };
       const { rehearsal, master } = await healthyRehearsal(props);
-      const prometheus = await reading(rehearsal, props, 6);
+      const prometheus = await reading(rehearsal, props, 3);
       const [pod = ''] = rehearsal.servers.filter((name) => name !== master);
       const folder = onVolume(rehearsal, pod, 'redis/appendonlydir');
       const snapshot = onVolume(rehearsal, pod, 'redis/dump.rdb');

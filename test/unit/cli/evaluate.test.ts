@@ -5,10 +5,17 @@ import { describePodProblem, podProblem } from '../../../src/cli/status/pod-prob
 import { evaluationText } from '../../../src/cli/status/table.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import type { Verdict } from '../../../src/contract/verification.js';
+import type { WorkloadStatus } from '../../../src/contract/workload.js';
+import { WORKLOAD } from '../../support/agent/workload.js';
 import { ADDRESSES, type Deviation, observed, statusOf } from './support/observed.js';
 
 const [, SECOND = ''] = ADDRESSES;
 const known = (ordinal: number, deviation: Deviation = {}) => statusOf(ordinal, deviation).known as never;
+const MIB = 2 ** 20;
+const master = (workload: Partial<WorkloadStatus>) => ({
+  master: { replicasInSync: 2, minReplicas: 1 },
+  workload: { ...WORKLOAD, ...workload },
+});
 
 test('a healthy topology has no findings and complete table rows', () => {
   const { verdict, master, servers, sentinels, findings, waiting } = evaluate(observed());
@@ -68,18 +75,19 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
       servers: {
         0: { replicas: ADDRESSES.slice(1).map((address) => ({ address, offset: 1, lagMs: 4000, online: true })) },
       },
+      facts: { 0: { master: { replicasInSync: 0, minReplicas: 1 } } },
     },
     'unhealthy',
     [
       'Replica cache-1 lags by 4 s. The limit is 3 s.',
       'Replica cache-2 lags by 4 s. The limit is 3 s.',
-      'The master refuses writes with NOREPLICAS: 0 replicas are in sync, and it needs 1.',
+      'cache-0: The master refuses writes with NOREPLICAS: 0 replicas are in sync, and it needs 1.',
     ],
   ],
   [
     'an expiring certificate with an invalid replacement',
     {
-      agents: {
+      facts: {
         0: { certificate: { expires: '2027-01-02T03:04:05.000Z', days: 3.4, why: 'in use' } },
         1: {
           certificate: {
@@ -94,45 +102,45 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     },
     'unhealthy',
     [
-      'The certificate of cache-0, cache-1 expires in 3.4 days, on 2027-01-02.',
-      'The certificate of cache-1 was not replaced, because the new one in the Secret is invalid: tls.key has a passphrase.',
+      'cache-0 (like cache-1): The certificate expires in 3.4 days, on 2027-01-02.',
+      'cache-1: The certificate was not replaced, because the new one in the Secret is invalid: tls.key has a passphrase.',
     ],
   ],
   [
     'clock skew',
-    { agents: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
+    { facts: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
     'unhealthy',
     [
-      'The clock of cache-1 is 300.0 s ahead of the other servers.',
-      'The clock of cache-2 is 2.0 s behind the other servers.',
+      'cache-1: The clock is 300.0 s ahead of the other servers.',
+      'cache-2: The clock is 2.0 s behind the other servers.',
     ],
   ],
   [
     'a memory limit that was lowered',
     {
-      agents: {
+      facts: {
         0: { memoryLimit: { limit: 2 ** 30, planned: 2 ** 30, isLowered: false } },
         1: { memoryLimit: { limit: 2 ** 29, planned: 2 ** 30, isLowered: true } },
       },
     },
     'unhealthy',
-    ['The memory limit of cache-1 was lowered from 1024Mi to 512Mi, so its next fork may be OOM-killed.'],
+    ['cache-1: The memory limit was lowered from 1 GiB to 512 MiB, so the next fork may be OOM-killed.'],
   ],
   [
     'a setting that the agent has restored',
-    { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: true }] } } },
+    { facts: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: true }] } } },
     'healthy',
-    ['a client changed quorum to 1 in cache-1, and the agent restored 2'],
+    ['cache-1: A client set quorum to 1 instead of 2. The agent has undone that.'],
   ],
   [
     'a setting that the agent has not restored',
-    { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: false }] } } },
+    { facts: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: false }] } } },
     'unhealthy',
-    ["quorum is 1 instead of 2 in cache-1, so the topology's guarantees do not apply"],
+    ["cache-1: The topology's guarantees do not apply, because a client set quorum to 1 instead of 2."],
   ],
   [
     'a certificate that is not about to expire',
-    { agents: { 0: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } } } },
+    { facts: { 0: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } } } },
     'healthy',
     [],
   ],
@@ -153,25 +161,43 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
   ],
   [
     'a server with recent and old client disconnections',
-    {
-      agents: {
-        0: {
-          known: {
-            ...statusOf(0).known,
-            now: 1_000_000,
-            clientsDisconnected: {
-              'maxmemory-clients': { count: 3, at: 50_000 },
-              'client-output-buffer-limit': { count: 1, at: 900_000 },
-              maxclients: { count: 7 },
-            },
-          } as never,
-        },
-      },
-    },
+    { facts: { 0: master({ secondsSince: { 'maxmemory-clients': 950, 'client-output-buffer-limit': 100 } }) } },
     'unhealthy',
     [
-      'The server of cache-0 has disconnected or rejected clients in the last 2 min because of client-output-buffer-limit.',
+      'cache-0: The server has disconnected or rejected clients in the last 2 min because of client-output-buffer-limit.',
     ],
+  ],
+  ['only old client disconnections', { facts: { 0: master({ secondsSince: { maxclients: 950 } }) } }, 'healthy', []],
+  [
+    'a full master whose test write still fits',
+    { facts: { 0: master({ usedMemory: 99 * MIB, secondsSince: { oomErrors: 2 } }) } },
+    'unhealthy',
+    ['cache-0: Writes fail with OOM: the master uses 99 MiB of 100 MiB (99%), and maxmemoryPolicy is noeviction.'],
+  ],
+  [
+    'a master that was full until a moment ago',
+    { facts: { 0: master({ secondsSince: { oomErrors: 2 } }) } },
+    'healthy',
+    [],
+  ],
+  [
+    'a master that is nearly full',
+    { facts: { 0: master({ usedMemory: 95 * MIB }) } },
+    'healthy',
+    ['cache-0: The server uses 95 MiB of 100 MiB (95%). At 100%, writes fail.'],
+  ],
+  ['a full cache that evicts', { facts: { 0: master({ usedMemory: 100 * MIB, canEvict: true }) } }, 'healthy', []],
+  [
+    'a full volume, without its symptoms',
+    { facts: { 0: { ...master({ hasAofWriteFailed: true }), volume: { size: 1024 * MIB, available: 0 } } } },
+    'unhealthy',
+    ['cache-0: The volume is full: 0 B of 1 GiB are free.'],
+  ],
+  [
+    'a condition that only a newer agent has',
+    { agents: { 1: { conditions: [{ type: 'Novel', reason: 'Any', message: 'Something is wrong.' }] } } },
+    'unhealthy',
+    ['cache-1: Something is wrong.'],
   ],
   ['no replicas if none is required', { minReplicas: 0, servers: { 0: { replicas: [] } } }, 'healthy', []],
   ['a server that does not reply', { servers: { 1: null } }, 'unhealthy', ['The server of cache-1 is down.']],
@@ -213,9 +239,9 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
   ],
   [
     'a fenced master',
-    { agents: { 0: { fenced: true } } },
+    { facts: { 0: { isFenced: true } } },
     'unhealthy',
-    ['Writes on cache-0 are paused, because it cannot reach its replicas or the Sentinels.'],
+    ['cache-0: Writes are paused, because the master cannot reach its replicas or the Sentinels.'],
   ],
   [
     'a switchover',
@@ -431,6 +457,29 @@ cache-2   cache-0  4      up
 
 error  Replica cache-1 is not connected to cache-0.
   to fix: kubectl logs cache-1 -c redis --tail=20`);
+});
+
+test("the text output shows each server's memory, clients and traffic", () => {
+  const rates = { ...WORKLOAD.counters, commands: 1200.4, hits: 30, misses: 10, evictedKeys: 0.2 };
+  expect(evaluationText(evaluate(observed({ facts: { 0: master({ rates }), 1: { workload: WORKLOAD } } })))).toContain(`
+SERVER   MEMORY                   KEYS  CLIENTS     COMMANDS/S  HIT RATE  EVICTIONS/S
+cache-0  10 MiB of 100 MiB (10%)  500   12 of 1000  1200        75%       1
+cache-1  10 MiB of 100 MiB (10%)  500   12 of 1000  -           -         -
+`);
+});
+
+test.each([
+  ['names do not resolve: cache-0.shop.svc.other.example', '`clusterDomain`'],
+  ["the volume cannot be written: EACCES: permission denied, open '/data/agent/state.json'", 'runAsUser`'],
+])('the fix for the wait "%s" names the key %s', (reason, key) => {
+  const { findings } = evaluate(observed({ agents: { 1: { waiting: { agent: { reason, since: 0 } } } } }));
+  expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining(key)]);
+});
+
+test('a server that has reached maxclients explains the failure of a new connection', () => {
+  const connections = { pod: 'cache-1', tests: [{ service: 'cache-0', port: 6379, problem: 'read ECONNRESET' }] };
+  const { findings } = evaluate({ ...observed({ facts: { 0: master({ clients: 1000 }) } }), connections });
+  expect(findings.map(({ condition }) => condition)).toEqual(['ClientLimitReached']);
 });
 
 test('a password rotation is shown while in progress, and a user without a password is unhealthy', () => {

@@ -129,6 +129,7 @@ const JSON_CALLS = [
   ['version'],
   ['verify', 'no-such.yaml'],
   ['status', 'no-such.yaml'],
+  ['diagnose', 'no-such.yaml'],
   ['cutover', 'no-such.yaml'],
   ['backup', 'no-such.yaml'],
   ['backups', 'no-such.yaml'],

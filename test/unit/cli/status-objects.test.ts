@@ -171,10 +171,10 @@ describe('a pod that cannot be scheduled', () => {
   });
 });
 
-test.each([{ isSwitchingOver: true }, { fenced: true }])(
+test.each<Deviation>([{ agents: { 0: { isSwitchingOver: true } } }, { facts: { 0: { isFenced: true } } }])(
   'a master that is still stopping with %j is not reported if the servers are scaled to zero',
-  async (agent) => {
-    const { pods } = observed({ agents: { 0: agent } });
+  async (deviation) => {
+    const { pods } = observed(deviation);
     expect(await texts(unchanged, { pods })).toHaveLength(1);
     const scaledDown = patched('StatefulSet cache', { replicas: 0 });
     expect(await texts(scaledDown, { pods })).toEqual(['StatefulSet cache is scaled to 0.']);

@@ -2,10 +2,12 @@ import { contentHash } from '../../kube/hash.js';
 import { type MonitoredTopology, selectorOf } from '../monitored-topology.js';
 import { backupRows } from './backup-rows.js';
 import { moverRows } from './mover-rows.js';
+import { overviewRow } from './overview-row.js';
 import { DATASOURCE, type DashboardRow, type Panel } from './panel.js';
 import { serverRows } from './server-rows.js';
 import { siteRows } from './site-rows.js';
 import { topologyRows } from './topology-rows.js';
+import { workloadRows } from './workload-rows.js';
 
 /** The dashboard schema version for Grafana 9 and newer. */
 const SCHEMA = 36;
@@ -45,7 +47,9 @@ function dashboardRows(monitored: MonitoredTopology, hasAlerts: boolean): Dashbo
     ...(monitored.isShared && { topology: '$topology' }),
   };
   return [
-    ...topologyRows(chosen, hasAlerts),
+    overviewRow(chosen, hasAlerts),
+    ...workloadRows(chosen),
+    ...topologyRows(chosen),
     ...serverRows(chosen),
     ...backupRows(chosen),
     ...moverRows(chosen),
@@ -104,7 +108,9 @@ function placedAt({ width, height, queries, body }: Panel, id: number, x: number
     datasource: DATASOURCE,
     expr,
     ...(legend !== undefined && { legendFormat: legend }),
-    ...(isTable && { instant: true, format: 'table' }),
+    // A range query would also return series that no longer exist, such as a former master.
+    ...((isTable || body.type === 'stat') && { instant: true }),
+    ...(isTable && { format: 'table' }),
   }));
   return { id, ...body, datasource: DATASOURCE, gridPos: { x, y, w: width, h: height }, targets };
 }

@@ -30,6 +30,8 @@ export interface StatProps extends PanelProps {
   readonly steps?: ThresholdSteps;
   /** The text to show if there is no data. @default '-' */
   readonly none?: string;
+  /** The text to show for each value. @default - the value itself */
+  readonly texts?: Readonly<Record<number, string>>;
 }
 
 /** A panel that has no position yet. */
@@ -52,7 +54,7 @@ const STAT_HEIGHT = 4;
 const GRAPH_HEIGHT = 8;
 
 /** Returns a panel that shows the latest value. */
-export function stat({ showsName = false, steps, none = '-', unit = 'short', ...props }: StatProps): Panel {
+export function stat({ showsName = false, steps, texts, none = '-', unit = 'short', ...props }: StatProps): Panel {
   return panel('stat', STAT_HEIGHT, props, {
     options: {
       reduceOptions: { calcs: ['lastNotNull'] },
@@ -60,7 +62,10 @@ export function stat({ showsName = false, steps, none = '-', unit = 'short', ...
       colorMode: steps ? 'background' : 'value',
       graphMode: 'none',
     },
-    fieldConfig: { defaults: { unit, noValue: none, ...thresholds(steps) }, overrides: [] },
+    fieldConfig: {
+      defaults: { unit, noValue: none, ...thresholds(steps), ...(texts && mappings(texts)) },
+      overrides: [],
+    },
   });
 }
 
@@ -73,12 +78,9 @@ export function graph({ unit = 'short', ...props }: PanelProps): Panel {
 
 /** Returns a state timeline. `texts` maps each value to its label. */
 export function states(props: PanelProps & { readonly texts: Readonly<Record<number, string>> }): Panel {
-  const options = Object.fromEntries(
-    Object.entries(props.texts).map(([value, text], index) => [value, { text, index }]),
-  );
   return panel('state-timeline', GRAPH_HEIGHT, props, {
     options: { mergeValues: true, showValue: 'auto', legend: { displayMode: 'list', placement: 'bottom' } },
-    fieldConfig: { defaults: { mappings: [{ type: 'value', options }] }, overrides: [] },
+    fieldConfig: { defaults: mappings(props.texts), overrides: [] },
   });
 }
 
@@ -118,6 +120,11 @@ function panel(type: string, height: number, props: PanelProps, settings: object
 /** Returns the query `expr` as a one-item list. The legend names each series after the value of its `label`. */
 export function by(label: string, expr: string): Query[] {
   return [{ expr, legend: `{{${label}}}` }];
+}
+
+function mappings(texts: Readonly<Record<number, string>>) {
+  const options = Object.fromEntries(Object.entries(texts).map(([value, text], index) => [value, { text, index }]));
+  return { mappings: [{ type: 'value', options }] };
 }
 
 function thresholds(steps: ThresholdSteps | undefined) {

@@ -19,12 +19,6 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
     title: 'Commands',
     panels: [
       graph({
-        title: 'Commands',
-        width: 8,
-        unit: 'ops',
-        queries: by('pod', ratePerPod('redis_commands_processed_total')),
-      }),
-      graph({
         title: 'Commands by name',
         width: 8,
         unit: 'ops',
@@ -63,42 +57,13 @@ export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
           { expr: ratePerPod('redis_net_output_bytes_total'), legend: 'out of {{pod}}' },
         ],
       }),
-    ],
-  };
-  const memory = {
-    title: 'Clients and memory',
-    panels: [
-      graph({
-        title: 'Clients',
-        width: 6,
-        unit: 'none',
-        queries: [
-          { expr: perPod('redis_connected_clients'), legend: '{{pod}}' },
-          { expr: perPod('redis_blocked_clients'), legend: 'blocked in {{pod}}' },
-        ],
-      }),
-      graph({
-        title: 'Share of maxmemory used',
-        width: 6,
-        unit: 'percentunit',
-        queries: by('pod', `${perPod('redis_memory_used_bytes')} / (${perPod('redis_memory_max_bytes')} > 0)`),
-      }),
       graph({
         title: 'Resident memory (RSS)',
-        width: 6,
+        width: 8,
         unit: 'bytes',
         queries: by('pod', perPod('redis_memory_used_rss_bytes')),
       }),
-      graph({
-        title: 'Expired and evicted keys',
-        width: 6,
-        unit: 'ops',
-        queries: [
-          { expr: ratePerPod('redis_expired_keys_total'), legend: 'expired in {{pod}}' },
-          { expr: ratePerPod('redis_evicted_keys_total'), legend: 'evicted in {{pod}}' },
-        ],
-      }),
     ],
   };
-  return [commands, memory];
+  return [commands];
 }

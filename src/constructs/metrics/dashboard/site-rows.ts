@@ -14,7 +14,7 @@ export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
       width: 6,
       showsName: true,
       none: 'no bridge',
-      queries: [{ expr: `topk(1, ${site('state')} @ end())`, legend: '{{state}}' }],
+      queries: [{ expr: `topk(1, ${site('state')})`, legend: '{{state}}' }],
     }),
     graph({
       title: 'Standby lag',

@@ -2,8 +2,8 @@ import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.j
 import { by, type DashboardRow, graph, stat, states, type ThresholdSteps, table } from './panel.js';
 
 /** Returns the rows that use the agents' metrics. */
-export function topologyRows(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow[] {
-  return [now(monitored, hasAlerts), replication(monitored), failovers(monitored), agents(monitored)];
+export function topologyRows(monitored: MonitoredTopology): DashboardRow[] {
+  return [members(monitored), replication(monitored), failovers(monitored), agents(monitored)];
 }
 
 /** Returns colour thresholds: green for values of at least `all`, orange for at least `min`, and red otherwise. */
@@ -12,81 +12,54 @@ const complete = (all: number, min: number): ThresholdSteps => [
   [min, 'orange'],
   [all, 'green'],
 ];
-/** The colour thresholds for a count that should be zero: green for 0, and red otherwise. */
-const NONE: ThresholdSteps = [
-  [null, 'green'],
-  [1, 'red'],
-];
 
-function now(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow {
-  const { servers, sentinels, fence, isShared } = monitored;
+function members(monitored: MonitoredTopology): DashboardRow {
+  const { servers, sentinels, isShared } = monitored;
   // The shared dashboard cannot know how many members a topology should have.
   const outOf = (title: string, all: number, enough: number) =>
     isShared ? { title } : { title: `${title}, of ${all}`, steps: complete(all, enough) };
   const series = new SeriesSelectors(monitored);
-  const isMaster = `max by (pod) (${series.agent('server_role', { role: 'master' })}) == 1`;
   const of = (how: string, name: string) => `${how}(${series.agent(name)})`;
-  const alerts = table({
-    title: 'Alerts',
-    width: 12,
-    queries: [{ expr: new SeriesSelectors(monitored).other('ALERTS', { alertstate: 'firing' }) }],
-    columns: { alertname: 'alert', pod: 'pod', process: 'process', severity: 'severity' },
-    value: 'firing',
-  });
   return {
-    title: 'Now',
+    title: 'Members',
     panels: [
-      stat({
-        title: 'Master',
-        width: 4,
-        showsName: true,
-        queries: by('pod', isMaster),
-        none: 'none',
-      }),
       stat({
         title: 'Master since',
         description: 'When the server became master, as observed by its agent.',
-        width: 4,
+        width: 8,
         unit: 'dateTimeFromNow',
         queries: [{ expr: `${of('max', 'server_master_since_timestamp_seconds')} * 1000` }],
       }),
       stat({
         ...outOf('Servers up', servers, 2),
-        width: 3,
+        width: 4,
         queries: [{ expr: of('sum', 'server_up') }],
       }),
       stat({
         ...outOf('Replicas in sync', servers - 1, 1),
-        width: 3,
+        width: 4,
         queries: [{ expr: of('max', 'replicas_in_sync') }],
       }),
       stat({
         ...outOf('Sentinels', sentinels, Math.floor(sentinels / 2) + 1),
-        width: 3,
+        width: 4,
         queries: [{ expr: of('max', 'sentinels_reachable') }],
       }),
       stat({
         title: 'Failovers, 24 h',
-        width: 3,
-        queries: [{ expr: `sum(increase(${series.agent('failovers_total')}[1d]))` }],
-      }),
-      stat({
-        title: fence ? 'Fenced' : 'Waiting',
         width: 4,
-        steps: NONE,
-        queries: [{ expr: fence ? of('sum', 'fenced') : `${of('count', 'waiting')} or vector(0)` }],
+        queries: [{ expr: `sum(increase(${series.agent('failovers_total')}[1d]))` }],
       }),
       states({
         title: 'Roles',
         description: 'Which server was master, and when.',
-        width: hasAlerts ? 12 : 24,
+        width: 12,
         texts: { 0: 'replica or down', 1: 'master' },
         queries: by('pod', `max by (pod) (${series.agent('server_role', { role: 'master' })})`),
       }),
-      ...(hasAlerts ? [alerts] : []),
       table({
         title: 'Waiting processes',
-        width: 24,
+        width: 12,
         unit: 's',
         queries: [{ expr: series.agent('waiting_seconds') }],
         columns: { pod: 'pod', process: 'process', reason: 'reason' },

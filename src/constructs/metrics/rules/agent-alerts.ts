@@ -1,3 +1,4 @@
+import { CONDITION_LIST, EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
 import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { Thresholds } from '../thresholds.js';
 import { type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } from './alert.js';
@@ -13,40 +14,12 @@ import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
   const series = new SeriesSelectors(monitored);
   const durations = new AlertDurations(monitored);
-  const groups = [
-    masterAlerts,
-    receivingAlerts,
-    serverStateAlerts,
-    sentinelAlerts,
-    certificateAlerts,
-    agentHealthAlerts,
-  ];
+  const groups = [masterAlerts, conditionAlerts, receivingAlerts, serverStateAlerts, sentinelAlerts, agentHealthAlerts];
   return groups.flatMap((group) => group(monitored, series, durations));
 }
 
 function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, durations: AlertDurations): AlertProps[] {
   const masters = `sum ${BY_TOPOLOGY} (max ${BY_POD} (${series.agent('server_role', { role: 'master' })}))`;
-  const { minReplicasToWrite, fence } = monitored;
-  const thresholds = new Thresholds(monitored);
-  const refused: AlertProps = {
-    name: 'WritesRefused',
-    severity: 'critical',
-    expr: `max ${BY_TOPOLOGY} (${series.agent('replicas_in_sync')}) < ${thresholds.limit('min_replicas_to_write')}`,
-    forSeconds: durations.forMaster,
-    summary: `refuses writes: {{ $value }} replicas are in sync, and it needs ${thresholds.text('min_replicas_to_write')}`,
-    description:
-      'The master rejects writes with NOREPLICAS, because too few replicas have acknowledged recently. Bring the replicas back.',
-  };
-  const fenced: AlertProps = {
-    name: 'Fenced',
-    severity: 'critical',
-    expr: `max ${BY_POD} (${series.agent('fenced')}) == 1`,
-    forSeconds: durations.atLeast(60),
-    isPerPod: true,
-    summary: 'is an isolated master, and has paused writes',
-    description:
-      'The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.',
-  };
   return [
     {
       name: 'NoMaster',
@@ -65,8 +38,6 @@ function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, dur
       description:
         'More than one server has the master role (split brain). The Sentinels report only one of them. Writes to any other master are lost when it becomes a replica.',
     },
-    ...(minReplicasToWrite > 0 ? [refused] : []),
-    ...(fence ? [fenced] : []),
     {
       name: 'FailedOver',
       severity: 'info',
@@ -80,35 +51,17 @@ function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, dur
   ];
 }
 
-/**
- * The time for which an alert about a one-time event keeps firing. It is long enough to be noticed, and longer than any
- * scrape interval.
- */
-const EVENT_WINDOW_SECONDS = 900;
-
 function serverStateAlerts(
   monitored: MonitoredTopology,
   series: SeriesSelectors,
   durations: AlertDurations,
 ): AlertProps[] {
-  const { hasVolumes, backlog, memory, isShared } = monitored;
+  const { backlog, isShared } = monitored;
   const thresholds = new Thresholds(monitored);
   const backlogSize = isShared ? '' : ` (${Math.round(backlog / 2 ** 20)} MiB)`;
-  const plannedMemory = isShared ? 'memory' : `${Math.round(memory / 2 ** 20)} MiB`;
   const isMaster = `max ${BY_POD} (${series.agent('server_role', { role: 'master' })}) == 1`;
   const window = promDuration(durations.window);
   const rate = `max ${BY_POD} (rate(${series.agent('server_offset_bytes')}[${window}]))`;
-  const volumeBytes = (of: string) => `min ${BY_POD} (${series.agent(`volume_${of}_bytes`)})`;
-  const filling: AlertProps = {
-    name: 'VolumeFilling',
-    severity: 'warning',
-    expr: `${volumeBytes('available')} / ${volumeBytes('size')} < ${MIN_FREE_SHARE}`,
-    forSeconds: durations.forTopology,
-    isPerPod: true,
-    summary: 'has {{ $value | humanizePercentage }} of its volume left',
-    description:
-      'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. High usage that lasts only a few minutes does not trigger this alert.',
-  };
   return [
     {
       name: 'ServerDown',
@@ -143,59 +96,9 @@ function serverStateAlerts(
       summary: `writes {{ $value | humanize1024 }}B in ${ABSENCE_SECONDS} s, more than its backlog holds`,
       description: `The replication backlog${backlogSize} holds less than ${ABSENCE_SECONDS} s of the master's writes. A replica that is disconnected for that long, for example during a rolling update, needs a full sync.`,
     },
-    {
-      name: 'ClientsDisconnected',
-      severity: 'warning',
-      expr: `sum by (namespace, topology, pod, limit) (increase(${series.agent('server_clients_disconnected_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
-      forSeconds: 0,
-      isPerPod: true,
-      summary: 'has disconnected or rejected clients because of the limit {{ $labels.limit }}',
-      description:
-        'A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.',
-    },
-    {
-      name: 'SettingChanged',
-      severity: 'warning',
-      expr: `sum ${BY_POD} (increase(${series.agent('setting_changes_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
-      forSeconds: 0,
-      isPerPod: true,
-      summary: 'had a safety-related setting changed by a client',
-      description:
-        'A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.',
-    },
-    {
-      name: 'ClockSkew',
-      severity: 'warning',
-      expr: `max ${BY_POD} (abs(${series.agent('server_clock_ahead_seconds')})) > ${MAX_CLOCK_OFFSET_S}`,
-      // This gives a node that has just started time to set its clock.
-      forSeconds: durations.atLeast(600),
-      isPerPod: true,
-      summary: 'runs on a node whose clock is {{ $value | humanizeDuration }} off',
-      description:
-        'The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.',
-    },
-    {
-      name: 'MemoryLimitLowered',
-      severity: 'critical',
-      expr: `min ${BY_POD} (${series.agent('server_memory_limit_bytes')}) <= ${thresholds.limit('lowered_memory_bytes')}`,
-      forSeconds: durations.atLeast(60),
-      isPerPod: true,
-      summary: `has a server with a memory limit of {{ $value | humanize1024 }}B, less than the ${plannedMemory} it was configured for`,
-      description:
-        'The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.',
-    },
-    ...(hasVolumes ? [filling] : []),
   ];
 }
 
-/**
- * The largest difference between the servers' clocks that raises no alert, in seconds. The agents measure the
- * difference with an accuracy of 0.25 s, and NTP normally keeps it within milliseconds.
- */
-const MAX_CLOCK_OFFSET_S = 1;
-
-/** The alert `VolumeFilling` fires if less than this fraction of a volume is free. */
-const MIN_FREE_SHARE = 0.15;
 /**
  * The replication backlog should hold this many seconds of writes, so that it covers the restart of a replica's pod.
  */
@@ -241,42 +144,28 @@ function sentinelAlerts(
   ];
 }
 
-function certificateAlerts(
+/** Returns an alert for each condition that can be true in the topology. */
+function conditionAlerts(
   monitored: MonitoredTopology,
   series: SeriesSelectors,
   durations: AlertDurations,
 ): AlertProps[] {
-  if (!monitored.tls) return [];
-  const left = `min ${BY_POD} (${series.agent('certificate_expires_timestamp_seconds')}) - time()`;
-  return [
-    {
-      name: 'CertificateExpiring',
-      severity: 'warning',
-      expr: `${left} < ${MIN_VALIDITY_DAYS * 86_400}`,
-      forSeconds: durations.forPod,
+  const applicable = CONDITION_LIST.filter(([, { requires }]) => requires === undefined || monitored[requires]);
+  return applicable.map(([type, { severity, forSeconds, summary, description }]) => {
+    const selector = `redis_sentinel_agent_condition{namespace=%q, pod=%q, type='${type}'}`;
+    const reason = `{{ range query (printf "${selector}" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}`;
+    return {
+      name: type,
+      severity,
+      // The reason is not a label of the alert, so that a change of reason does not restart the delay.
+      expr: `max ${BY_POD} (${series.agent('condition', { type })}) == 1`,
+      forSeconds: forSeconds > 0 ? durations.atLeast(forSeconds) : 0,
       isPerPod: true,
-      summary: 'has a certificate that expires in {{ $value | humanizeDuration }}',
-      description:
-        'The certificate in use expires within two weeks and has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.',
-    },
-    {
-      name: 'CertificateIgnored',
-      severity: 'warning',
-      expr: `max ${BY_POD} (${series.agent('certificate_ignored')}) == 1`,
-      forSeconds: durations.forPod,
-      isPerPod: true,
-      summary: 'has rejected its mounted certificate',
-      description:
-        'The certificate in the Secret is not valid, so the previous one stays in use until it expires. The agent logs the reason.',
-    },
-  ];
+      summary,
+      description: `${description} Reason: ${reason}`,
+    };
+  });
 }
-
-/**
- * An alert fires if a certificate expires within this many days. Certificates are normally renewed earlier:
- * cert-manager renews them when a third of their lifetime is left.
- */
-const MIN_VALIDITY_DAYS = 14;
 
 function agentHealthAlerts(
   monitored: MonitoredTopology,

@@ -16,7 +16,7 @@ export interface AlertProps {
   readonly severity: AlertSeverity;
   readonly expr: string;
   /**
-   * The name of a setting, such as `append_only`. With cluster-wide (shared) rules, the alert applies only to
+   * The name of a setting, such as `archive`. With cluster-wide (shared) rules, the alert applies only to
    * topologies that publish this setting as a metric.
    * @default - all topologies that use the shared rules
    */

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ChangedSetting, SettingChange } from '../../../contract/agent-status.js';
+import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
 import type { Outcome } from '../../../redis/outcome.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
@@ -21,8 +22,6 @@ import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
-/** How long a setting that was changed at runtime stays in the agent's status and keeps its alert firing. */
-const CHANGE_RETENTION_MS = 900_000;
 /**
  * The name of a file that an operator can create in the pod's memory volume. While it exists, the agent reports changed
  * settings but does not restore them.
@@ -68,7 +67,7 @@ export class SettingsGuard {
   get status(): SettingChange[] {
     const now = this.context.clock.now();
     return [...this.changes.values()].flatMap(({ seenAt, ...change }) => {
-      const listedMs = change.isRestored ? CHANGE_RETENTION_MS : 2 * CHECK_INTERVAL_MS;
+      const listedMs = change.isRestored ? EVENT_WINDOW_SECONDS * 1000 : 2 * CHECK_INTERVAL_MS;
       return now - seenAt < listedMs ? [change] : [];
     });
   }

@@ -1,4 +1,4 @@
-import type { ClientsDisconnected, Contact, MasterView, ServerInfo } from '../../../contract/agent-status.js';
+import type { Contact, MasterView, ServerInfo } from '../../../contract/agent-status.js';
 import type { Policy } from '../../../contract/policy.js';
 import type { IncarnationRecord, ReceiveOrder } from '../../../contract/receiving.js';
 import type { SwitchoverRequest } from '../../../contract/switchover.js';
@@ -6,8 +6,6 @@ import type { FilePosition } from '../protocol/position.js';
 import type { EpochRecord, Report } from '../protocol/state.js';
 
 export type {
-  ClientLimit,
-  ClientsDisconnected,
   ConnectedReplica,
   Contact,
   MasterView,
@@ -262,11 +260,6 @@ export interface ObservedState {
    * The time at which the local server began to reply BUSY, because it runs a script, a function or a module command.
    */
   readonly busySince?: number;
-  /**
-   * The clients that the local server has disconnected for exceeding a limit. The agent reports them, but no decision
-   * depends on them.
-   */
-  readonly clientsDisconnected?: ClientsDisconnected;
   /** The time at which the preStop hook requested a switchover. */
   readonly stopRequestedAt?: number;
   /** The latest request from `cdkrs switchover`. */

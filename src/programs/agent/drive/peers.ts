@@ -10,9 +10,6 @@ import {
 import { LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
 import type { ConfirmationResult, Transport } from './transport.js';
 
-/** How often the agent polls the number of clients that the local server has disconnected for exceeding a limit. */
-const CLIENT_STATS_POLL_MS = 15_000;
-
 export interface PeerPollersProps<Query> {
   readonly plan: PodConfig;
   readonly transport: Transport<Query>;
@@ -128,7 +125,6 @@ export class PeerPollers<Query> {
         if (confirmed !== undefined && peer.isConnected) {
           next = Math.min(next, (this.confirm as PeerPoller<Query>).want('confirm', confirmed, now));
         }
-        if (peer.isConnected) next = Math.min(next, peer.want('clients', CLIENT_STATS_POLL_MS, now));
       } else if (servers !== undefined) next = Math.min(next, peer.want('info', servers, now));
     }
     return next;

@@ -20,11 +20,8 @@ export type ConnectionPurpose = 'watch' | 'confirm' | 'peer';
 export interface Transport<Query> {
   toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): PeerConnection<Query>;
   toSentinel(address: MemberAddress, events: PeerConnectionEvents): PeerConnection<Query>;
-  /**
-   * Returns the queries for a server, which store their replies in `seen`. Only the local server has the `clients`
-   * query, which counts the clients that the server has disconnected.
-   */
-  serverQueries(address: MemberAddress, seen: MutableServerState): { readonly info: Query; readonly clients?: Query };
+  /** Returns the queries for a server, which store their replies in `seen`. */
+  serverQueries(address: MemberAddress, seen: MutableServerState): { readonly info: Query };
   /**
    * Returns the query (`PUBLISH`, then `WAIT`) that counts how many replicas acknowledge a write.
    * @param confirmed receives each result. It returns true if the result changes nothing for the agent's decisions.

@@ -1,11 +1,14 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { AGENT_STATUS_VERSION } from '../../../contract/agent-status.js';
+import { conditionsOf, type PodFacts } from '../../../contract/conditions.js';
 import type { Agent } from '../agent.js';
 import type { Clock } from '../clock.js';
 import { awaitsElection } from '../decide/agent.js';
+import { runningInfo } from '../decide/views.js';
 import type { DiskUsageGauge } from '../observe/disk-usage.js';
 import type { WaitTracker } from '../report/log.js';
 import type { DualModeListener } from '../tls/dual-mode-listener.js';
-import { metrics, startupMetrics } from './metrics.js';
+import { metrics, replicasInSync, startupMetrics } from './metrics.js';
 import { whyNotReady } from './readiness.js';
 import type { AgentEndpoints } from './server.js';
 
@@ -56,23 +59,24 @@ export function createEndpoints(
     onProxyCheck(of) {
       if (of === 'master') running()?.onProxyCheck();
     },
+    refresh: (timeoutMs) =>
+      Promise.race([
+        Promise.all([volume?.refresh(), running()?.workload?.refresh()]),
+        sleep(timeoutMs, undefined, { ref: false }),
+      ]),
     metrics() {
       const agent = running();
-      const diskUsage = volume?.read();
       if (!agent) return startupMetrics(waiting.reasons, clock.realNow());
-      const { observed, memory, decision, counters, renewal } = agent;
-      const certificate = renewal?.status;
+      const { observed, memory, decision, counters } = agent;
+      const facts = factsOf(agent, volume);
       return metrics({
         observed,
         memory,
         decision,
         counters,
         clock,
-        certificate,
-        clockAheadMs: agent.clockSkew?.aheadMs,
-        memoryLimit: agent.memoryLimit?.status?.limit,
+        facts,
         waiting: waiting.reasons,
-        diskUsage,
         now: clock.now(),
       });
     },
@@ -82,8 +86,11 @@ export function createEndpoints(
       const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
       const password = agent.passwordRotations.map((rotation) => rotation.status.text).join('; ') || 'no password';
+      const facts = factsOf(agent, volume);
       return {
         version: AGENT_STATUS_VERSION,
+        conditions: conditionsOf(facts),
+        workload: facts.workload,
         canTestConnections: true,
         now: clock.now(),
         incarnation: agent.incarnation?.driver.status,
@@ -99,9 +106,7 @@ export function createEndpoints(
         }),
         ...(agent.renewal && { certificate: agent.renewal.status }),
         passwords: agent.passwordStates,
-        clockAheadMs: agent.clockSkew?.aheadMs,
-        memoryLimit: agent.memoryLimit?.status,
-        settingChanges: agent.settingsGuard.status,
+        settingChanges: facts.settingChanges,
         needs,
         known: {
           ...observed,
@@ -111,5 +116,25 @@ export function createEndpoints(
         memory,
       };
     },
+  };
+}
+
+const GATEWAY_DOWN = { reason: 'GatewayDown', message: 'the gateway, through which clients connect, is down.' };
+
+function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
+  const { observed, memory, workload, clock } = agent;
+  const info = runningInfo(observed);
+  const refusal = workload?.refusal ?? (observed.isGatewayDown ? GATEWAY_DOWN : undefined);
+  const { minReplicas } = observed.plan;
+  return {
+    master:
+      info?.role === 'master' ? { replicasInSync: replicasInSync(observed, info), minReplicas, refusal } : undefined,
+    isFenced: memory.durable.fenced,
+    workload: info && workload?.history.status(clock.now()),
+    volume: volume?.last,
+    certificate: agent.renewal?.status,
+    clockAheadMs: agent.clockSkew?.aheadMs,
+    memoryLimit: agent.memoryLimit?.status,
+    settingChanges: agent.settingsGuard.status,
   };
 }

@@ -1,12 +1,12 @@
-import type { CertificateStatus } from '../../../contract/agent-status.js';
+import { CONDITION_LIST, conditionsOf, type PodFacts } from '../../../contract/conditions.js';
 import { type IncarnationRecord, PHASES } from '../../../contract/receiving.js';
+import { CLIENT_LIMITS, type Workload } from '../../../contract/workload.js';
 import { counter, flag, gauge, type MetricFamily, type MetricSample, renderMetrics } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
 import type { Memory } from '../decide/memory.js';
 import type { ObservedState, ServerInfo } from '../decide/observed-state.js';
 import { freshInfo, localServer, reportedMaster } from '../decide/views.js';
-import type { DiskUsage } from '../observe/disk-usage.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
 
@@ -16,19 +16,12 @@ export interface MetricsInput {
   readonly decision: Decision | undefined;
   readonly counters: Counters;
   readonly clock: Clock;
-  /** The state of the pod's TLS certificate. Undefined without TLS. */
-  readonly certificate?: CertificateStatus;
-  /** How far this server's clock is ahead of the median of all servers, in milliseconds. Undefined if unknown. */
-  readonly clockAheadMs?: number;
-  /** The memory limit of the server's container, in bytes. Undefined if there is no limit or it is unknown. */
-  readonly memoryLimit?: number;
+  readonly facts: PodFacts;
   /**
    * What each component of the pod is waiting for, such as DNS, a password or a volume. Waits that the decision loop
    * causes are not included.
    */
   readonly waiting: ReadonlyMap<string, WaitingFor>;
-  /** The disk usage of the data volume. Undefined without a persistent volume, or before the first measurement. */
-  readonly diskUsage: DiskUsage | undefined;
   readonly now: number;
 }
 
@@ -37,10 +30,13 @@ const MAX_OBSERVATION_AGE_MS = 5000;
 const DEFAULT_LAG_MS = 10_000;
 
 export function metrics(input: MetricsInput): string {
-  const { observed, memory, counters, clock, certificate, now } = input;
+  const { observed, memory, counters, clock, facts, now } = input;
+  const { certificate } = facts;
   const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
+    conditionMetric(facts),
+    ...(facts.workload ? workloadMetrics(facts.workload) : []),
     ...(observed.plan.hasServer ? serverMetrics(input) : []),
     ...incarnationMetrics(observed.incarnation?.record),
     gauge(
@@ -75,11 +71,6 @@ export function metrics(input: MetricsInput): string {
       'Time from the last crash of this master to the promotion of a replica.',
       seconds(memory.failover.lastCrashMs),
     ),
-    counter(
-      'setting_changes_total',
-      'Number of times that the agent found a guarded setting (one that it enforces) changed.',
-      (counters.decisions.get('setting-restored') ?? 0) + (counters.decisions.get('setting-not-restored') ?? 0),
-    ),
     counter('stalls_total', 'Number of times that the agent process was stalled.', clock.stalls),
     counter(
       'stalled_seconds_total',
@@ -96,11 +87,6 @@ export function metrics(input: MetricsInput): string {
       'certificate_expires_timestamp_seconds',
       'Unix time at which the certificate in use expires.',
       certificate && Date.parse(certificate.expires) / 1000,
-    ),
-    gauge(
-      'certificate_ignored',
-      'Whether the mounted certificate is ignored because it is invalid.',
-      certificate && flag(certificate.ignored !== undefined),
     ),
     gauge('resident_memory_bytes', 'Resident memory of the agent.', process.memoryUsage.rss()),
   ]);
@@ -132,15 +118,35 @@ function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily
   ];
 }
 
-function serverMetrics({
-  observed,
-  memory,
-  counters,
-  diskUsage,
-  clockAheadMs,
-  memoryLimit,
-  now,
-}: MetricsInput): MetricFamily[] {
+function conditionMetric(facts: PodFacts): MetricFamily {
+  const reasons = new Map(conditionsOf(facts).map(({ type, reason }) => [type, reason]));
+  return gauge(
+    'condition',
+    'Whether the condition in the type label is true for this pod. If so, the reason label names the cause.',
+    CONDITION_LIST.map(([type]): MetricSample => [{ type, reason: reasons.get(type) ?? '' }, flag(reasons.has(type))]),
+  );
+}
+
+function workloadMetrics({ usedMemory, maxmemory, clients, counters }: Workload): MetricFamily[] {
+  return [
+    gauge('server_memory_used_bytes', 'Memory that counts towards maxmemory.', usedMemory),
+    gauge('server_maxmemory_bytes', 'The maxmemory setting of the server.', maxmemory),
+    gauge('server_clients', 'Number of connections that count towards maxclients.', clients),
+    counter('server_commands_total', 'Number of commands that the server has executed.', counters.commands),
+    counter('server_command_seconds_total', 'Time spent executing commands.', counters.commandSeconds),
+    counter('server_cpu_seconds_total', "CPU time of the server's main thread.", counters.cpuSeconds),
+    counter('server_errors_total', 'Number of error replies.', counters.errors),
+    counter('server_evicted_keys_total', 'Number of keys evicted because of maxmemory.', counters.evictedKeys),
+    counter(
+      'server_clients_disconnected_total',
+      'Number of clients that the server has disconnected or rejected, by the limit that was exceeded.',
+      CLIENT_LIMITS.map((limit): MetricSample => [{ limit }, counters[limit]]),
+    ),
+  ];
+}
+
+function serverMetrics({ observed, counters, facts, now }: MetricsInput): MetricFamily[] {
+  const { volume, clockAheadMs, memoryLimit } = facts;
   const info = freshInfo(localServer(observed), now - MAX_OBSERVATION_AGE_MS);
   return [
     gauge('server_up', 'Whether the server of this pod replies.', flag(info !== undefined)),
@@ -170,32 +176,36 @@ function serverMetrics({
       'The longest period for which the server was unresponsive.',
       counters.longestSilenceMs / 1000,
     ),
-    counter(
-      'server_clients_disconnected_total',
-      'Number of clients that the server has disconnected or rejected, by the limit that was exceeded.',
-      Object.entries(observed.clientsDisconnected ?? {}).map(([limit, { count }]): MetricSample => [{ limit }, count]),
-    ),
-    gauge('fenced', 'Whether writes are paused because the master is isolated.', flag(memory.durable.fenced)),
     gauge(
       'server_clock_ahead_seconds',
       "Offset of this server's clock from the clocks of most servers. Positive if it is ahead.",
       seconds(clockAheadMs),
     ),
-    gauge('server_memory_limit_bytes', 'Memory limit of the server container.', memoryLimit),
-    gauge('volume_size_bytes', 'Size of the data volume.', diskUsage?.size),
-    gauge('volume_available_bytes', 'Free space on the data volume.', diskUsage?.available),
+    gauge('server_memory_limit_bytes', 'Memory limit of the server container.', memoryLimit?.limit),
+    gauge('volume_size_bytes', 'Size of the data volume.', volume?.size),
+    gauge('volume_available_bytes', 'Free space on the data volume.', volume?.available),
   ];
 }
 
+/** Returns the number of a master's replicas that count towards `min-replicas-to-write`. */
+export function replicasInSync({ plan }: ObservedState, { replicas }: ServerInfo): number {
+  return replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS)).length;
+}
+
 /** Metrics about the replicas. Only a master reports them. */
-function replicaMetrics({ plan }: ObservedState, info: ServerInfo | undefined): MetricFamily[] {
+function replicaMetrics(observed: ObservedState, info: ServerInfo | undefined): MetricFamily[] {
   if (info?.role !== 'master') return [];
   const { offset, replicas } = info;
   const perReplica = (value: (replica: ServerInfo['replicas'][number]) => number) =>
-    replicas.map((each): MetricSample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
-  const inSync = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
+    replicas.map(
+      (each): MetricSample => [{ ordinal: String(observed.plan.servers.indexOf(each.address)) }, value(each)],
+    );
   return [
-    gauge('replicas_in_sync', 'Number of connected replicas whose lag is within the limit.', inSync.length),
+    gauge(
+      'replicas_in_sync',
+      'Number of connected replicas whose lag is within the limit.',
+      replicasInSync(observed, info),
+    ),
     gauge(
       'replica_lag_seconds',
       'Time since the last acknowledgement from each replica.',

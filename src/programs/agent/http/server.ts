@@ -10,6 +10,7 @@ import {
   sendReply,
   serveHttp,
 } from '../../runtime/http.js';
+import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
 import { type IncarnationEndpoint, serveIncarnation } from './incarnation.js';
 import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
 import { type NotReady, READINESS, type ReadinessKind } from './readiness.js';
@@ -31,6 +32,8 @@ export interface AgentEndpoints {
   incarnation(): IncarnationEndpoint | undefined;
   /** Returns what the `/switchover` handler needs, or undefined until the agent has started. */
   switchover(): SwitchoverEndpoint | undefined;
+  /** Measures the workload and the volume again. Resolves when that is done, or after `timeoutMs`. */
+  refresh(timeoutMs: number): Promise<unknown>;
   metrics(): string;
   status(): AgentStatus;
 }
@@ -43,6 +46,11 @@ export interface HttpProps {
   readonly longPolls: LongPolls;
 }
 
+/** How long a scrape waits for new measurements. The next scrape reports those that take longer. */
+const SCRAPE_WAIT_MS = 200;
+/** How long `/status?refresh` waits for new measurements. It is long enough to report a test write that times out. */
+const STATUS_WAIT_MS = TEST_WRITE_TIMEOUT_MS + 100;
+
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
 export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps): Promise<Server> {
   const incarnation = (exchange: HttpExchange) =>
@@ -51,6 +59,9 @@ export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps):
     );
   const switchover = ({ request, response }: HttpExchange) =>
     void serveSwitchover(request, endpoints.switchover()).then((reply) => sendReply(response, reply));
+  const status = () => ({ status: 200, body: formatAgentStatus(endpoints.status()), contentType: 'application/json' });
+  const afterRefresh = ({ response }: HttpExchange, timeoutMs: number, reply: () => HttpReply) =>
+    void endpoints.refresh(timeoutMs).then(() => sendReply(response, reply()));
   return serveHttp({
     port,
     host: bind.startsWith('*') ? undefined : bind.split(' ')[0],
@@ -60,12 +71,9 @@ export function serveEndpoints({ port, bind, endpoints, longPolls }: HttpProps):
       '/livez': () => probeReply(endpoints.livez()),
       '/startedz': () => probeReply(endpoints.startedz()),
       '/readyz': (exchange) => readyz(exchange, endpoints, longPolls),
-      '/metrics': () => metricsReply(endpoints.metrics()),
-      '/status': () => ({
-        status: 200,
-        body: formatAgentStatus(endpoints.status()),
-        contentType: 'application/json',
-      }),
+      '/metrics': (exchange) => afterRefresh(exchange, SCRAPE_WAIT_MS, () => metricsReply(endpoints.metrics())),
+      '/status': (exchange) =>
+        exchange.query.has('refresh') ? afterRefresh(exchange, STATUS_WAIT_MS, status) : status(),
     },
   });
 }

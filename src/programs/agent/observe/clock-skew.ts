@@ -1,3 +1,4 @@
+import { MAX_CLOCK_OFFSET_MS } from '../../../contract/conditions.js';
 import { parseInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MemberAddress } from '../decide/observed-state.js';
@@ -11,11 +12,6 @@ const FIRST_CHECK_INTERVAL_MS = 5000;
 const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
 const MAX_ROUND_TRIP_MS = 500;
-/**
- * The smallest clock skew that is logged. It is four times the largest measurement error, and far above the few
- * milliseconds that are normal with NTP.
- */
-const SKEW_THRESHOLD_MS = 1000;
 
 /**
  * Compares the servers' clocks once a minute, and logs any skew. A promoted replica expires keys by its own node's
@@ -50,7 +46,7 @@ export class ClockSkewMonitor {
       [plan.me, ...plan.servers.filter((address) => address !== plan.me)].map((address) => this.query(address)),
     );
     this.aheadMs = skewFromMedian(own, others);
-    const hasSkew = Math.abs(this.aheadMs ?? 0) >= SKEW_THRESHOLD_MS;
+    const hasSkew = Math.abs(this.aheadMs ?? 0) >= MAX_CLOCK_OFFSET_MS;
     if (hasSkew !== this.isSkewed)
       log(hasSkew ? event('clock-skewed', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-in-sync'));
     this.isSkewed = hasSkew;

@@ -7,33 +7,22 @@ export interface DiskUsage {
   readonly available: number;
 }
 
-/**
- * Measures a volume's disk usage in the background, so that a hung volume cannot block a metrics request. At most one
- * measurement runs at a time.
- */
+/** Measures a volume's disk usage. At most one measurement runs at a time, because a volume can hang. */
 export class DiskUsageGauge {
-  private last?: DiskUsage;
-  private isMeasuring = false;
+  /** The result of the last measurement. Undefined if there is none yet, or if it failed. */
+  last?: DiskUsage;
+  private measuring?: Promise<void>;
 
   constructor(private readonly folder: string) {}
 
-  /**
-   * Starts a new measurement, and returns the result of the previous one. Returns undefined if there is no result yet,
-   * or if the previous measurement failed.
-   */
-  read(): DiskUsage | undefined {
-    if (!this.isMeasuring) void this.measure();
-    return this.last;
+  refresh(): Promise<void> {
+    this.measuring ??= this.measure();
+    return this.measuring;
   }
 
   private async measure(): Promise<void> {
-    this.isMeasuring = true;
-    try {
-      const { bsize, blocks, bavail } = await statfs(this.folder);
-      this.last = { size: bsize * blocks, available: bsize * bavail };
-    } catch {
-      this.last = undefined;
-    }
-    this.isMeasuring = false;
+    const usage = await statfs(this.folder).catch(() => undefined);
+    this.last = usage && { size: usage.bsize * usage.blocks, available: usage.bsize * usage.bavail };
+    this.measuring = undefined;
   }
 }

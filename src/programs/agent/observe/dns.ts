@@ -58,7 +58,7 @@ export async function resolveMembers(props: DnsProps): Promise<MemberAddresses> 
     const missing = names.filter((name) => !found.has(name));
     if (missing.length === 0) break;
     props.waiting(
-      `names do not resolve: ${missing.join(' ')} (check that the Service exists, that DNS works, and that the NetworkPolicies allow DNS)`,
+      `names do not resolve: ${missing.join(' ')} (check clusterDomain, that the Service exists, that DNS works, and that the NetworkPolicies allow DNS)`,
     );
     await pause;
   }

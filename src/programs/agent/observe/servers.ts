@@ -4,14 +4,13 @@ import { keysIn, serverInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import type { ClientsDisconnected, MemberAddress, PodConfig } from '../decide/observed-state.js';
+import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
 import { isEquivalentInfo } from '../decide/steady-state.js';
 import type { PeerConnectionEvents } from '../drive/peer-connection.js';
 import type { MutableServerState } from '../drive/peer-state.js';
 import type { ConfirmationResult, ConnectionPurpose } from '../drive/transport.js';
 import type { MemberNames } from '../tls/member-names.js';
 import { isWritingFirstAof } from './append-only.js';
-import { clientsDisconnected } from './clients-disconnected.js';
 import type { Link, LinkProps } from './link.js';
 import { RespConnection, type RespQuery } from './resp-connection.js';
 
@@ -19,8 +18,6 @@ import { RespConnection, type RespQuery } from './resp-connection.js';
 const WAIT_TIMEOUT_MS = 100;
 
 export class ServerConnections {
-  /** The clients that this pod's server has disconnected because of a limit. */
-  disconnected?: ClientsDisconnected;
   private readonly links = new Map<MemberAddress, Link>();
 
   constructor(private readonly context: AgentContext) {}
@@ -35,20 +32,6 @@ export class ServerConnections {
 
   link(address: MemberAddress): Link | undefined {
     return this.links.get(address);
-  }
-
-  /**
-   * Returns the query for the number of clients that the server has disconnected. The numbers are used only in reports,
-   * so a change does not rerun the agent's decision functions.
-   */
-  clientsQuery(): RespQuery {
-    return {
-      commands: () => [['INFO', 'stats']],
-      take: (reply) => {
-        this.disconnected = clientsDisconnected(String(reply), this.context.clock.now(), this.disconnected);
-        return 'same';
-      },
-    };
   }
 }
 

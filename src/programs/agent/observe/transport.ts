@@ -31,10 +31,7 @@ export class SocketTransport implements Transport<RespQuery> {
   serverQueries(address: MemberAddress, seen: MutableServerState) {
     const { plan, memberNames, settings } = this.context;
     const isOwn = plan.hasServer && address === plan.me;
-    return {
-      ...serverQueries(seen, memberNames, isOwn ? settings : undefined),
-      ...(isOwn && { clients: this.servers.clientsQuery() }),
-    };
+    return serverQueries(seen, memberNames, isOwn ? settings : undefined);
   }
 
   confirmQuery(confirmed: (round: ConfirmationResult) => boolean): RespQuery {

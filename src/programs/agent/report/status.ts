@@ -10,5 +10,5 @@ const STATUS_TIMEOUT_MS = 3000;
  * may block the agent's port from outside the pod.
  */
 export async function status({ local: host, agentPort: port }: AgentSettings): Promise<string> {
-  return text(await sendRequest(request({ host, port, path: '/status', timeout: STATUS_TIMEOUT_MS })));
+  return text(await sendRequest(request({ host, port, path: '/status?refresh', timeout: STATUS_TIMEOUT_MS })));
 }

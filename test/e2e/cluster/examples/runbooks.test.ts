@@ -36,6 +36,7 @@ afterAll(() => production?.delete());
 
 it("the agents' logs and the master's slow commands are shown", async () => {
   expect(await shell.must(example('docs/runbooks.md', '--tail=20'))).toContain('[pod/production-2/agent]');
+  expect(await shell.must(example('docs/runbooks.md', 'diagnose production'))).toMatch(/^"kept" /m);
   await cli(`-- EVAL 'for i = 1, 1e7 do end' 0`);
   expect(await shell.must(example('docs/runbooks.md', 'SLOWLOG'))).toMatch(/EVAL.*used_cpu_sys_main_thread/s);
 });

@@ -58,7 +58,7 @@ let bundled: Promise<string> | undefined;
 
 /** Returns the bundled load program, which is built only once. */
 export function loadProgram(): Promise<string> {
-  bundled ??= bundle();
+  bundled ??= bundle('test/support/load/main.ts');
   return bundled;
 }
 
@@ -147,10 +147,11 @@ export class ClientPod {
   }
 }
 
-async function bundle(): Promise<string> {
+/** Bundles a program into one CommonJS file. */
+export async function bundle(entry: string): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: ['test/support/load/main.ts'],
+    entryPoints: [entry],
     bundle: true,
     minify: true,
     write: false,

@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RuleGroup } from '../../../../src/constructs/kube/objects.js';
-import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../../src/contract/ports.js';
+import { EXPORTER_PORT, GATEWAY_PORT, PROXY_STATUS_PORT } from '../../../../src/contract/ports.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 import { own } from '../../../support/own-processes.js';
 import { programOf } from '../../../unit/constructs/metrics/support/programs.js';
@@ -130,6 +130,7 @@ export class RehearsedPrometheus {
     const { endpoints, pods } = this.rehearsal;
     const ofPods = (number: number) => pods.map((pod) => ({ pod, at: `${endpoints.addressOf(pod)}:${number}` }));
     if (port === 'agent') return ofPods(endpoints.agentPort);
+    if (port === 'gateway') return ofPods(GATEWAY_PORT);
     if (port === 'exporter') return EXPORTER ? ofPods(EXPORTER_PORT) : [];
     return this.proxy ? [{ pod: 'proxy', at: `${this.proxy.address}:${PROXY_STATUS_PORT}` }] : [];
   }

@@ -1,5 +1,6 @@
 import type { Observation, ObservedPod } from '../../../../src/cli/status/observe.js';
 import type { AgentStatus, MasterView, ServerInfo } from '../../../../src/contract/agent-status.js';
+import { conditionsOf, type PodFacts } from '../../../../src/contract/conditions.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const NOW = 100_000;
@@ -13,6 +14,8 @@ export interface Deviation {
   readonly untrusted?: { readonly server?: number; readonly sentinel?: number };
   readonly pods?: Readonly<Record<number, Partial<ObservedPod>>>;
   readonly agents?: Readonly<Record<number, Partial<AgentStatus> | null>>;
+  /** The observations from which each agent derives its conditions. */
+  readonly facts?: Readonly<Record<number, PodFacts>>;
   /** The required number of replicas. Defaults to 1. */
   readonly minReplicas?: number;
   /** The container images in use. */
@@ -84,6 +87,8 @@ export function statusOf(ordinal: number, deviation: Deviation = {}): AgentStatu
   return {
     version: 1,
     waiting: {},
+    conditions: conditionsOf(deviation.facts?.[ordinal] ?? {}),
+    workload: deviation.facts?.[ordinal]?.workload,
     known: {
       now: NOW,
       realNow: NOW + 50,

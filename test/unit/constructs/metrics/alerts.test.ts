@@ -33,8 +33,36 @@ const exporters = (name: string, pod: string, value: number) =>
 const cronJobs = (name: string, lastSuccess: number | 'gone') =>
   history().set('kube_cronjob_status_last_successful_time', { cronjob: `cache-${name}` }, { from: 0 }, lastSuccess);
 
+/** The minutes for which each condition is true before its alert fires. */
+const CONDITION_DELAYS = {
+  VolumeFull: 1.5,
+  MemoryFull: 1.5,
+  ClientLimitReached: 1.5,
+  AppendOnlyFails: 2,
+  SnapshotsFail: 2,
+  Fenced: 1.5,
+  WritesRefused: 2,
+  ClientsDisconnected: 0,
+  MemoryLimitLowered: 1.5,
+  SettingNotRestored: 1.5,
+  ClockSkew: 10,
+  CertificateExpiring: 5,
+  CertificateIgnored: 5,
+  MemoryNearLimit: 10,
+  ClientsNearLimit: 5,
+  VolumeFilling: 15,
+  SettingChanged: 0,
+};
+
 /** Faults, each with the alerts that it must trigger and no others. */
 const FAULTS: readonly Case[] = [
+  ...Object.entries(CONDITION_DELAYS).map(
+    ([type, minutes]): Case => ({
+      what: `the condition ${type} is true`,
+      history: agents('condition', { pod: 'cache-0', type }, 1),
+      fires: [[FAULT.from + minutes, { [type]: 1 }]],
+    }),
+  ),
   {
     what: 'no server is master',
     history: agents('server_role', { role: 'master' }, 0),
@@ -66,30 +94,11 @@ const FAULTS: readonly Case[] = [
     fires: [[22, { SeveralMasters: 1 }]],
   },
   {
-    what: 'no replica is in sync',
-    history: agents('replicas_in_sync', {}, 0),
-    fires: [[22, { WritesRefused: 1 }]],
-  },
-  {
-    what: 'a master is fenced',
-    history: agents('fenced', { pod: 'cache-0' }, 1),
-    fires: [[21.5, { Fenced: 1 }]],
-  },
-  {
     what: 'an agent has performed a failover',
     history: agents('failovers_total', { pod: 'cache-1' }, 1),
     fires: [
       [20, { FailedOver: 1 }],
       [34, { FailedOver: 1 }],
-      [36, {}],
-    ],
-  },
-  {
-    what: 'a server has disconnected clients',
-    history: agents('server_clients_disconnected_total', { pod: 'cache-0' }, 3),
-    fires: [
-      [20, { ClientsDisconnected: 1 }],
-      [34, { ClientsDisconnected: 1 }],
       [36, {}],
     ],
   },
@@ -110,11 +119,6 @@ const FAULTS: readonly Case[] = [
       [34, {}],
       [40, { BacklogTooSmall: 1 }],
     ],
-  },
-  {
-    what: 'a volume has 10% free space',
-    history: agents('volume_available_bytes', { pod: 'cache-1' }, 0.8 * 2 ** 30),
-    fires: [[35, { VolumeFilling: 1 }]],
   },
   {
     what: 'one of three Sentinels replies',
@@ -148,21 +152,6 @@ const FAULTS: readonly Case[] = [
     ],
   },
   {
-    what: 'the clock of one node is behind',
-    history: agents('server_clock_ahead_seconds', { pod: 'cache-1' }, -300),
-    fires: [[30, { ClockSkew: 1 }]],
-  },
-  {
-    what: 'a client has changed a guarded setting',
-    history: agents('setting_changes_total', { pod: 'cache-1' }, 1),
-    fires: [[20, { SettingChanged: 1 }]],
-  },
-  {
-    what: 'an autoscaler has lowered the memory limit of a server',
-    history: agents('server_memory_limit_bytes', { pod: 'cache-1' }, 2 ** 28),
-    fires: [[21.5, { MemoryLimitLowered: 1 }]],
-  },
-  {
     what: 'a pod is gone',
     history: history().unread({ pod: 'cache-2', endpoint: 'agent' }, FAULT),
     fires: [[35, { AgentsMissing: 1 }]],
@@ -173,39 +162,9 @@ const FAULTS: readonly Case[] = [
     fires: [[35, { AgentsMissing: 1, ExportersMissing: 1 }]],
   },
   {
-    what: 'a server is nearly full',
-    history: exporters('memory_used_bytes', 'cache-1', 570e6),
-    fires: [[30, { MemoryNearLimit: 1 }]],
-  },
-  {
-    what: 'an append-only file cannot be written',
-    history: exporters('aof_last_write_status', 'cache-0', 0),
-    fires: [[22, { AppendOnlyFails: 1 }]],
-  },
-  {
-    what: 'an append-only file cannot be rewritten',
-    history: exporters('aof_last_bgrewrite_status', 'cache-0', 0),
-    fires: [[22, { AppendOnlyFails: 1 }]],
-  },
-  {
-    what: 'a snapshot fails',
-    history: exporters('rdb_last_bgsave_status', 'cache-2', 0),
-    fires: [[22, { SnapshotsFail: 1 }]],
-  },
-  {
     what: 'an exporter cannot reach its server',
     history: exporters('up', 'cache-2', 0),
     fires: [[35, { ExportersMissing: 1 }]],
-  },
-  {
-    what: 'a certificate expires in 13 days',
-    history: agents('certificate_expires_timestamp_seconds', { pod: 'cache-1' }, 13 * 86_400),
-    fires: [[25, { CertificateExpiring: 1 }]],
-  },
-  {
-    what: 'a renewed certificate is ignored',
-    history: agents('certificate_ignored', { pod: 'cache-1' }, 1),
-    fires: [[25, { CertificateIgnored: 1 }]],
   },
   {
     what: 'a proxy has no master',
@@ -300,10 +259,10 @@ const HEALTHY: Readonly<Record<string, History>> = {
     (minutes) => 1e9 + minutes * 60 * 4 * 2 ** 20,
   ),
   'a rewrite takes most of the volume for five minutes': history().set(
-    `${AGENT}volume_available_bytes`,
-    {},
+    `${AGENT}condition`,
+    { type: 'VolumeFilling' },
     { from: 20, to: 25 },
-    2 ** 29,
+    1,
   ),
   'another topology in the namespace has no master': besides('shop', 'other'),
   'a topology of the same name in another namespace has no master': besides('search', 'cache'),
@@ -427,7 +386,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
   });
 
   it('the test detects both an unexpected alert and a missing alert', () => {
-    const { inputSeries } = agents('fenced', { pod: 'cache-0' }, 1);
+    const { inputSeries } = agents('condition', { pod: 'cache-0', type: 'Fenced' }, 1);
     const [ever, never] = [silent('one'), firing('another', 21, { Fenced: 1 })];
     const told = verdict({ input_series: inputSeries, promql_expr_test: [ever, never] });
     expect(told).toMatch(/# one".*\n.*exp: nil\n.*got: .*RedisSentinelFenced/);

@@ -6,13 +6,13 @@ import { Clock } from '../../../../src/programs/agent/clock.js';
 import { newMemory } from '../../../../src/programs/agent/decide/agent.js';
 import { event } from '../../../../src/programs/agent/events.js';
 import { metrics } from '../../../../src/programs/agent/http/metrics.js';
-import { clientsDisconnected } from '../../../../src/programs/agent/observe/clients-disconnected.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { archiveMetrics } from '../../../../src/programs/backup/archive/serve.js';
 import { metricsOf } from '../../../../src/programs/mover/status.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { observedState } from '../../../support/agent/observed-state.js';
+import { WORKLOAD } from '../../../support/agent/workload.js';
 import { synth } from '../synth.js';
 import { alertsOf, dashboardOf, dashboardQueries, MONITORED, metricsIn } from './support/monitored-topology.js';
 
@@ -33,17 +33,15 @@ function ofAgent(): string[] {
   counters.role('master');
   counters.count(event('failover-completed', { reason: 'server-exited' }));
   const replica = { address: '10.0.0.1', offset: 1, lagMs: 0, online: true };
-  const observed = {
-    ...observedState({ info: { replicas: [replica] } }).observed,
-    clientsDisconnected: clientsDisconnected('', 0),
-  };
+  const { observed } = observedState({ info: { replicas: [replica] } });
   const memory = { ...newMemory(), switchover: { lastMs: 1 }, failover: { lastCrashMs: 1 } };
   const waiting = new Map([['server', { reason: 'r', since: 0 }]]);
-  const diskUsage = { size: 2, available: 1 };
+  const volume = { size: 2, available: 1 };
   const certificate = { why: 'in use', expires: '2027-01-01T00:00:00.000Z', days: 80 };
   const clock = new Clock();
-  const told = { certificate, clockAheadMs: 1, memoryLimit: 1, waiting, diskUsage };
-  const input = { observed, memory, decision: undefined, counters, clock, ...told, now: observed.now };
+  const memoryLimit = { limit: 1, planned: 1, isLowered: false };
+  const facts = { certificate, clockAheadMs: 1, memoryLimit, volume, workload: WORKLOAD };
+  const input = { observed, memory, decision: undefined, counters, clock, facts, waiting, now: observed.now };
   return [...metrics(input).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name ?? '');
 }
 
@@ -110,7 +108,7 @@ describe('alerts are omitted', () => {
       'for exporter metrics without an exporter',
       MONITORED,
       { ...MONITORED, metrics: { rules: true } },
-      ['MemoryNearLimit', 'AppendOnlyFails', 'SnapshotsFail', 'ExportersMissing'],
+      ['ExportersMissing'],
     ],
     ['for proxies without proxies', MONITORED, { ...MONITORED, access: {} }, ['ProxyWithoutMaster']],
     [
@@ -126,12 +124,11 @@ describe('alerts are omitted', () => {
       ['RestoreTestTooOld'],
     ],
     ['for the fence in the default profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],
-    ['for volumes without persistence', RULES, { ...RULES, persistence: Persistence.none() }, ['VolumeFilling']],
     [
-      'for refused writes if no replica is required',
+      'for volumes without persistence',
       RULES,
-      { ...RULES, writeSafety: { minReplicasToWrite: 0 } },
-      ['WritesRefused'],
+      { ...RULES, persistence: Persistence.none() },
+      ['VolumeFull', 'AppendOnlyFails', 'VolumeFilling'],
     ],
     [
       'for memory with an eviction policy',

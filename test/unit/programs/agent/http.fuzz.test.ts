@@ -13,6 +13,7 @@ const PAGES: AgentEndpoints = {
   switchover: () => undefined,
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
+  refresh: async () => {},
   metrics: () => '# metrics\n',
   status: () => ({ version: 1 as const, waiting: {}, n: Number.POSITIVE_INFINITY, m: new Map([['a', 1]]) }),
 };

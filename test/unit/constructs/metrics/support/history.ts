@@ -1,3 +1,5 @@
+import { CONDITION_LIST } from '../../../../../src/contract/conditions.js';
+
 /** The length of a metrics history, in minutes. */
 export const MINUTES = 60;
 export const STEP_SECONDS = 30;
@@ -44,27 +46,13 @@ export class History {
       if (isMaster) agent('replicas_in_sync', 2);
       agent('sentinels_reachable', 3);
       agent('sentinels_agreeing', 3);
-      agent('fenced', 0);
+      for (const [type] of CONDITION_LIST) agent('condition', 0, { type });
       agent('phase', 1, { phase: 'active' });
       agent('phase', 0, { phase: 'receiving' });
       agent('load_failed', 0);
       agent('failovers_total', 0);
-      agent('setting_changes_total', 0);
-      agent('server_clients_disconnected_total', 0);
       agent('stalled_seconds_total', (step) => step * 0.01);
-      agent('certificate_expires_timestamp_seconds', 80 * 86_400);
-      agent('certificate_ignored', 0);
-      agent('server_clock_ahead_seconds', 0.002);
-      agent('server_memory_limit_bytes', 2 ** 30);
-      agent('volume_size_bytes', 8 * 2 ** 30);
-      agent('volume_available_bytes', 6 * 2 ** 30);
-      const exporter = (name: string, value: number) => this.add(`redis_${name}`, { ...pod, endpoint: 'redis' }, value);
-      exporter('up', 1);
-      exporter('memory_used_bytes', 100e6);
-      exporter('memory_max_bytes', 600e6);
-      exporter('aof_last_write_status', 1);
-      exporter('aof_last_bgrewrite_status', 1);
-      exporter('rdb_last_bgsave_status', 1);
+      this.add('redis_up', { ...pod, endpoint: 'redis' }, 1);
       this.add('redis_up', { ...pod, endpoint: 'sentinel' }, 1);
     }
     for (const name of ['abc', 'xyz']) {

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { Clock } from '../../../../../src/programs/agent/clock.js';
-import { newMemory } from '../../../../../src/programs/agent/decide/agent.js';
 import { event } from '../../../../../src/programs/agent/events.js';
 import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/metrics.js';
-import { clientsDisconnected } from '../../../../../src/programs/agent/observe/clients-disconnected.js';
 import { DiskUsageGauge } from '../../../../../src/programs/agent/observe/disk-usage.js';
 import { Counters } from '../../../../../src/programs/agent/report/counters.js';
 import {
@@ -15,22 +13,22 @@ import {
   REPLICA,
   type StateOverrides,
 } from '../../../../support/agent/observed-state.js';
+import { WORKLOAD } from '../../../../support/agent/workload.js';
 
 describe('the disk usage of a volume', () => {
-  it('is available after the first read has triggered a measurement', async () => {
+  it('is available after a refresh', async () => {
     const gauge = new DiskUsageGauge('/');
-    expect(gauge.read()).toBeUndefined();
-    await vi.waitUntil(() => gauge.read(), { timeout: 10_000 });
-    const { size = 0, available = 0 } = gauge.read() ?? {};
+    expect(gauge.last).toBeUndefined();
+    await gauge.refresh();
+    const { size = 0, available = 0 } = gauge.last ?? {};
     expect(size).toBeGreaterThan(available);
     expect(available).toBeGreaterThanOrEqual(0);
   });
 
-  it('stays unknown for a missing path, without blocking', async () => {
+  it('stays unknown for a missing path', async () => {
     const gauge = new DiskUsageGauge('/nowhere');
-    gauge.read();
-    await new Promise((resolve) => setTimeout(resolve, 20));
-    expect(gauge.read()).toBeUndefined();
+    await gauge.refresh();
+    expect(gauge.last).toBeUndefined();
   });
 });
 
@@ -53,7 +51,7 @@ describe('the metrics', () => {
       counters,
       clock: new Clock(),
       waiting: new Map(),
-      diskUsage: undefined,
+      facts: {},
       now: NOW,
       ...changes,
     });
@@ -87,7 +85,6 @@ describe('the metrics', () => {
     ['role of a replica', { info: REPLICA }, 'server_role{role="replica"} 1'],
     ['role of a server that is down', { infoAt: 0 }, 'server_role{role="master"} 0'],
     ['epoch', {}, 'config_epoch 4'],
-    ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
     ['duration of the last switchover', { memory: { switchover: { lastMs: 120 } } }, 'last_switchover_seconds 0.12'],
     [
@@ -140,14 +137,17 @@ describe('the metrics', () => {
     const everything = text(
       {},
       {
-        observed: { ...observed, clientsDisconnected: clientsDisconnected('evicted_clients:1', NOW, undefined) },
+        observed,
         memory,
         counters,
-        certificate: { why: 'valid', expires: '2030-01-01T00:00:00Z', days: 100 },
-        clockAheadMs: 0,
-        memoryLimit: 2 ** 30,
+        facts: {
+          workload: WORKLOAD,
+          certificate: { why: 'valid', expires: '2030-01-01T00:00:00Z', days: 100 },
+          clockAheadMs: 0,
+          memoryLimit: { limit: 2 ** 30, planned: 2 ** 30, isLowered: false },
+          volume: { size: 100, available: 40 },
+        },
         waiting: new Map([['server', { reason: 'no master', since: NOW }]]),
-        diskUsage: { size: 100, available: 40 },
       },
     );
     const page = readFileSync(new URL('../../../../../docs/metrics.md', import.meta.url), 'utf8');
@@ -158,8 +158,14 @@ describe('the metrics', () => {
     expect(served).toEqual(families(page, /^\| `(\w+)` \| (gauge|counter) \| /gm));
   });
 
+  it('report each condition, with a reason if it is true', () => {
+    const lines = text({}, { facts: { isFenced: true } });
+    expect(lines).toContain('\nredis_sentinel_agent_condition{type="Fenced",reason="Isolated"} 1\n');
+    expect(lines).toContain('\nredis_sentinel_agent_condition{type="MemoryFull",reason=""} 0\n');
+  });
+
   it('report the size and free space of the volume', () => {
-    const lines = text({}, { diskUsage: { size: 100, available: 40 } });
+    const lines = text({}, { facts: { volume: { size: 100, available: 40 } } });
     expect(lines).toContain('\nredis_sentinel_agent_volume_size_bytes 100\n');
     expect(lines).toContain('\nredis_sentinel_agent_volume_available_bytes 40\n');
   });

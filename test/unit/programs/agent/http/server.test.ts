@@ -15,6 +15,7 @@ describe('the HTTP server', () => {
       switchover: () => undefined,
       startedz: () => undefined,
       readyz: () => undefined,
+      refresh: async () => {},
       metrics: () => 'm 1\n',
       status: () => ({ version: 1, waiting: {} }),
       ...pages,

@@ -1,0 +1,88 @@
+import { EVENT_WINDOW_SECONDS } from '../../contract/conditions.js';
+import { EVIDENCE_WINDOW_MS, type PodEvidence, type UnreadOutput } from '../../contract/evidence.js';
+import { clientsIn, unreadOutputOf } from '../../redis/client-list.js';
+import { runInAgent } from '../shared/agents.js';
+import type { Kubectl } from '../shared/kubectl.js';
+import { containersOf } from '../shared/kubernetes.js';
+import type { Evaluation } from '../status/evaluation.js';
+import type { Observation, ObservedPod } from '../status/observe.js';
+import throttlingScript from './throttling.sh';
+
+/** Only events of the last five minutes count as the cause of a current problem. */
+export const RECENT_SECONDS = 300;
+
+export interface MeasuredPod extends PodEvidence {
+  readonly pod: string;
+  /** The CPU limit of the server's container, and the share of scheduling periods in which it was throttled. */
+  readonly throttling?: { readonly limit: string; readonly share: number };
+  /** The clients that the server has recently disconnected, because they did not read their replies. */
+  readonly dropped: readonly (UnreadOutput & { readonly ageSeconds: number })[];
+}
+
+export interface MeasureOptions {
+  readonly signal: AbortSignal;
+  /** The timeout of each request in milliseconds, in addition to the time of the measurement. */
+  readonly timeout: number;
+  readonly scanMs: number;
+}
+
+/** Measures all pods in parallel, and scans one replica that is in sync. The master comes first in the result. */
+export function measure(
+  observation: Observation,
+  { master, servers }: Evaluation,
+  kubectl: Kubectl,
+  { signal, timeout, scanMs }: MeasureOptions,
+): Promise<MeasuredPod[]> {
+  const pods = observation.pods.filter(({ node, problem }) => node !== undefined && !isOnLostNode(problem));
+  const scanned = servers.findLast(({ link, workload }) => link === 'up' && workload)?.pod;
+  const options = { signal, timeout: timeout + EVIDENCE_WINDOW_MS };
+
+  const throttlingOf = async (pod: string): Promise<MeasuredPod['throttling']> => {
+    const spec = observation.objects?.pods.find(({ metadata }) => metadata.name === pod)?.spec;
+    const limit = containersOf(spec).find(({ name }) => name === 'redis')?.resources?.limits?.cpu;
+    if (limit === undefined) return undefined;
+    const script = ['sh', '-c', throttlingScript, 'throttling.sh', String(EVIDENCE_WINDOW_MS / 1000)];
+    const { stdout } = await kubectl.attempt(['exec', pod, '-c', 'redis', '--', ...script], options);
+    const increase = (name: string) => {
+      const [before, after] = [...stdout.matchAll(new RegExp(`^${name} (\\d+)`, 'gm'))];
+      return Number(after?.[1]) - Number(before?.[1]);
+    };
+    // The counters are missing in gVisor, and an idle container has no periods.
+    const periods = increase('nr_periods');
+    return periods > 0 ? { limit, share: increase('nr_throttled') / periods } : undefined;
+  };
+
+  const droppedBy = async ({ name, agent }: ObservedPod): Promise<MeasuredPod['dropped']> => {
+    if (!agent?.workload) return [];
+    const args = ['logs', name, '-c', 'redis', `--since=${EVENT_WINDOW_SECONDS}s`, '--tail=1000', '--timestamps'];
+    const lines = (await kubectl.attempt(args, options)).stdout.split('\n');
+    return lines.flatMap((line) => {
+      const [client] = /output buffer limits|Evicting client/.test(line) ? clientsIn(line) : [];
+      if (!client || client.field('flags').includes('S') || !(Number(client.field('omem')) > 0)) return [];
+      return { ...unreadOutputOf(client), ageSeconds: (Date.now() - Date.parse(line.split(' ', 1)[0] ?? '')) / 1000 };
+    });
+  };
+
+  const measurePod = async (pod: ObservedPod): Promise<MeasuredPod> => {
+    const ms = pod.name === scanned ? scanMs : 0;
+    const collect = runInAgent<PodEvidence>(
+      kubectl,
+      pod.name,
+      ['diagnose', String(ms)],
+      options.timeout + ms,
+      undefined,
+      signal,
+    );
+    const [evidence, throttling, dropped] = await Promise.all([
+      collect.catch(({ message }: Error) => ({ problem: message.replace(`${pod.name}: `, ''), denials: [] })),
+      throttlingOf(pod.name),
+      droppedBy(pod),
+    ]);
+    return { pod: pod.name, ...evidence, throttling, dropped };
+  };
+  return Promise.all(pods.sort((a, b) => Number(b.name === master) - Number(a.name === master)).map(measurePod));
+}
+
+function isOnLostNode(problem: ObservedPod['problem']): boolean {
+  return problem?.kind === 'not-ready' && problem.containers.length === 0;
+}

@@ -1,0 +1,146 @@
+import { constants, setPriority } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  type Denial,
+  EVIDENCE_WINDOW_MS,
+  type PodEvidence,
+  type ServerEvidence,
+  type SlowCommand,
+} from '../../../contract/evidence.js';
+import { clientsIn, connectionsByHost, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
+import { Connection } from '../../../redis/connection.js';
+import { numberIn, parseInfo } from '../../../redis/info.js';
+import { INTERNAL_USERS } from '../../../redis/internal-users.js';
+import { describe, type Reply } from '../../../redis/outcome.js';
+import { listedUsers, loginOf } from '../auth/accounts.js';
+import { topologyPassword } from '../cli-login.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { AGENT_LIMITS } from '../observe/link.js';
+import { tlsOptions } from '../report/connections.js';
+import { biggest, type Send, scanKeys, shortName } from './scan.js';
+
+/** The timeout of each command. A server that is blocked by slow commands replies only between them. */
+const COMMAND_TIMEOUT_MS = 8000;
+const SLOW_LOG_ENTRIES = 128;
+const REPORTED_HOSTS = 5;
+/** Matches the names that the topology's own processes give their connections. */
+const INTERNAL_CLIENT = /^(agent|sentinel|gateway)-|^diagnose$/;
+
+/**
+ * Collects the evidence for `cdkrs diagnose` from this pod's server and Sentinel. It sends only commands that read.
+ * @param scanMs how long to scan keys. A master is never scanned.
+ */
+export async function collectEvidence(settings: AgentSettings, scanMs: number): Promise<PodEvidence> {
+  // This process shares its container's CPU with the agent.
+  setPriority(constants.priority.PRIORITY_LOW);
+  const users = ['default', ...(settings.usersDir === undefined ? [] : listedUsers(settings))];
+  const readServer = async (send: Send): Promise<PodEvidence> => {
+    const [server, denials] = await Promise.all([serverEvidence(send), denialsOf(send, 'server', users)]);
+    if (scanMs === 0 || server.after.role !== 'slave') return { server, denials };
+    return scanKeys(send, new Map(Object.entries(server.after)), scanMs).then(
+      (scan) => ({ server, denials, scan }),
+      ({ message }: Error) => ({ server, denials, problem: message }),
+    );
+  };
+  const [evidence, ofSentinel] = await Promise.all([
+    settings.hasServer
+      ? connected(settings, 'redis', readServer).catch(({ message }: Error) => ({ problem: message, denials: [] }))
+      : { denials: [] },
+    // The status already reports a Sentinel that does not reply.
+    settings.hasSentinel
+      ? connected(settings, 'sentinel', (send) => denialsOf(send, 'Sentinel', users)).catch(() => [])
+      : [],
+  ]);
+  return { ...evidence, denials: [...evidence.denials, ...ofSentinel] };
+}
+
+async function connected<T>(settings: AgentSettings, part: 'redis' | 'sentinel', read: (send: Send) => Promise<T>) {
+  const endpoint = {
+    host: settings.local,
+    port: part === 'redis' ? settings.redisPort : settings.sentinelPort,
+    tls: tlsOptions(settings),
+    connectTimeoutMs: COMMAND_TIMEOUT_MS,
+    ...loginOf(settings, 'diagnostics', topologyPassword(settings, part)),
+  };
+  const connection = Connection.open(endpoint, { limits: AGENT_LIMITS, setup: [['CLIENT', 'SETNAME', 'diagnose']] });
+  try {
+    return await read(async (...command) => {
+      const outcome = await connection.send(command, COMMAND_TIMEOUT_MS);
+      if (outcome.kind !== 'reply') throw new Error(describe(outcome));
+      return outcome.reply;
+    });
+  } finally {
+    connection.close();
+  }
+}
+
+async function serverEvidence(send: Send): Promise<ServerEvidence> {
+  const before = await infoOf(send);
+  await sleep(EVIDENCE_WINDOW_MS);
+  const [after, slowLog, latency, clientList] = await Promise.all([
+    infoOf(send),
+    send('SLOWLOG', 'GET', String(SLOW_LOG_ENTRIES)),
+    send('LATENCY', 'LATEST'),
+    send('CLIENT', 'LIST'),
+  ]);
+  const now = numberIn(after, 'server_time_usec', 0) / 1e6;
+  // A replica also logs the writes that it receives from its master.
+  const isFromApplication = ([, , , , address, client]: SlowLogEntry) =>
+    !INTERNAL_CLIENT.test(client) && !address.endsWith(`:${after.get('master_port')}`);
+  const clients = clientsIn(String(clientList)).filter(({ field }) => !/[SM]/.test(field('flags')));
+  return {
+    before: Object.fromEntries(before),
+    after: Object.fromEntries(after),
+    slowLog: await slowCommands(send, (slowLog as SlowLogEntry[]).filter(isFromApplication), now),
+    latency: (latency as [string, number, number][]).map(([event, at, ms]) => ({ event, ageSeconds: now - at, ms })),
+    hosts: connectionsByHost(clients).slice(0, REPORTED_HOSTS),
+    readers: biggest(clients.map(unreadOutputOf).filter(({ bytes }) => bytes > 0)),
+  };
+}
+
+async function infoOf(send: Send) {
+  const info = parseInfo(String(await send('INFO', 'all', 'debug')));
+  // A script can return any text as an error, and its first word becomes part of a field's name.
+  return new Map([...info].filter(([name]) => !name.startsWith('errorstat_') || ERROR_CODES.test(name)));
+}
+
+const ERROR_CODES =
+  /^errorstat_(ERR|OOM|BUSY|MISCONF|NOREPLICAS|READONLY|LOADING|MASTERDOWN|NOAUTH|NOPERM|WRONGPASS|WRONGTYPE|NOSCRIPT|EXECABORT)$/;
+
+type SlowLogEntry = [id: number, at: number, microseconds: number, args: string[], address: string, client: string];
+
+/** Reduces the applications' slow commands to their names and keys, because other arguments can be stored values. */
+async function slowCommands(send: Send, entries: readonly SlowLogEntry[], now: number): Promise<SlowCommand[]> {
+  const nameOf = ([, , , [name = '']]: SlowLogEntry) => name.toLowerCase();
+  const names = [...new Set(entries.map(nameOf))];
+  const specs = (names.length > 0 ? await send('COMMAND', 'INFO', ...names) : []) as (Reply[] | null)[];
+  const commands = entries.map(async (entry): Promise<SlowCommand> => {
+    const [, at, microseconds, args, address] = entry;
+    const command = nameOf(entry);
+    const firstKey = Number(specs[names.indexOf(command)]?.[3] ?? 0);
+    const name = firstKey > 0 ? args[firstKey] : undefined;
+    const bytes = name === undefined ? null : await send('MEMORY', 'USAGE', name);
+    const key = name !== undefined && typeof bytes === 'number' ? { name: shortName(name), bytes } : undefined;
+    return { command, key, ms: microseconds / 1000, ageSeconds: now - at, host: hostOf(address) };
+  });
+  return Promise.all(commands);
+}
+
+async function denialsOf(send: Send, process: Denial['process'], users: readonly string[]): Promise<Denial[]> {
+  return ((await send('ACL', 'LOG', '32')) as Reply[][]).flatMap((entry) => {
+    const field = (name: string) => String(entry.find((_, i) => i % 2 === 1 && entry[i - 1] === name) ?? '');
+    const [client] = clientsIn(field('client-info'));
+    const user = field('username');
+    // The topology's own processes are denied by design, for example a replica of an earlier epoch.
+    const isInternal = /^(agent|replica):/.test(user) || INTERNAL_USERS.some((name) => name === user);
+    if (!client || isInternal || INTERNAL_CLIENT.test(client.field('name'))) return [];
+    return {
+      process,
+      reason: field('reason'),
+      user: users.includes(user) ? user : undefined,
+      host: client.host,
+      count: Number(field('count')),
+      ageSeconds: Number(field('age-seconds')),
+    };
+  });
+}

@@ -1,0 +1,49 @@
+import { EVIDENCE_WINDOW_MS, type HostConnections, type UnreadOutput } from '../contract/evidence.js';
+
+/** A connection in the reply to `CLIENT LIST`. */
+export interface ListedClient {
+  /** The client's IP address. */
+  readonly host: string;
+  /** Returns a field, such as `omem`, or an empty string. */
+  field(name: string): string;
+}
+
+/** Parses the reply to `CLIENT LIST`, or one line in that format. Fields are read on demand, to save memory. */
+export function clientsIn(text: string): ListedClient[] {
+  return text
+    .split('\n')
+    .filter((line) => line.includes(' addr='))
+    .map((line) => {
+      const field = (name: string) => {
+        const at = line.indexOf(` ${name}=`);
+        return at < 0 ? '' : (line.slice(at + name.length + 2).split(' ', 1)[0] ?? '');
+      };
+      return { host: hostOf(field('addr')), field };
+    });
+}
+
+/** Returns the IP address in a client's address, such as `[::1]:5000`. */
+export function hostOf(address: string): string {
+  return address.replace(/:\d+$|[[\]]/g, '');
+}
+
+/** Describes the replies that a client has not read yet. */
+export function unreadOutputOf({ host, field }: ListedClient): UnreadOutput {
+  return {
+    host,
+    bytes: Number(field('omem')),
+    idleSeconds: Number(field('idle')),
+    isSubscriber: field('flags').includes('P'),
+  };
+}
+
+/** Returns the number of connections from each IP address, highest first. */
+export function connectionsByHost(clients: readonly ListedClient[]): HostConnections[] {
+  const hosts = new Map<string, HostConnections>();
+  for (const { host, field } of clients) {
+    const { connections = 0, idle = 0 } = hosts.get(host) ?? {};
+    const isIdle = Number(field('idle')) * 1000 >= EVIDENCE_WINDOW_MS && !/[bP]/.test(field('flags'));
+    hosts.set(host, { host, connections: connections + 1, idle: idle + Number(isIdle) });
+  }
+  return [...hosts.values()].sort((a, b) => b.connections - a.connections);
+}

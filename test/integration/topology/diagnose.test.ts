@@ -1,0 +1,47 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { causesOf } from '../../../src/cli/diagnose/causes.js';
+import type { PodEvidence } from '../../../src/contract/evidence.js';
+import { Engine } from '../../../src/index.js';
+import { INSTALLED } from '../../support/configured-server.js';
+import { inAgent } from './support/in-agent.js';
+import { repeatDuringTest } from './support/repeat.js';
+import { untilEvaluated } from './support/status.js';
+import { loginOf, sendAs, startWithUsers } from './support/users.js';
+
+it.each(INSTALLED.map(({ kind }) => kind))(
+  'on %s, the evidence names a slow script, a wrong password and the largest key, but contains no secret',
+  async (kind) => {
+    const { rehearsal, master } = await startWithUsers({ engine: Engine[kind]() });
+    const replica = rehearsal.servers.find((pod) => pod !== master) ?? '';
+    const send = (...command: string[]) => sendAs(rehearsal, 'server', master, loginOf('shop'), command);
+    await send('MSET', 'shop:cart:1', 'private-value'.repeat(1000), 'shop:cart:2', 'private-value');
+    const status = await untilEvaluated(rehearsal, ({ servers }) =>
+      servers.every(({ workload }) => workload?.keys === 2),
+    );
+    repeatDuringTest(async () => {
+      await send('EVAL', "for i = 1, 5e6 do end return redis.error_reply('private-error')", '0', 'private-argument');
+      for (const user of ['shop', 'private-password-as-user']) {
+        await sendAs(rehearsal, 'server', master, { user, password: 'private-password' }, ['PING']);
+      }
+    });
+
+    const measure = async (pod: string) => ({
+      pod,
+      dropped: [],
+      ...(await inAgent<PodEvidence>(rehearsal, pod, 'diagnose', '5000')),
+    });
+    const [ofMaster, ofReplica] = await Promise.all([measure(master), measure(replica)]);
+    const messages = causesOf(status, [ofMaster, ofReplica]).map(({ message }) => message);
+    expect(messages[0]).toMatch(/^EVAL blocks/);
+    expect(messages).toContainEqual(expect.stringContaining("logs in as 'shop' with a wrong password"));
+    expect(ofMaster.scan).toBeUndefined();
+    expect(ofReplica.scan).toMatchObject({
+      isComplete: true,
+      largest: [{ name: 'shop:cart:1' }, { name: 'shop:cart:2' }],
+      patterns: [{ name: 'shop:cart:*', keys: 2 }],
+    });
+    expect(JSON.stringify([ofMaster, ofReplica])).not.toContain('private');
+  },
+  120_000,
+);
