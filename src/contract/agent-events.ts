@@ -15,8 +15,11 @@ export const EVENTS = [
   'clients-redirected',
   'clock-in-sync',
   'clock-skewed',
+  'data-converted',
   'data-moved-aside',
   'data-moved-back',
+  'data-repaired',
+  'data-salvaged',
   'data-unreadable',
   'demote',
   'down-after-restored',
@@ -53,6 +56,7 @@ export const EVENTS = [
   'start-master',
   'start-replica',
   'start-sentinel',
+  'state-repaired',
   'switchover-aborted',
   'switchover-completed',
   'switchover-failed',
@@ -75,10 +79,10 @@ export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' |
   Fields<'writesPausedMs' | 'linkDownMs' | 'downAfterMs' | 'seconds' | 'days' | 'cpuPercent', number> &
   Fields<'epoch' | 'offset' | 'ordinal' | 'value' | 'replying' | 'sentinels' | 'attempts' | 'keys', number> &
   Fields<'setting' | 'found' | 'expected', string> &
-  Fields<'limitBytes' | 'plannedBytes', number> &
+  Fields<'limitBytes' | 'plannedBytes' | 'removedBytes' | 'lostBytes', number> &
   Fields<'address' | 'master' | 'oldMaster' | 'newMaster' | 'server' | 'from' | 'to' | 'reported' | 'pod', string> &
   Fields<'reason' | 'by' | 'elected' | 'restoredOn' | 'position' | 'loss' | 'files' | 'components' | 'names', string> &
-  Fields<'user' | 'accepted' | 'acceptedBy' | 'id' | 'expires' | 'movedAside', string> &
+  Fields<'user' | 'accepted' | 'acceptedBy' | 'id' | 'expires' | 'movedAside' | 'keptIn', string> &
   Fields<'phase' | 'order' | 'state' | 'source' | 'folder', string>;
 
 export type AgentLogEvent = LogEvent & { readonly event: EventName } & EventFields;

@@ -36,7 +36,7 @@ export function canDropPackets(): boolean {
 }
 
 /**
- * Drops packets between the pods of a `durable` rehearsal. The rules match only that rehearsal's loopback addresses.
+ * Drops packets between the pods of a rehearsal. The rules match only that rehearsal's loopback addresses.
  *
  * All local connections come from 127.0.0.1. To tell them apart, each container runs with its own group ID, which nftables
  * copies to the connection's mark. Create the network before starting the pods, and do not call `replacePod`.
@@ -51,6 +51,7 @@ export class RehearsalNetwork {
     this.table = `ip rehearsal-${addresses[0]}`;
     for (const pod of rehearsal.servers) {
       for (const name of CONTAINERS) {
+        if (name === 'gateway' && rehearsal.endpoints.frontPort === undefined) continue;
         const group = `--regid=${this.groupsOf([pod], name)}`;
         rehearsal.container(pod, name).plan.command.unshift('setpriv', group, '--clear-groups');
       }

@@ -54,16 +54,6 @@ export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   },
   {
     area: 'volumes',
-    field: 'agent PERSISTENT',
-    read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
-    describe: ifBoth((to, from) => ({
-      kind: 'danger',
-      message: `At startup, servers load ${to} instead of ${from}. Existing files are not converted, so a server has no data until it has copied it from a running master`,
-      advice: 'Take a backup. Apply this change while the servers run, and never while all of them are stopped',
-    })),
-  },
-  {
-    area: 'volumes',
     field: 'StatefulSet spec.template.spec.securityContext.runAsUser',
     read: (topology) => securityContextOf(topology)?.runAsUser?.toString(),
     describe(to, from, { before, after }) {

@@ -10,6 +10,7 @@ import { RecordFile } from './act/record-file.js';
 import { RoleChanger } from './act/role-changer.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
+import { SnapshotConversion } from './act/snapshot-conversion.js';
 import { StaleVotes } from './act/stale-votes.js';
 import { VolumeFacts } from './act/volume-facts.js';
 import type { AgentContext } from './agent-context.js';
@@ -139,7 +140,13 @@ export class Agent implements DriverHost {
     const orders = new SentinelOrders(context, sentinels, peers.sentinels, observed.agentId);
     const roles = new RoleChanger(context, () => this.observed.epochRecord?.term.epoch ?? 0);
     this.peerNetwork = this.createPeerNetwork();
-    const engines = new Engines(context, redis, sentinel, volume, (run) => this.lifecycle.started(run));
+    const engines = new Engines(
+      context,
+      redis,
+      sentinel,
+      () => volume.prepareStart(this.lifecycle.data),
+      (run) => this.lifecycle.started(run),
+    );
     this.executor = new Executor(
       context,
       servers,
@@ -175,6 +182,7 @@ export class Agent implements DriverHost {
       wasWritable: () => {
         if (runningInfo(this.observed)?.role === 'replica') this.driver.observed.divergedRun = this.observed.server.run;
       },
+      isConverting: () => volume.isConverting,
       log: (event) => this.log(event),
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
@@ -191,6 +199,14 @@ export class Agent implements DriverHost {
       this.memoryLimit,
       this.workload,
       this.settingsGuard,
+      settings.snapshots &&
+        new SnapshotConversion(
+          context,
+          volume,
+          servers,
+          () => runningInfo(this.observed)?.loading === false,
+          (job) => this.executor.enqueueWrite('convert-data', job),
+        ),
       hasAddressChanged(settings.runDir) &&
         new AddressRepair(context, this.transport, {
           isChangingMaster: () => this.isChangingMaster,

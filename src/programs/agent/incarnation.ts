@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../contract/receiving.js';
@@ -8,7 +7,7 @@ import type { AgentContext } from './agent-context.js';
 import type { MemberAddress } from './decide/observed-state.js';
 import type { IncarnationHost } from './drive/incarnation.js';
 import { event } from './events.js';
-import { readText, replaceFileOnDisk } from './files.js';
+import { formatChecked, readStateFile, readText, repairStateFile, writeStateFile } from './files.js';
 import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
 
 /** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
@@ -22,12 +21,21 @@ const FAILED_SAVE_DELAY_MS = 1000;
  */
 export function readIncarnation(dataDir: string): IncarnationRecord | undefined {
   const path = recordPath(dataDir);
-  if (!existsSync(path)) return undefined;
   try {
-    return parseRecord(JSON.parse(readFileSync(path, 'utf8')));
+    const stored = readStateFile(path);
+    return stored && parseRecord(stored);
   } catch (error) {
-    throw new Error(`volume: ${path} is unreadable (${(error as Error).message}). Copy it from another server.`);
+    throw new Error(
+      `volume: ${path} is unreadable (${(error as Error).message}). See the runbook 'A damaged state file'.`,
+    );
   }
+}
+
+/** Restores the second copy of the volume's record, or the first, if it is damaged. Call it before any other write. */
+export async function repairIncarnation(dataDir: string, log: AgentContext['log']): Promise<void> {
+  const file = recordPath(dataDir);
+  // A failure is not fatal: `readIncarnation` reports two damaged copies, and one intact copy is enough.
+  if (await repairStateFile(file).catch(() => false)) log(event('state-repaired', { files: file }));
 }
 
 function recordPath(dataDir: string): string {
@@ -66,13 +74,13 @@ export class PodIncarnation implements IncarnationHost {
 
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void {
     const path = recordPath(this.context.settings.dataDir);
-    const text = `${JSON.stringify(record)}\n`;
+    const text = formatChecked(record);
     this.enqueue(() =>
-      replaceFileOnDisk(path, text).then(
+      writeStateFile(path, record).then(
         () => done(true),
         (error: Error) => {
           this.context.log(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
-          // If only the last fsync failed, the file has the new record. A restarted agent would use it, so this agent
+          // If only a later step failed, the file has the new record. A restarted agent would use it, so this agent
           // must too.
           setTimeout(() => done(readText(path) === text), FAILED_SAVE_DELAY_MS);
         },

@@ -10,6 +10,7 @@ import { NO_DATA } from './decide/position.js';
 import { event } from './events.js';
 import { remove } from './files.js';
 import { readIncarnation } from './incarnation.js';
+import { recordChecksums } from './observe/checksums.js';
 import { type ContainerRun, EngineContainer } from './observe/container.js';
 import { readSentinelState, removeTemporaryFiles } from './observe/sentinel-state.js';
 import { assertWritable, DataDirectory } from './observe/volume.js';
@@ -39,6 +40,8 @@ export class Lifecycle {
   private saved: SavedState;
   /** The ID (token) of the container run in which this agent process last started the server. */
   private startedHere?: string;
+  /** The task that records the checksums of the AOF, from the server's start until the volume is inspected again. */
+  private recorder?: { readonly stop: AbortController; readonly done: Promise<void> };
 
   constructor(
     private readonly context: AgentContext,
@@ -49,7 +52,7 @@ export class Lifecycle {
     const { settings, clock } = context;
     const { runDir } = settings;
     const changed = () => context.changed();
-    this.volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots);
+    this.volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots, context.log);
     this.redis = new EngineContainer(runDir, 'redis', clock.now(), (run) => this.prepareServer(run), changed);
     this.sentinel = new EngineContainer(runDir, 'sentinel', clock.now(), () => this.prepareSentinel(), changed);
     this.sentinelState = this.readSentinelState();
@@ -60,6 +63,10 @@ export class Lifecycle {
   poll(now: number): void {
     this.redis.poll(now);
     this.sentinel.poll(now);
+    const { persistent, snapshots } = this.context.settings;
+    if (this.recorder || this.redis.runningToken === undefined || !persistent || snapshots) return;
+    const stop = new AbortController();
+    this.recorder = { stop, done: recordChecksums(this.volume.aofDir, stop.signal) };
   }
 
   /** Reads the data files again while the server is sealed. The result is dropped if the server exits in the meantime. */
@@ -133,8 +140,13 @@ export class Lifecycle {
     const { settings, log } = this.context;
     // Remove a switchover request that a killed hook has left behind.
     remove(join(settings.runDir, 'hand-over.asked'));
+    this.recorder?.stop.abort();
+    await this.recorder?.done;
+    this.recorder = undefined;
     const status = this.exitedEarly();
     if (status !== undefined) {
+      // The operator wanted to promote the data that has failed to load, and not the empty server that would start next.
+      remove(join(settings.runDir, 'promote'));
       const why = `the server exited with status ${status} before it was ready. See the log of the redis container`;
       this.waiting.set(START_WAIT_KEY, why, 'error');
     }
@@ -145,10 +157,9 @@ export class Lifecycle {
       const loadFailureStatus = this.saved.blameless ? undefined : suspect;
       const failure = loadFailureStatus === undefined ? this.saved.failure : { status: loadFailureStatus };
       const id = readIncarnation(settings.dataDir)?.id;
-      const { data, fingerprint, removed } = await this.volume.inspect(run.version, failure, id);
+      const { data, fingerprint } = await this.volume.inspect(run.version, failure, id);
       if (loadFailureStatus !== undefined)
         this.write({ ...this.saved, failure: { status: loadFailureStatus, fingerprint } });
-      if (removed.length > 0) log(event('temp-files-removed', { files: removed.join(',') }));
       if (data.fault !== undefined) log(event('data-unreadable', {}, data.fault));
       this.data = data;
     });
@@ -184,9 +195,9 @@ export class Lifecycle {
    */
   private async restoreSetAside(): Promise<void> {
     const { server } = this.saved;
-    const files = await this.volume.restoreSetAside();
-    if (server && files !== undefined) {
-      if (server.data.there) await this.facts.write('incomplete', false);
+    const files = server?.data.there ? await this.volume.restoreSetAside() : undefined;
+    if (files !== undefined) {
+      await this.facts.write('incomplete', false);
       this.context.log(event('data-moved-back', { files, reason: 'server-also-exits-without-them' }));
     }
     const blameless = { blameless: true, failure: undefined };

@@ -11,6 +11,7 @@ import { event } from './events.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls } from './http/long-polls.js';
 import { serveEndpoints } from './http/server.js';
+import { repairIncarnation } from './incarnation.js';
 import { awaitAddressChange, readFormerAddresses } from './observe/address-watch.js';
 import { DiskUsageGauge } from './observe/disk-usage.js';
 import { resolveMembers, writeHosts } from './observe/dns.js';
@@ -21,6 +22,7 @@ import { log, WaitTracker } from './report/log.js';
 import { testPassword } from './report/password-test.js';
 import { RoleFeed, roleOf } from './report/role-feed.js';
 import { status } from './report/status.js';
+import { salvage } from './salvage.js';
 import { awaitCertificate, awaitPassword, awaitSentinelPassword } from './startup-secrets.js';
 import { requestSwitchover } from './switchover.js';
 import { DualModeListener } from './tls/dual-mode-listener.js';
@@ -29,7 +31,7 @@ import { announcedAddresses } from './tls/tls-store.js';
 import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
 const USAGE =
-  'usage: agent.cjs [promote [--incomplete | --empty] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password | diagnose SCAN_MS]';
+  'usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password | diagnose SCAN_MS]';
 
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
@@ -41,6 +43,7 @@ async function main(words: readonly string[]): Promise<void> {
     return;
   }
   if (words[0] === 'switchover') return printResult(() => requestSwitchover(settings, words.slice(1)));
+  if (words[0] === 'salvage') return salvage(settings, words.slice(1), console.log);
   if (words[0] === 'cli-login') return printResult(async () => prepareCliLogin(settings, words.slice(1)));
   if (words[0] === 'test-password') return printResult(() => testPassword(settings, readFileSync(0, 'utf8')));
   if (words[0] === 'diagnose') return printResult(() => collectEvidence(settings, Number(words[1]) || 0));
@@ -97,6 +100,7 @@ async function run(settings: AgentSettings): Promise<void> {
   const userPasswords =
     usersDir === undefined ? undefined : new UserPasswords(passwordsDir, usersDir, listedUsers(settings));
   const accounts = new Accounts(settings, passwords, userPasswords);
+  await repairIncarnation(settings.dataDir, log);
   agent = new Agent(
     {
       settings,

@@ -13,7 +13,7 @@ import type { AgentSettings } from './config/agent-settings.js';
 import { whyNotForce } from './decide/forced-promotion.js';
 import type { Memory } from './decide/memory.js';
 import type { ObservedAgent } from './decide/observed-state.js';
-import { hasData } from './decide/position.js';
+import { hasData, hasUnreadableData } from './decide/position.js';
 import { type AgentEvent, event } from './events.js';
 import { replaceFile } from './files.js';
 import { readIncarnation } from './incarnation.js';
@@ -111,15 +111,20 @@ async function checkHasData(settings: AgentSettings, acceptsEmpty: boolean): Pro
   const peers = Object.values(known?.agents ?? {}).map((agent) => agent.report);
   const refusal = report && whyNotForce(report, peers, true);
   if (refusal) throw new Error(`Nothing was done. ${refusal}`);
-  if (report?.server === 'recovering' || acceptsEmpty) return;
+  if (report?.server === 'recovering') return;
   const volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots);
   // A server has a position only during an election.
-  const isEmpty = report?.position
-    ? report.position.epoch === 0
-    : settings.persistent && !hasData(await volume.read('', undefined));
-  if (!isEmpty) return;
+  const { position } = report ?? {};
+  const stored = position || !settings.persistent ? undefined : await volume.read('', undefined);
+  if (stored ? hasUnreadableData(stored) : position?.isUnreadable) {
+    throw new Error(
+      "Nothing was done, because this server's data files cannot be read. To recover their data, see the runbook 'A damaged data file'.",
+    );
+  }
+  const isEmpty = stored ? !hasData(stored) : position?.epoch === 0;
+  if (!isEmpty || acceptsEmpty) return;
   throw new Error(
-    "Nothing was done, because this server has no usable data. Promote a server that has data. If none has, run 'promote --empty', which replaces the data of every server that returns later.",
+    "Nothing was done, because this server has no usable data. Promote a server that has data. See the runbook 'Manual promotion'.",
   );
 }
 

@@ -123,7 +123,10 @@ function delayReplication(target: FaultTarget): Promise<boolean> {
   return drop(target, [{ from: [replica], container: 'redis', to: master, packets: 'reply data' }]);
 }
 
-async function cutPower({ machines, durationMs }: FaultTarget, pods: readonly string[]): Promise<boolean> {
+export async function cutPower(
+  { machines, durationMs }: Pick<FaultTarget, 'machines' | 'durationMs'>,
+  pods: readonly string[],
+): Promise<boolean> {
   const { rehearsal, network } = machines;
   // A machine without power does not close its connections.
   const outgoing = rehearsal.servers.map((to) => ({ from: pods, to }));

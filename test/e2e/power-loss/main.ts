@@ -3,6 +3,9 @@
 //   run, and exits with 1 if a run loses a write, is not linearizable, or does not recover. See docs/durability-evidence.md.
 //   --seed      The seed of the first run. It determines the faults, but not the timing of the processes.
 //   --faults    The minimum number of faults in each run.
+//   --cuts      Instead of random faults, cuts the power of all pods this many times in each run. Prints a line for each cut.
+//   --during    With --cuts, the comma-separated activities that the cuts interrupt in turn; writes, rewrite, sync or restore.
+//   --profile   With --cuts, another profile. Only `durable` fails if it loses a write.
 //   --checkout  The folder of the built checkout to test.
 //   --keep      Keeps the logs and the history of every run, instead of only those of failed runs.
 //   It needs root, nftables and Go. DISKS is a program with these commands:
@@ -18,6 +21,7 @@ import { synthesizeWith } from '../../support/checkout.js';
 import { canDropPackets } from '../../support/rehearsal-network.js';
 import { buildChecker } from '../durability/history.js';
 import { Machines } from './machines.js';
+import { ACTIVITIES, OutageRun, parseActivities } from './outages.js';
 import { FaultRun } from './run.js';
 
 export async function main(args: readonly string[]): Promise<number> {
@@ -28,20 +32,28 @@ export async function main(args: readonly string[]): Promise<number> {
       seed: { type: 'string', default: '1' },
       runs: { type: 'string', default: '6' },
       faults: { type: 'string', default: '50' },
+      cuts: { type: 'string' },
+      during: { type: 'string', default: Object.keys(ACTIVITIES).join(',') },
+      profile: { type: 'string', default: 'durable' },
       checkout: { type: 'string', default: '.' },
       keep: { type: 'boolean', default: false },
     },
   });
-  const positive = (name: 'seed' | 'runs' | 'faults') => {
-    if (/^[1-9]\d*$/.test(values[name])) return Number(values[name]);
+  const positive = (name: 'seed' | 'runs' | 'faults' | 'cuts') => {
+    if (/^[1-9]\d*$/.test(values[name] ?? '')) return Number(values[name]);
     throw new Error(`--${name} must be a positive whole number, got '${values[name]}'.`);
   };
   const [firstSeed, runs, faults] = [positive('seed'), positive('runs'), positive('faults')];
+  const cuts = values.cuts === undefined ? undefined : positive('cuts');
+  const activities = parseActivities(values.during);
+  const { profile } = values;
+  // Only a topology with backups can be restored in place.
+  const backup = activities.includes('restore') ? { schedule: '0 3 * * *', to: 's3:bucket' } : undefined;
   const diskTool = process.env.DISKS;
   if (!diskTool) throw new Error('DISKS is not set. Set it to a program as described in test/e2e/power-loss/main.ts.');
   if (!canDropPackets()) throw new Error("'nft list tables' failed. Install nftables, and run this test as root.");
-  const objects = synthesizeWith(values.checkout, { profile: 'durable', engine: values.engine });
-  await buildChecker();
+  const objects = synthesizeWith(values.checkout, { profile, engine: values.engine, backup });
+  if (!cuts) await buildChecker();
 
   let failures = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
@@ -51,13 +63,20 @@ export async function main(args: readonly string[]): Promise<number> {
     try {
       await machines.start();
       await rehearsal.healthy();
-      const result = await new FaultRun(machines).run(new Random(seed), faults);
-      const passed = result.lost === 0 && result.linearizable === 'yes';
+      const random = new Random(seed);
+      const { engine, version, folder } = rehearsal;
+      const print = (fields: object) => {
+        const load = Math.round(loadavg()[0] ?? 0);
+        console.log(JSON.stringify({ profile, engine, version, seed, load, ...fields }));
+      };
+      const result = cuts
+        ? await new OutageRun(machines, random).run(cuts, activities, print)
+        : await new FaultRun(machines).run(random, faults);
+      const isConsistent = 'cuts' in result ? !result.error : result.linearizable === 'yes';
+      const passed = isConsistent && (result.lost === 0 || profile !== 'durable');
       if (!passed) failures++;
       keep ||= !passed;
-      const { engine, version, folder } = rehearsal;
-      const load = Math.round(loadavg()[0] ?? 0);
-      console.log(JSON.stringify({ engine, version, seed, passed, load, ...result, logs: keep ? folder : undefined }));
+      print({ passed, ...result, logs: keep ? folder : undefined });
     } finally {
       await rehearsal.close({ keep });
       machines.close();

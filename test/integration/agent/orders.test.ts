@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Engines } from '../../../src/programs/agent/act/engines.js';
@@ -9,7 +9,7 @@ import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
 import { MARK_CHANGES } from '../../../src/programs/agent/decide/maintenance.js';
 import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { readManifest } from '../../../src/programs/agent/observe/append-only.js';
-import { readPosition } from '../../../src/programs/agent/observe/marks.js';
+import { checkIncrements } from '../../../src/programs/agent/observe/increments.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
 import { startPolling } from '../../support/agent/polling.js';
@@ -199,8 +199,8 @@ describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
   }
 
   async function positionIn(folder: string) {
-    const files = await readManifest(folder, readdirSync(folder));
-    return files && readPosition(folder, files, 'own');
+    const files = await readManifest(folder);
+    return files && (await checkIncrements(folder, files.increments, 'own')).position;
   }
 
   it.skipIf(!hasEngine(engine))('is written to the AOF and leaves no key behind', async () => {

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
+import { CHECKSUMS_FILE } from '../../../src/programs/agent/observe/checksums.js';
 import type { SavedState } from '../../../src/programs/agent/state-file.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
@@ -132,9 +133,10 @@ it('keeps its state across an agent restart, and resets it when the server resta
 it('moves aside an AOF that the server could not load, and resyncs from the master', async () => {
   const [, replica] = await topology();
   const folder = join(replica.dataDir, 'redis', 'appendonlydir');
+  const dataFiles = () => readdirSync(folder).filter((name) => name !== CHECKSUMS_FILE);
   // Wait for the AOF rewrite that follows the full sync.
   await until(
-    async () => (await replica.info()).get('aof_rewrite_in_progress') === '0' && readdirSync(folder).length === 3,
+    async () => (await replica.info()).get('aof_rewrite_in_progress') === '0' && dataFiles().length === 3,
     'one file',
   );
   await replica.agent.kill();
@@ -142,7 +144,9 @@ it('moves aside an AOF that the server could not load, and resyncs from the mast
   await until(() => existsSync(join(replica.runDir, 'redis.waiting')), 'the next one waits');
   const manifest = readFileSync(join(folder, 'appendonly.aof.manifest'), 'utf8');
   const increment = join(folder, /(\S+) seq \d+ type i/.exec(manifest)?.[1] as string);
-  writeFileSync(increment, '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\nbroken in the middle\r\n*1\r\n$4\r\nPING\r\n');
+  writeFileSync(increment, '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*1\r\n$6\r\nbroken\r\n');
+  // Without a checksum, only the server can tell that this command does not exist.
+  rmSync(join(folder, CHECKSUMS_FILE), { force: true });
   replica.agent.start();
   await replica.said('data-moved-aside files=', 60_000);
   const isLinked = async () => (await replica.info()).get('master_link_status') === 'up';
@@ -208,6 +212,6 @@ it('the status subcommand prints /status, and fails if the agent is down', async
   await until(() => subCommand(pod, 'status').status === 1, 'it is noticed that the agent is gone');
   expect(subCommand(pod, 'status').stderr).toMatch(/"event":"error".*ECONNREFUSED/);
   expect(subCommand(pod, 'stat').stderr).toMatch(
-    /usage: agent\.cjs \[promote \[--incomplete \| --empty\] \| status \| connect .*\], got 'stat'/,
+    /usage: agent\.cjs \[promote \[--incomplete \| --empty\] \| salvage .* \| status \| connect .*\], got 'stat'/,
   );
 });

@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import {
+  appendFileSync,
+  copyFileSync,
   existsSync,
   mkdirSync,
   openSync,
@@ -16,6 +18,9 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
+import type { AgentEvent } from '../../../src/programs/agent/events.js';
+import { readChecksums, recordChecksums } from '../../../src/programs/agent/observe/checksums.js';
+import { planSalvage } from '../../../src/programs/agent/observe/salvage-plan.js';
 import { DataDirectory } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';
@@ -45,7 +50,9 @@ async function written({ engine = 'redis', values = 1000 } = {}) {
   await server.redis('EVAL', "redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])", '1', MARK_KEY, '3/4711');
   await server.redis('SET', 'after', 'mark');
   await server.kill();
-  return { dataDir, dir, volume: new DataDirectory(dataDir, true), ...filesIn(dir) };
+  const events: AgentEvent[] = [];
+  const volume = new DataDirectory(dataDir, true, false, (event) => events.push(event));
+  return { dataDir, dir, volume, events, ...filesIn(dir) };
 }
 
 function filesIn(dir: string) {
@@ -103,8 +110,9 @@ describe('a volume', () => {
   });
 
   it('reports a snapshot that a first full sync left behind and that the server could not load', async () => {
-    const { dataDir, dir, base } = await written();
+    const { dataDir, dir, base, folder } = await written();
     renameSync(base, join(dir, 'dump.rdb'));
+    rmSync(folder, { recursive: true });
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
     const { data } = await new DataDirectory(dataDir, true, true).inspect(VERSION, { status: 1 });
     expect(data).toMatchObject({ there: false, fault: expect.stringContaining('could not be loaded') });
@@ -131,10 +139,16 @@ describe('a volume', () => {
     // A second full sync marks the current AOF as outdated.
     await facts.write('outdated', true);
     expect(await data()).toMatchObject({ there: false, outdated: true });
-    await volume.setAside();
+    await volume.prepareStart({ ...(await data()), fault: 'damaged' });
     expect(await data()).toEqual({ there: false, position: { epoch: 0, offset: 0, bytes: 0 } });
     await facts.write('outdated', false);
     expect(existsSync(join(dataDir, 'redis.outdated'))).toBe(false);
+  });
+
+  it.each(['', 'appendonly.aof.2.ba', '\0\0\0'])('counts as outdated if that flag is damaged to %j', async (text) => {
+    const { volume, dataDir } = await written();
+    writeFileSync(join(dataDir, 'redis.outdated'), text);
+    expect((await volume.inspect(VERSION, undefined)).data.outdated).toBe(true);
   });
 
   it('has no data if persistence is off, and its snapshot is deleted', async () => {
@@ -153,7 +167,7 @@ describe('a volume', () => {
   });
 
   it('is cleaned of the temporary files of a rewrite or a full sync, and of nothing else', async () => {
-    const { volume, dir, folder } = await written();
+    const { volume, dir, folder, events } = await written();
     const leftovers = [
       'temp-1234.rdb',
       'temp-1700000000.55.rdb',
@@ -164,8 +178,8 @@ describe('a volume', () => {
     writeFileSync(join(folder, 'temp-appendonly.aof.incr.aof'), '');
     writeFileSync(join(dir, 'dump.rdb'), 'kept');
     const before = readdirSync(folder).length;
-    const { removed } = await volume.inspect(VERSION, undefined);
-    expect([...removed].sort()).toEqual(
+    await volume.inspect(VERSION, undefined);
+    expect(events[0]?.fields.files?.split(',').sort()).toEqual(
       ['temp-appendonly.aof.incr.aof(0)', ...leftovers.map((name) => `${name}(100)`)].sort(),
     );
     expect(readdirSync(dir).sort()).toEqual(['appendonlydir', 'dump.rdb']);
@@ -209,7 +223,19 @@ describe('a damaged file', () => {
     [
       'whose manifest is empty',
       ({ manifest }: Written) => truncateSync(manifest, 0),
-      /manifest of the append-only files is missing or unreadable/,
+      /manifest is missing or malformed/,
+      1,
+    ],
+    [
+      'whose manifest has lost its last line',
+      ({ manifest }: Written) => truncateSync(manifest, readFileSync(manifest).indexOf('\n') + 1),
+      /manifest does not list/,
+      'loads',
+    ],
+    [
+      'with corruption in the incremental file',
+      ({ increment }: Written) => overwrite(increment, 5, Buffer.from('broken')),
+      /incr\.aof is corrupt after byte 0/,
       1,
     ],
     ['whose base is missing', ({ base }: Written) => rmSync(base), /base\.rdb is missing/, 1],
@@ -223,18 +249,9 @@ describe('a damaged file', () => {
     expect(await statusOfStart(files.dir)).toBe(server);
   });
 
-  it.each([
-    [
-      'with corruption in the base file',
-      ({ base }: Written) => overwrite(base, Math.floor(statSync(base).size / 2), Buffer.alloc(2000, 0xee)),
-    ],
-    [
-      'with corruption in the incremental file',
-      ({ increment }: Written) => overwrite(increment, 5, Buffer.from('broken')),
-    ],
-  ])('%s is reported after a failed load, until the files change', async (_, damage) => {
+  it('with corruption in the base file is reported after a failed load, until the files change', async () => {
     const { volume, dir, ...files } = await written();
-    damage(files);
+    overwrite(files.base, Math.floor(statSync(files.base).size / 2), Buffer.alloc(2000, 0xee));
     expect((await volume.inspect(VERSION, undefined)).data.fault).toBeUndefined();
     const status = await statusOfStart(dir);
     expect(status).toBe(1);
@@ -246,22 +263,165 @@ describe('a damaged file', () => {
     expect((await volume.inspect(VERSION, { status: 1, fingerprint })).data.fault).toBeUndefined();
   });
 
-  it('is not reported if only its last command is truncated, because the server loads it', async () => {
-    const { volume, dir, increment } = await written();
-    truncateSync(increment, statSync(increment).size - 3);
-    expect((await volume.inspect(VERSION, undefined)).data.fault).toBeUndefined();
+  it('is moved aside, replacing an earlier damaged copy, and still counts as unreadable data', async () => {
+    const { volume, dataDir, dir, base } = await written();
+    mkdirSync(join(dir, 'appendonlydir.damaged'));
+    writeFileSync(join(dir, 'appendonlydir.damaged', 'older'), '');
+    truncateSync(base, 100);
+    const { data } = await volume.inspect(VERSION, undefined);
+    await new VolumeFacts(dataDir).write('incomplete', true);
+    await volume.prepareStart(data);
+    expect(readdirSync(dir)).toEqual(['appendonlydir.damaged']);
+    const kept = readdirSync(join(dir, 'appendonlydir.damaged'));
+    expect(kept).not.toContain('older');
+    expect(await statusOfStart(dir)).toBe('loads');
+
+    // The files of the unfinished sync do not replace that copy.
+    truncateSync(filesIn(dir).base, 5);
+    const again = await volume.inspect(VERSION, undefined);
+    expect(again.data).toMatchObject({ there: false, isSetAside: true });
+    await volume.prepareStart(again.data);
+    expect(readdirSync(join(dir, 'appendonlydir.damaged'))).toEqual(kept);
+  });
+});
+
+/** Starts a real server on a folder, and returns its number of keys. */
+async function keysIn(dir: string, settings = AOF): Promise<unknown> {
+  const server = await startServer({ dir }, ...settings);
+  await until(async () => /^loading:0/m.test(String(await server.redis('INFO', 'persistence'))), 'it has loaded');
+  const keys = await server.redis('DBSIZE');
+  await server.kill();
+  return keys;
+}
+
+describe('a torn tail', () => {
+  it.each([
+    ['zeros', Buffer.alloc(12)],
+    ['half a transaction and zeros', Buffer.from(`${encode(['MULTI'])}${encode(['FLUSHALL'])}*1\r\n$4\r\nEX\0\0\0\0`)],
+  ])('of %s is cut where redis-check-aof cuts it, and the removed bytes are kept', async (_, tail) => {
+    const { volume, dataDir, dir, increment, events } = await written();
+    const intact = (await volume.inspect(VERSION, undefined)).data;
+    appendFileSync(increment, tail);
+    expect(await statusOfStart(dir)).toBe(1);
+    const copy = join(temporary(), 'copy.aof');
+    copyFileSync(increment, copy);
+    execFileSync('redis-check-aof', ['--fix', copy], { input: 'y\n' });
+
+    expect((await volume.inspect(VERSION, undefined)).data).toEqual({ ...intact, repair: 'torn' });
+    expect(readFileSync(increment)).toEqual(readFileSync(copy));
+    expect(readFileSync(events[0]?.fields.keptIn as string)).toEqual(tail);
+    expect(await keysIn(dir)).toBe(1001);
+
+    // The file now looks intact, so the volume remembers the repair until the server is in sync.
+    expect((await volume.inspect(VERSION, undefined)).data.repair).toBe('torn');
+    await new VolumeFacts(dataDir).write('outdated', false);
+    expect((await volume.inspect(VERSION, undefined)).data.repair).toBeUndefined();
+  });
+});
+
+describe('the checksums of a growing file', () => {
+  const LATER = encode(['SET', 'later', 'value']);
+
+  async function recorded() {
+    const files = await written();
+    const { folder, increment } = files;
+    const stop = new AbortController();
+    const recording = recordChecksums(folder, stop.signal);
+    const isRecorded = () => readChecksums(folder)[basename(increment)]?.size === statSync(increment).size;
+    await until(isRecorded, 'the file is recorded');
+    appendFileSync(increment, LATER);
+    await until(isRecorded, 'the later write is recorded');
+    stop.abort();
+    await recording;
+    const { fault, repair } = (await files.volume.inspect(VERSION, undefined)).data;
+    expect([fault, repair]).toEqual([undefined, undefined]);
+    return { ...files, size: statSync(increment).size };
+  }
+
+  it('reveal a changed value, which the server would load', async () => {
+    const { volume, dir, increment, size } = await recorded();
+    overwrite(increment, size - 4, Buffer.from('X'));
+    expect((await volume.inspect(VERSION, undefined)).data.fault).toMatch(/does not match its checksum/);
     expect(await statusOfStart(dir)).toBe('loads');
   });
 
-  it('is moved aside, replacing an earlier damaged copy', async () => {
-    const { volume, dir } = await written();
-    mkdirSync(join(dir, 'appendonlydir.damaged'));
-    writeFileSync(join(dir, 'appendonlydir.damaged', 'older'), '');
-    await volume.setAside();
-    expect(readdirSync(dir)).toEqual(['appendonlydir.damaged']);
-    expect(readdirSync(join(dir, 'appendonlydir.damaged'))).not.toContain('older');
-    expect((await volume.inspect(VERSION, undefined)).data.there).toBe(false);
-    expect(await statusOfStart(dir)).toBe('loads');
+  it('reveal a lost command, and do not condemn the writes after the repair', async () => {
+    const { volume, increment, size } = await recorded();
+    truncateSync(increment, size - LATER.length);
+    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ repair: 'shortened', fault: undefined });
+    appendFileSync(increment, encode(['SET', 'another', 'longer value']));
+    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ repair: 'shortened', fault: undefined });
+  });
+});
+
+describe('a snapshot on a volume that is configured with an AOF', () => {
+  it('is loaded if the last server used snapshots, even beside an older AOF', async () => {
+    const { volume, dataDir, dir, base } = await written();
+    copyFileSync(base, join(dir, 'dump.rdb'));
+    writeFileSync(join(dataDir, 'redis.snapshots'), '');
+    const { data } = await volume.inspect(VERSION, undefined);
+    expect(data).toMatchObject({ there: true, repair: undefined });
+    await volume.prepareStart(data);
+    expect(await keysIn(dir)).toBe(1000);
+  });
+
+  it('is ignored if it is from a full sync, and counts as shortened if the AOF has disappeared', async () => {
+    const { volume, dir, base, folder } = await written();
+    copyFileSync(base, join(dir, 'dump.rdb'));
+    await volume.prepareStart((await volume.inspect(VERSION, undefined)).data);
+    expect(await keysIn(dir)).toBe(1001);
+    rmSync(folder, { recursive: true });
+    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ there: true, repair: 'shortened' });
+  });
+});
+
+describe('salvage', () => {
+  async function salvaged({ volume, dir, folder }: Awaited<ReturnType<typeof written>>, stopsAtDamage = false) {
+    const { data } = await volume.inspect(VERSION, undefined);
+    const plan = await planSalvage({ format: 'append-only', path: folder }, undefined, stopsAtDamage);
+    await volume.stageSalvaged(plan.write);
+    await volume.prepareStart(data);
+    return { report: plan.report.join('\n'), keys: (await keysIn(dir)) as number };
+  }
+
+  it.each([
+    ['truncated', (base: string, middle: number) => truncateSync(base, middle)],
+    ['overwritten with zeros', (base: string, middle: number) => overwrite(base, middle, Buffer.alloc(500))],
+    [
+      'overwritten with other bytes',
+      (base: string, middle: number) => overwrite(base, middle, Buffer.alloc(500, 0xff)),
+    ],
+  ])('keeps the first keys of a base file that is %s, and counts the missing ones', async (_, damage) => {
+    const files = await written();
+    damage(files.base, Math.floor(statSync(files.base).size / 2));
+    const { report, keys } = await salvaged(files);
+    expect(keys).toBeGreaterThan(480);
+    expect(report).toContain(`MISSING: ${1001 - keys} keys`);
+    expect(readdirSync(files.dir)).toContain('appendonlydir.damaged');
+  });
+
+  it.each([
+    [false, 1003],
+    [true, 1001],
+  ])('with stopsAtDamage: %s, keeps %i keys of a file with a gap', async (stopsAtDamage, expected) => {
+    const files = await written();
+    const gapStart = statSync(files.increment).size;
+    const mark = [['MULTI'], ['SET', MARK_KEY, '3/5000'], ['DEL', MARK_KEY], ['EXEC']];
+    appendFileSync(
+      files.increment,
+      `???${[['SET', 'lost', '1'], ['SET', 'found', '1'], ...mark, ['SET', 'kept', '1']].map(encode).join('')}`,
+    );
+    const { report, keys } = await salvaged(files, stopsAtDamage);
+    expect(keys).toBe(expected);
+    expect(report).toContain(`MISSING: the writes in bytes ${gapStart} to`);
+  });
+
+  it('keeps everything if only the manifest is damaged', async () => {
+    const files = await written();
+    truncateSync(files.manifest, 10);
+    const { report, keys } = await salvaged(files);
+    expect(keys).toBe(1001);
+    expect(report).not.toContain('MISSING');
   });
 });
 

@@ -91,6 +91,8 @@ describe('after a full outage of five servers (default)', () => {
 describe('after a full outage in which the master is lost, one replica is stale and the other has a damaged file', () => {
   function story(seed: number, differences: Differences): SimulatedTopology {
     const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { waitShare: 1 }, differences);
+    // The replicas write their files after their first sync.
+    topology.run(5000);
     topology.crash(2, 9000);
     topology.run(5000);
     topology.crash(0);
@@ -104,7 +106,10 @@ describe('after a full outage in which the master is lost, one replica is stale 
     for (const seed of SEEDS) {
       const topology = story(seed, {});
       expect(topology.master?.name, topology.lines.join('\n')).toBeUndefined();
-      expect(topology.logged('provably has every confirmed write. Waiting for server 0')).toBeGreaterThan(0);
+      expect(
+        topology.logged('provably has every confirmed write. Waiting for server 0'),
+        topology.lines.join('\n'),
+      ).toBeGreaterThan(0);
     }
   });
 

@@ -8,11 +8,9 @@ import { pidFilePath, serverAddressesPath } from '../config/paths.js';
 import { busyReplyMs } from '../decide/down-after.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
-import { event } from '../events.js';
 import { remove, replaceFile, replaceFileOnDisk } from '../files.js';
 import { markSentinelCurrent } from '../observe/address-watch.js';
 import type { EngineContainer } from '../observe/container.js';
-import type { DataDirectory } from '../observe/volume.js';
 import { commonAclRules, serverBindOf } from '../relay.js';
 import { redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
@@ -31,7 +29,8 @@ export class Engines {
     private readonly context: AgentContext,
     private readonly redis: EngineContainer,
     private readonly sentinel: EngineContainer,
-    private readonly volume: DataDirectory,
+    /** Puts the data files in place, and returns the directives that the server needs to load them. */
+    private readonly prepareData: () => Promise<string[]>,
     /**
      * Called just before the server is started. `token` identifies the current run of the server's container. `aside`
      * is true if damaged data files were moved aside first.
@@ -42,14 +41,14 @@ export class Engines {
   async startServer({ setAside }: OrderOf<'start-server'>): Promise<void> {
     const run = this.redis.waitingRun;
     if (!run) return;
-    const { settings, plan, passwords, accounts, tlsStore, log } = this.context;
-    if (setAside) log(event('data-moved-aside', { files: await this.volume.setAside(), reason: 'unreadable' }));
+    const { settings, plan, passwords, accounts, tlsStore } = this.context;
+    const directives = await this.prepareData();
     const common = await readFile(join(settings.configDir, 'redis.conf'), 'utf8');
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);
     const config = redisConf({
       // The image may contain a different engine version than the manifest states.
-      common: withoutUnknown(common, settings.engine, versionIn(run.version) ?? ''),
+      common: [withoutUnknown(common, settings.engine, versionIn(run.version) ?? ''), ...directives].join('\n'),
       busyReplyMs: busyReplyMs(plan),
       bind: serverBindOf(settings),
       port: settings.redisPort,

@@ -38,6 +38,8 @@ export interface SettingsGuardHost {
   restoreDownAfter(): void;
   /** Called after `replica-read-only` has been restored. */
   wasWritable(): void;
+  /** Whether the server keeps its AOF until it has saved a first snapshot (see `SnapshotConversion`). */
+  isConverting(): boolean;
   log(event: AgentEvent): void;
 }
 
@@ -85,7 +87,8 @@ export class SettingsGuard {
   private async checkServer(): Promise<void> {
     const link = this.transport.servers.link(this.context.plan.me);
     if (!this.expectedServer || link?.connectedSince === undefined) return;
-    const outcome = await send(link, ['CONFIG', 'GET', ...this.expectedServer.keys()]);
+    const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.isConverting());
+    const outcome = await send(link, ['CONFIG', 'GET', ...names]);
     if (outcome.kind !== 'reply') return;
     const changed = changedSettings(this.expectedServer, fieldsOf(outcome.reply));
     await this.restore(link, ['CONFIG', 'SET'], changed);

@@ -1,8 +1,7 @@
-import { open, rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { factPath } from '../config/paths.js';
+import { existsSync } from 'node:fs';
+import { factPath, repairPath } from '../config/paths.js';
 import type { VolumeFact } from '../decide/orders.js';
-import { replaceFileOnDisk, syncDirectory } from '../files.js';
+import { replaceFileOnDisk, setFlagFile } from '../files.js';
 import { baseOf } from '../observe/append-only.js';
 
 /**
@@ -15,16 +14,15 @@ export class VolumeFacts {
   constructor(private readonly dataDir: string) {}
 
   async write(fact: VolumeFact, holds: boolean): Promise<void> {
+    // A file that is up to date lacks nothing that an earlier repair has removed.
+    const repair = repairPath(this.dataDir);
+    if (fact === 'outdated' && !holds && existsSync(repair)) await setFlagFile(repair, false);
     // The `outdated` file holds the name of the AOF base file, which may have changed, so it is always written again.
     const namesBaseFile = holds && fact === 'outdated';
     if (this.cached.get(fact) === holds && !namesBaseFile) return;
     const path = factPath(this.dataDir, fact);
     if (namesBaseFile) await replaceFileOnDisk(path, await baseOf(this.dataDir));
-    else {
-      if (holds) await (await open(path, 'a', 0o600)).close();
-      else await rm(path, { force: true });
-      await syncDirectory(dirname(path));
-    }
+    else await setFlagFile(path, holds);
     this.cached.set(fact, holds);
   }
 }

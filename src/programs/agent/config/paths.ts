@@ -12,6 +12,16 @@ export function factPath(dataDir: string, fact: VolumeFact): string {
   return join(dataDir, FACT_FILES[fact]);
 }
 
+/** The path of the file that records that the AOF has lost its end. The file contains the `Repair`. */
+export function repairPath(dataDir: string): string {
+  return join(dataDir, 'redis.repaired');
+}
+
+/** The path of a flag file. If the file exists, `dump.rdb` is newer than any AOF on the volume. */
+export function snapshotFlagPath(dataDir: string): string {
+  return join(dataDir, 'redis.snapshots');
+}
+
 /** The path of the file that records each server's address by ordinal, as used in `sentinel.conf`. */
 export function serverAddressesPath(dataDir: string): string {
   return join(dataDir, 'sentinel', 'addresses');

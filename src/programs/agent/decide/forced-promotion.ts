@@ -18,7 +18,7 @@ export function whyNotForce(
   acceptsEmpty: boolean,
 ): string | undefined {
   if (own.position?.epoch !== 0) return undefined;
-  const holder = peers.find(({ position }) => position !== undefined && position.epoch > 0);
+  const holder = peers.find(({ position }) => position && (position.epoch > 0 || position.isUnreadable));
   if (holder) {
     const kept = { name: `server ${own.ordinal}`, keys: 0 };
     return `${whyNotReplace({ kept, destroyed: { name: `server ${holder.ordinal}` } })} Promote server ${holder.ordinal} instead.`;
@@ -48,5 +48,7 @@ export function mayLoseOnlyCopy(ordinal: number, { term: before }: EpochRecord, 
 }
 
 function refusalOf(observed: ObservedState, own: AgentReport): string | undefined {
+  // Only `salvage` gives this consent for unreadable files, and the server then starts with their readable parts.
+  if (own.position?.isUnreadable && observed.acceptsEmpty) return undefined;
   return whyNotForce(own, recentReports(observed), observed.acceptsEmpty === true || !isWritable(observed));
 }

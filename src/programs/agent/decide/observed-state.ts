@@ -2,7 +2,7 @@ import type { Contact, MasterView, ServerInfo } from '../../../contract/agent-st
 import type { Policy } from '../../../contract/policy.js';
 import type { IncarnationRecord, ReceiveOrder } from '../../../contract/receiving.js';
 import type { SwitchoverRequest } from '../../../contract/switchover.js';
-import type { FilePosition } from '../protocol/position.js';
+import type { FilePosition, Repair } from '../protocol/position.js';
 import type { EpochRecord, Report } from '../protocol/state.js';
 
 export type {
@@ -117,6 +117,10 @@ export interface VolumeData {
   readonly position: FilePosition;
   /** Whether the file predates the server's last full sync, and so may lack writes that the server had confirmed. */
   readonly outdated?: boolean;
+  /** Set if the end of the file was lost, until the server is a master or in sync again. */
+  readonly repair?: Repair;
+  /** Whether damaged files were moved aside, and no complete data set has replaced them yet. */
+  readonly isSetAside?: boolean;
   /** The reason why the data file cannot be loaded. Undefined if it is usable. */
   readonly fault?: string;
   /**

@@ -12,11 +12,18 @@ export function hasData({ data }: Pick<ObservedState, 'data'>): boolean {
   return data.there && data.fault === undefined;
 }
 
-/** Describes the volume's data for the failover protocol. Returns undefined if the volume has no usable data. */
+/** Whether the volume holds data that the server cannot load. Such a volume is not empty. */
+export function hasUnreadableData({ data }: Pick<ObservedState, 'data'>): boolean {
+  return data.there ? data.fault !== undefined : data.isSetAside === true;
+}
+
+/** Describes the volume's data for the failover protocol. Returns undefined if the volume has no data. */
 export function storedData(observed: ObservedState): StoredData | undefined {
-  const { position, outdated = false } = observed.data;
-  if (!hasData(observed)) return undefined;
-  return { file: position.epoch > 0 ? position : undefined, isOutdated: outdated, isSynced: observed.plan.syncsWrites };
+  const { position, outdated: isOutdated = false, repair } = observed.data;
+  const isUnreadable = hasUnreadableData(observed);
+  if (!hasData(observed) && !isUnreadable) return undefined;
+  const file = position.epoch > 0 ? position : undefined;
+  return { file, isOutdated, isSynced: observed.plan.syncsWrites, repair, isUnreadable };
 }
 
 /** Whether a running server has been part of a replication stream. A server that never was reports offset 0 or 1. */

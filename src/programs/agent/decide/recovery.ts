@@ -8,7 +8,7 @@ import { type EpochRecord, NO_BALLOT } from '../protocol/state.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { storedData } from './position.js';
-import { addressOf, isWritable, nameServers, ordinalOf } from './reports.js';
+import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, ordinalOf } from './reports.js';
 import { MAX_EPOCH } from './sentinel-votes.js';
 import { describeSentinelShortage, freshInfo, freshView, majority, reportedMaster, runningInfo } from './views.js';
 
@@ -62,8 +62,7 @@ export function decideRecovery(observed: ObservedState, nextNumber: () => number
   const isEarly = now - server.since < REPORTS_WAIT_MS && !peers.some(({ isLeading }) => isLeading);
   if (missing.length > 0 && !promoteOrdered && (needsAll || isEarly)) {
     return wait(
-      `this volume is new, so the agent needs a report from every other server. It is waiting for ${nameServers(missing)}. ` +
-        'To continue without that report and risk a loss of data, run promote (see the runbook)',
+      `this volume is new or has lost its record, so the agent needs a report from every other server. It is waiting for ${nameServers(missing)}. ${MANUAL_PROMOTION}`,
     );
   }
   const record = recover(peers, epoch);

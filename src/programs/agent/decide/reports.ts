@@ -8,6 +8,9 @@ export const MASTER_HEARTBEAT_MS = 400;
 /** An agent counts as reachable until it has missed two heartbeats. */
 const REACHABLE_MS = 2.5 * HEARTBEAT_MS;
 
+/** The advice for a wait that only a person can end. It names no command, because each may lose data. */
+export const MANUAL_PROMOTION = "See the runbook 'Manual promotion'";
+
 /** Returns the latest reports of the other agents, except those whose volume is from another topology. */
 export function peerReports({ agents, epochRecord }: ObservedState): AgentReport[] {
   const reports: AgentReport[] = [];

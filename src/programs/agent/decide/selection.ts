@@ -6,7 +6,7 @@ import { isElectable } from '../protocol/rules.js';
 import type { Choice, Term } from '../protocol/state.js';
 import { mayForce } from './forced-promotion.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
-import { addressOf, isWritable, nameServers, recentReport } from './reports.js';
+import { addressOf, isWritable, MANUAL_PROMOTION, nameServers, recentReport } from './reports.js';
 import { freshInfo, isOpaque, isSilent, reportedMaster } from './views.js';
 
 /** How long an election waits for the promise of a running server whose agent is reachable. */
@@ -45,6 +45,7 @@ export type Selection = { readonly choice: Choice; readonly isCertain: boolean }
  * | `strict` and `durable` | Wait |
  * | A server that has not promised is master, or may have newer data | Wait |
  * | A server that has not promised does not reply | Wait up to 3 s |
+ * | A server's files cannot be read, and no server has their data | Wait |
  * | The most up-to-date server is a running replica or the last master, or a majority has promised | Choose that server, if it has data |
  * | `cache`: no server has data | Choose an empty server after 30 s |
  */
@@ -86,7 +87,7 @@ export function selectMaster(observed: ObservedState, input: SelectionInput): Se
   const certain = ranked.find((candidate) => isElectable(candidate, promises));
   const needsProof = lastTerm?.isWritable && requiresProof(observed, missing);
   if (certain && (needsProof || (certain === best && isLive))) return { choice: choiceOf(certain), isCertain: true };
-  if (needsProof) return waitForProof(missing);
+  if (needsProof) return waitForProof(promises, best, missing);
   const isLoading = (ordinal: number) => !isLive && conditionOf(ordinal) === 'loading';
   const rivals = missing.filter((ordinal) => isLoading(ordinal) || mayBeAhead(observed, ordinal, best, master, since));
   if (rivals.length > 0) return waitFor(rivals);
@@ -150,20 +151,22 @@ function whyNotBest(
   if (!hasMajority && (plan.strict || !isWritable(observed))) return waitFor(missing);
   if (!isWritable(observed)) return undefined;
   if (wasInSync(best) || promises.every(({ position }) => position.maxEpoch === 0)) return undefined;
+  const unreadable = waitForSalvage(promises, best, missing);
+  if (unreadable) return unreadable;
   if (best.position.epoch > 0) {
     // The election of the head has already waited for the missing servers.
     if (hasMajority && !best.term.isWritable) return undefined;
     const isLastMaster = reportedMaster(observed, now - REPLY_MAX_AGE_MS).master === best.address;
     const isAbandoned = hasMajority && now - since >= plan.whenAbandonedAfter;
-    return missing.length === 0 || isAbandoned || (isLastMaster && best.position.wasMaster)
-      ? undefined
-      : waitFor(missing);
+    const hasAllWrites = isLastMaster && best.position.wasMaster && best.position.repair !== 'shortened';
+    return missing.length === 0 || isAbandoned || hasAllWrites ? undefined : waitFor(missing);
   }
   if (plan.whenEmpty !== 'start') {
-    const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
-    return {
-      waitsFor: `no reachable server has data.${cause} If all servers have lost their data, run promote --empty (see the runbook)`,
-    };
+    const remedy =
+      missing.length > 0
+        ? `Waiting for ${nameServers(missing)}`
+        : 'All servers are empty. Restore a backup, or run promote --empty to start without data';
+    return { waitsFor: `no reachable server has data. ${remedy}. ${MANUAL_PROMOTION}` };
   }
   if (now - since >= plan.whenEmptyAfter) return undefined;
   return { waitsFor: `no reachable server has data. An empty master starts after ${plan.whenEmptyAfter / 1000} s` };
@@ -174,11 +177,34 @@ function wasInSync({ position, term }: Promised): boolean {
   return position.stream !== undefined && !(position.wasMaster && position.epoch < term.epoch);
 }
 
-function waitForProof(missing: readonly number[]): Selection {
-  const remedy = 'To accept a possible loss of data, run promote on the most up-to-date server (see the runbook)';
+/** Returns the reason to wait if a server's unreadable files may hold data that `best` lacks. */
+function waitForSalvage(
+  promises: readonly Promised[],
+  { position: best }: Promised,
+  missing: readonly number[],
+): Selection | undefined {
+  const endsLater = ({ ordinal, term, position: { file } }: Promised) => {
+    // Only a master's marks count, because it can encode the commands after a mark differently from its replicas.
+    const end = file && term.master === ordinal ? { ...file, bytes: 0 } : file;
+    return end && !(best.file && compareFiles(best.file, end) >= 0);
+  };
+  const hasAllWrites = best.wasMaster && best.repair !== 'shortened';
+  const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWrites && endsLater(promised));
+  const ahead = promises.filter((promised) => promised.position.isUnreadable && isAhead(promised));
+  if (ahead.length === 0) return undefined;
+  const servers = nameServers(ahead.map(({ ordinal }) => ordinal).sort());
+  const cause = missing.length > 0 ? ` Waiting for ${nameServers(missing)}.` : '';
+  return {
+    waitsFor: `the data files of ${servers} cannot be read, and no reachable server has their data.${cause} See the runbook 'A damaged data file'`,
+  };
+}
+
+function waitForProof(promises: readonly Promised[], best: Promised, missing: readonly number[]): Selection {
+  const unreadable = waitForSalvage(promises, best, missing);
+  if (unreadable) return unreadable;
   const cause =
     missing.length > 0 ? `Waiting for ${nameServers(missing)}` : 'Data has been lost on at least one server';
-  return { waitsFor: `no reachable server provably has every confirmed write. ${cause}. ${remedy}` };
+  return { waitsFor: `no reachable server provably has every confirmed write. ${cause}. ${MANUAL_PROMOTION}` };
 }
 
 function waitFor(ordinals: readonly number[]): Selection {

@@ -23,12 +23,12 @@ export interface StartMemory {
  * | Condition | Action |
  * |---|---|
  * | The data file is from a newer or different engine | Do not start. The file is intact and stays in place |
- * | An election has chosen this server | Start |
+ * | An election has chosen this server, and its files have not failed to load since | Start |
  * | Another server is the master of the current epoch | Start |
  * | The topology is read-only | Start |
  * | Otherwise | Wait |
  *
- * A server with a damaged file counts as empty, and moves the file aside when it starts.
+ * A server with a damaged file moves the file aside when it starts, and keeps it.
  */
 export function decideStart(
   observed: ObservedState,
@@ -43,7 +43,9 @@ export function decideStart(
   }
   if (data.there && data.foreign) return idle(NOT_STARTING, `${data.fault}`);
   const master = member && runningMaster(observed, member);
-  if (!member || !(isChosen(member) || master !== undefined || !isWritable(observed))) {
+  // If the files have failed to load since the election chose them, the server would start empty.
+  const hasLostChosenData = data.there && data.fault !== undefined && member?.choice?.position.epoch !== 0;
+  if (!member || !((isChosen(member) && !hasLostChosenData) || master !== undefined || !isWritable(observed))) {
     return { ...idle(NOT_STARTING, AWAITS_MASTER, { servers: 200, sentinels: 200 }), again: 200 };
   }
   const orders: Order[] = hasData(observed) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];

@@ -1,40 +1,75 @@
 import { readdirSync } from 'node:fs';
-import { open, readdir, readFile } from 'node:fs/promises';
+import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
-/** The files of a multi-part AOF, as listed in its manifest. */
+/** The files of a multi-part AOF. */
 export interface AppendOnlyFiles {
-  readonly manifest: string;
   readonly base?: string;
   /** The names of the incremental files, oldest first. Two are in use during a rewrite. */
   readonly increments: readonly string[];
 }
 
-/** Reads the AOF manifest. Returns undefined if there is none, or if it lists no files. */
-export async function readManifest(folder: string, names: readonly string[]): Promise<AppendOnlyFiles | undefined> {
-  const manifest = names.find((name) => name.endsWith('.manifest') && !name.startsWith('temp-'));
-  if (manifest === undefined) return undefined;
+/** The name of the AOF directory inside the server's data directory. */
+export const AOF_DIR = 'appendonlydir';
+export const MANIFEST = 'appendonly.aof.manifest';
+
+const FILE_NAME = /^appendonly\.aof\.(\d+)\.(base\.rdb|base\.aof|incr\.aof)$/;
+const MANIFEST_LINE = /^file "?(.+?)"? seq \d+ type ([bhi])( [a-z]+ \d+)*$/;
+
+/** Reads the AOF manifest. Returns undefined if it is missing or malformed. */
+export async function readManifest(folder: string): Promise<AppendOnlyFiles | undefined> {
+  const text = await readFile(join(folder, MANIFEST), 'utf8').catch(() => '');
+  if (!text.endsWith('\n')) return undefined;
   let base: string | undefined;
   const increments: string[] = [];
-  for (const line of (await readFile(join(folder, manifest), 'utf8')).split('\n')) {
-    const match = /^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(line);
-    if (!match) continue;
+  for (const line of text.slice(0, -1).split('\n')) {
+    const match = MANIFEST_LINE.exec(line);
+    if (!match) return undefined;
     // A manifest only lists files in its own directory.
     const name = basename(match[1] as string);
     if (match[2] === 'b') base = name;
     else if (match[2] === 'i') increments.push(name);
   }
-  return base === undefined && increments.length === 0 ? undefined : { manifest, base, increments };
+  return { base, increments };
 }
 
-/** The name of the AOF directory inside the server's data directory. */
-export const AOF_DIR = 'appendonlydir';
+/** Returns the text of a manifest that lists the files. */
+export function formatManifest({ base, increments }: AppendOnlyFiles): string {
+  const line = (name: string, type: string) => `file ${name} seq ${sequenceOf(name)} type ${type}\n`;
+  return [...(base === undefined ? [] : [line(base, 'b')]), ...increments.map((name) => line(name, 'i'))].join('');
+}
+
+/** Returns the sequence number in the name of a base or incremental file, or NaN for any other name. */
+export function sequenceOf(name: string | undefined): number {
+  return Number(FILE_NAME.exec(name ?? '')?.[1]);
+}
+
+/**
+ * Returns the files that make up the AOF in `folder`. If the manifest is damaged, the result has a `fault`, and the files
+ * are inferred from their names.
+ */
+export async function listFiles(folder: string): Promise<AppendOnlyFiles & { readonly fault?: string }> {
+  const names = (await readdir(folder)).filter((name) => FILE_NAME.test(name));
+  names.sort((one, other) => sequenceOf(one) - sequenceOf(other));
+  const bases = names.filter((name) => name.includes('.base.'));
+  const increments = names.filter((name) => name.includes('.incr.'));
+  // Two base files exist only at the end of a rewrite, which supersedes all incremental files but the last.
+  const inferred = { base: bases.at(-1), increments: bases.length > 1 ? increments.slice(-1) : increments };
+  const listed = await readManifest(folder);
+  if (!listed) return { ...inferred, fault: `${MANIFEST} is missing or malformed` };
+  const missing = [listed.base ?? [], listed.increments].flat().find((name) => !names.includes(name));
+  if (missing) return { ...inferred, fault: `${missing} is missing, although ${MANIFEST} lists it` };
+  // The server accepts a manifest that has lost its last lines, and ignores the writes in the files that they named.
+  const last = increments.at(-1);
+  const isUnlisted = last !== undefined && listed.base === inferred.base && !listed.increments.includes(last);
+  if (isUnlisted && (await stat(join(folder, last))).size > 0)
+    return { ...inferred, fault: `${MANIFEST} does not list ${last}` };
+  return listed;
+}
 
 /** The name of the current AOF base file, or an empty string if there is none. Every AOF rewrite changes the name. */
 export async function baseOf(dataDir: string): Promise<string> {
-  const folder = join(dataDir, 'redis', AOF_DIR);
-  const names = await readdir(folder).catch(() => []);
-  return (await readManifest(folder, names).catch(() => undefined))?.base ?? '';
+  return (await readManifest(join(dataDir, 'redis', AOF_DIR)))?.base ?? '';
 }
 
 /** Reads up to `length` bytes of a file, starting at `position`. */
@@ -46,6 +81,40 @@ export async function readAt(path: string, position: number, length: number): Pr
   } finally {
     await file.close();
   }
+}
+
+/** The bytes of a file from `start` up to, but not including, `end`. */
+export interface ByteRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+const CHUNK_BYTES = 2 ** 18;
+
+/** Reads a range of a file in chunks. Each chunk is valid only until the next is read, so memory use is constant. */
+export async function* readChunks(path: string, { start, end }: ByteRange): AsyncGenerator<Buffer> {
+  const file = await open(path, 'r');
+  try {
+    const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - start));
+    for (let position = start; position < end; ) {
+      const { bytesRead } = await file.read(buffer, 0, Math.min(buffer.length, end - position), position);
+      if (bytesRead === 0) throw new Error(`${path} was truncated while it was being read`);
+      position += bytesRead;
+      yield buffer.subarray(0, bytesRead);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/** Returns a file's size without the zeros at its end. A power failure can leave zeros instead of the last writes. */
+export async function sizeWithoutZeros(path: string): Promise<number> {
+  for (let { size: end } = await stat(path); end > 0; end -= CHUNK_BYTES) {
+    const start = Math.max(0, end - CHUNK_BYTES);
+    const chunk = await readAt(path, start, end - start);
+    for (let at = chunk.length; at > 0; at--) if (chunk[at - 1] !== 0) return start + at;
+  }
+  return 0;
 }
 
 /**

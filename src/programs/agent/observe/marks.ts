@@ -1,9 +1,8 @@
 import { open } from 'node:fs/promises';
-import { join } from 'node:path';
 import { MARK_KEY } from '../../../contract/agent-keys.js';
 import { UNKNOWN_POSITION } from '../decide/position.js';
 import type { FilePosition } from '../protocol/position.js';
-import type { AppendOnlyFiles } from './append-only.js';
+import { type ByteRange, readAt, readChunks } from './append-only.js';
 
 /**
  * A record of the master's epoch and replication offset, which the agent writes into the AOF. After a full outage, the
@@ -19,13 +18,21 @@ export interface Mark {
 const MARK_START = Buffer.from(`*3\r\n$3\r\nSET\r\n$${MARK_KEY.length}\r\n${MARK_KEY}\r\n`);
 const MARK_VALUE = /^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/;
 const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
-const [ARRAY, BULK, ANNOTATION, CR, ZERO] = [0x2a, 0x24, 0x23, 0x0d, 0x30];
+export const MULTI = Buffer.from('*1\r\n$5\r\nMULTI\r\n');
+const EXEC = Buffer.from('*1\r\n$4\r\nEXEC\r\n');
+const TIMESTAMP_START = Buffer.from('#TS:');
+const CRLF = Buffer.from('\r\n');
+const [ARRAY, BULK, ZERO, NINE] = [0x2a, 0x24, 0x30, 0x39];
+const MAX_DIGITS = 15;
 const CHUNK_BYTES = 2 ** 20;
 /**
  * The AOF is scanned in chunks that overlap by this many bytes. The overlap ensures that every RESP header line, and
  * every `SET` command that stores a `Mark`, appears whole in one chunk.
  */
 const LOOKAHEAD_BYTES = 256;
+
+/** The commands that precede the `SET` of every mark. With them, a server can replay an AOF from any mark. */
+export const BEFORE_MARK = Buffer.concat([SELECT_START, Buffer.from('$1\r\n0\r\n'), MULTI]);
 
 /**
  * Returns the transaction that writes the master's epoch and offset into the AOFs. The transaction sets a key and
@@ -36,101 +43,179 @@ export function markCommands({ epoch, offset, id }: Mark): readonly (readonly st
   return [['MULTI'], ['SET', MARK_KEY, text], ['DEL', MARK_KEY], ['EXEC']];
 }
 
-/**
- * Returns how up to date a server's AOF is. The master's agent regularly writes a mark (its epoch, offset and data set
- * ID) into the AOF. This function finds the last mark with the ID `id`, and counts the bytes after it.
- *
- * The files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside
- * a value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
- */
-export async function readPosition(
-  folder: string,
-  files: AppendOnlyFiles,
-  id: string | undefined,
-): Promise<FilePosition> {
-  const scanner = new MarkScanner(id);
-  try {
-    // Two files are in use while a rewrite is running.
-    for (const name of files.increments.slice(-2)) await scanner.scanFile(join(folder, name));
-  } catch {
-    // The server will report a damaged file when it loads it.
-    return UNKNOWN_POSITION;
+/** Returns the offset of the first occurrence of `bytes` in a range of a file. */
+export async function findBytes(path: string, range: ByteRange, bytes: Buffer): Promise<number | undefined> {
+  let { start } = range;
+  let overlap = Buffer.alloc(0);
+  for await (const chunk of readChunks(path, range)) {
+    const window = Buffer.concat([overlap, chunk]);
+    const at = window.indexOf(bytes);
+    if (at >= 0) return start + at;
+    overlap = window.subarray(-bytes.length);
+    start += window.length - overlap.length;
   }
-  const { mark, bytes } = scanner;
-  return mark ? { epoch: mark.epoch, offset: mark.offset, bytes } : UNKNOWN_POSITION;
+  return undefined;
+}
+
+/** The outcome of scanning a range of an AOF. */
+export interface ScanResult {
+  /** The end of the last complete command or transaction. The server applies nothing after it. */
+  readonly end: number;
+  /** The start of the last command that the scan began. */
+  readonly lastCommand: number;
+  /** The offset of the invalid bytes at which the scan stopped. Undefined if the scan reached the end of the range. */
+  readonly invalidAt?: number;
 }
 
 /**
- * Scans an AOF for the last `Mark`, which records the master's epoch and offset. The scan must be fast, because it
- * delays the server's start. It therefore skips values and allocates nothing per command.
+ * Checks the syntax of an AOF, and finds its last `Mark`. The scan must be fast, because it delays the server's start. It
+ * therefore skips values and allocates nothing per command.
+ *
+ * Files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside a
+ * value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
  */
-class MarkScanner {
-  mark?: Mark;
-  /** The total size of the complete commands that follow the last `Mark` in the AOF. */
-  bytes = 0;
-  private argumentsLeft = 0;
+export class MarkScanner {
+  private mark?: Omit<FilePosition, 'bytes'>;
+  /** The total size of the complete commands and transactions that follow `mark`. */
+  private bytes = 0;
+  /** The values that `mark` and `bytes` get once the current command or transaction is complete. */
+  private nextMark?: Omit<FilePosition, 'bytes'>;
+  private nextBytes = 0;
+  private end = 0;
   private commandStart = 0;
-  private isCounted = true;
-  private foundMark?: Mark;
+  private command: 'select' | 'mark' | 'multi' | 'exec' | 'other' = 'other';
+  private argumentsLeft = 0;
+  private isAfterValue = false;
+  private isInTransaction = false;
+  private isInvalid = false;
 
+  /** @param id the ID of the data set */
   constructor(private readonly id: string | undefined) {}
 
-  async scanFile(path: string): Promise<void> {
+  /** The last mark so far, and the number of bytes after it. */
+  get position(): FilePosition {
+    return this.mark ? { ...this.mark, bytes: this.bytes } : UNKNOWN_POSITION;
+  }
+
+  /** Counts bytes that cannot be parsed. The position is then only an estimate until the next mark. */
+  skip(bytes: number): void {
+    this.bytes += bytes;
+    this.mark &&= { ...this.mark, hasGap: true };
+  }
+
+  /** Returns the offset of the first mark in a range of a file, without parsing the bytes before that mark. */
+  async findMark(path: string, { start, end }: ByteRange): Promise<number | undefined> {
+    let at = await findBytes(path, { start, end }, MARK_START);
+    while (at !== undefined && !this.markAt(await readAt(path, at, LOOKAHEAD_BYTES), 0))
+      at = await findBytes(path, { start: at + 1, end }, MARK_START);
+    return at;
+  }
+
+  /**
+   * Scans a range that begins at a command.
+   * @param isAtMark whether that command is the `SET` of a mark, which is inside a transaction
+   */
+  async scan(path: string, { start, end }: ByteRange, isAtMark = start > 0): Promise<ScanResult> {
+    this.nextMark = this.mark;
+    this.nextBytes = this.bytes;
+    this.end = start;
+    this.commandStart = start;
+    this.argumentsLeft = 0;
+    this.isAfterValue = false;
+    this.isInTransaction = isAtMark;
+    this.isInvalid = false;
     const file = await open(path, 'r');
     try {
-      const { size } = await file.stat();
       const buffer = Buffer.alloc(CHUNK_BYTES);
-      this.argumentsLeft = 0;
-      for (let position = 0; position < size; ) {
-        const { bytesRead } = await file.read(buffer, 0, CHUNK_BYTES, position);
-        if (bytesRead === 0) return;
-        position += this.scanChunk(buffer.subarray(0, bytesRead), position, size);
+      let position = start;
+      while (position < end && !this.isInvalid) {
+        const { bytesRead } = await file.read(buffer, 0, Math.min(CHUNK_BYTES, end - position), position);
+        if (bytesRead === 0) break;
+        position = this.scanChunk(buffer.subarray(0, bytesRead), position);
       }
+      return { end: this.end, lastCommand: this.commandStart, invalidAt: this.isInvalid ? position : undefined };
     } finally {
       await file.close();
     }
   }
 
   /**
-   * Parses the commands in one chunk of the file.
-   * @returns the offset of the next line to parse, counted from the start of the chunk. It may be beyond the chunk's
-   *   end.
+   * Parses the commands in the chunk that begins at the file offset `position`.
+   * @returns the file offset of the next line, which may be beyond the chunk, or of the first invalid bytes
    */
-  private scanChunk(chunk: Buffer, position: number, size: number): number {
+  private scanChunk(chunk: Buffer, position: number): number {
     const limit = chunk.length < CHUNK_BYTES ? chunk.length : chunk.length - LOOKAHEAD_BYTES;
     let at = 0;
-    while (at < limit) {
-      const type = chunk[at];
-      if (this.argumentsLeft === 0) this.startCommand(chunk, at, position);
-      else if (type !== BULK) throw new Error('an argument has no length');
-      let number = 0;
-      for (at++; at < chunk.length && chunk[at] !== CR; at++) number = 10 * number + (chunk[at] as number) - ZERO;
-      at += 2;
-      if (type === ARRAY) this.argumentsLeft = number;
-      if (type !== BULK) continue;
-      if (!(number >= 0)) throw new Error('an argument has an invalid length');
-      at += number + 2;
-      if (--this.argumentsLeft === 0 && position + at <= size) this.endCommand(position + at);
+    while (at < limit && !this.isInvalid)
+      at = this.isAfterValue ? this.endValue(chunk, at, position) : this.readHeader(chunk, at, position);
+    return position + at;
+  }
+
+  /** Reads the first line of a command or of an argument, or a timestamp. Returns the index after any value. */
+  private readHeader(chunk: Buffer, start: number, position: number): number {
+    const isFirstLine = this.argumentsLeft === 0;
+    if (isFirstLine) this.startCommand(chunk, start, position);
+    const isTimestamp = isFirstLine && startsWith(chunk, start, TIMESTAMP_START);
+    if (!isTimestamp && chunk[start] !== (isFirstLine ? ARRAY : BULK)) return this.stopAt(start);
+    const digits = start + (isTimestamp ? TIMESTAMP_START.length : 1);
+    let at = digits;
+    let number = 0;
+    for (let byte = chunk[at] ?? 0; byte >= ZERO && byte <= NINE; byte = chunk[++at] ?? 0)
+      number = 10 * number + byte - ZERO;
+    if (at === digits || at - digits > MAX_DIGITS || !startsWith(chunk, at, CRLF)) return this.stopAt(at);
+    at += CRLF.length;
+    if (!isFirstLine) {
+      this.isAfterValue = true;
+      return at + number;
     }
-    return at;
+    if (isTimestamp) this.commit(position + at);
+    else this.argumentsLeft = number;
+    return number > 0 ? at : this.stopAt(at);
+  }
+
+  private endValue(chunk: Buffer, at: number, position: number): number {
+    if (!startsWith(chunk, at, CRLF)) return this.stopAt(at);
+    this.isAfterValue = false;
+    if (--this.argumentsLeft === 0) this.endCommand(position + at + CRLF.length);
+    return at + CRLF.length;
+  }
+
+  private stopAt(index: number): number {
+    this.isInvalid = true;
+    return index;
   }
 
   private startCommand(chunk: Buffer, at: number, position: number): void {
-    if (chunk[at] !== ARRAY && chunk[at] !== ANNOTATION) throw new Error('expected a command');
     this.commandStart = position + at;
-    // Each server writes its own SELECT commands and annotations, so they would make equal files differ.
-    this.isCounted = !startsWith(chunk, at, SELECT_START);
-    this.foundMark = undefined;
-    if (!startsWith(chunk, at, MARK_START)) return;
+    const mark = this.markAt(chunk, at);
+    if (mark) {
+      this.nextMark = mark;
+      this.command = 'mark';
+    } else if (startsWith(chunk, at, SELECT_START)) this.command = 'select';
+    else if (startsWith(chunk, at, MULTI)) this.command = 'multi';
+    else this.command = startsWith(chunk, at, EXEC) ? 'exec' : 'other';
+  }
+
+  private markAt(chunk: Buffer, at: number): Mark | undefined {
+    if (!startsWith(chunk, at, MARK_START)) return undefined;
     const match = MARK_VALUE.exec(chunk.toString('latin1', at + MARK_START.length, at + LOOKAHEAD_BYTES));
-    if (match && match[3] === this.id) this.foundMark = { epoch: Number(match[1]), offset: Number(match[2]) };
+    return match && match[3] === this.id ? { epoch: Number(match[1]), offset: Number(match[2]) } : undefined;
   }
 
   private endCommand(end: number): void {
-    if (this.foundMark) {
-      this.mark = this.foundMark;
-      this.bytes = 0;
-    } else if (this.isCounted) this.bytes += end - this.commandStart;
+    const { command } = this;
+    if (command === 'mark') this.nextBytes = 0;
+    // Each server writes its own SELECT commands and timestamps, so they would make equal files differ.
+    else if (command !== 'select') this.nextBytes += end - this.commandStart;
+    if (command === 'multi' || command === 'exec') this.isInTransaction = command === 'multi';
+    this.commit(end);
+  }
+
+  private commit(end: number): void {
+    if (this.isInTransaction) return;
+    this.mark = this.nextMark;
+    this.bytes = this.nextBytes;
+    this.end = end;
   }
 }
 

@@ -1,11 +1,15 @@
-import { access, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { factPath } from '../config/paths.js';
+import { existsSync } from 'node:fs';
+import { link, mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { factPath, repairPath, snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../decide/observed-state.js';
-import { NO_DATA, UNKNOWN_POSITION } from '../decide/position.js';
-import { AOF_DIR, type AppendOnlyFiles, readAt, readManifest } from './append-only.js';
-import { readPosition } from './marks.js';
-import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
+import { NO_DATA } from '../decide/position.js';
+import { type AgentEvent, event } from '../events.js';
+import { readText, replaceFileOnDisk, setFlagFile, syncDirectory } from '../files.js';
+import type { Repair } from '../protocol/position.js';
+import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
+import { CHECKSUMS_FILE } from './checksums.js';
+import { type CheckedData, checkData, type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;
@@ -14,8 +18,6 @@ export interface VolumeInspection {
    * the files are still the same.
    */
   readonly fingerprint: string;
-  /** The leftover temporary files that were removed, each as `NAME(BYTES)`. */
-  readonly removed: readonly string[];
 }
 
 export interface LoadFailure {
@@ -31,18 +33,21 @@ export interface LoadFailure {
  * start.
  */
 const MIN_FREE_BYTES = 65_536;
-const SNAPSHOT = 'dump.rdb';
 /**
  * Matches the temporary files of an interrupted AOF rewrite or full sync. Each can be as large as the dataset, and the
  * engine never removes them.
  */
 const LEFTOVER = /^temp-.*\.(rdb|aof|manifest)$/;
-/** The byte that marks the end of the data in an RDB file. Only an 8-byte checksum follows it. */
-const SNAPSHOT_END = 0xff;
-const SNAPSHOT_TAIL = 9;
+/** The AOF that `salvage` has built from damaged files. */
+const SALVAGED_DIR = `${AOF_DIR}.salvaged`;
+/** The name of an old snapshot while the server converts a newer AOF to a snapshot. */
+const SUPERSEDED_SNAPSHOT = `${SNAPSHOT}.superseded`;
+export const FIRST_BASE = 'appendonly.aof.1.base.rdb';
+export const FIRST_INCREMENT = 'appendonly.aof.1.incr.aof';
 
 /** The server's data directory, `DATA_DIR/redis`. */
 export class DataDirectory {
+  readonly aofDir: string;
   private readonly dir: string;
 
   constructor(
@@ -50,8 +55,10 @@ export class DataDirectory {
     private readonly persistent: boolean,
     /** Whether the data is persisted as RDB snapshots instead of an AOF. */
     private readonly snapshots = false,
+    private readonly log: (event: AgentEvent) => void = () => {},
   ) {
     this.dir = join(dataDir, 'redis');
+    this.aofDir = join(this.dir, AOF_DIR);
   }
 
   /**
@@ -63,109 +70,225 @@ export class DataDirectory {
   }
 
   /**
-   * Removes leftover temporary files, and checks whether the data files are complete, readable and up to date.
+   * Removes leftover temporary files, repairs a torn tail, and checks whether the data files are complete, readable and
+   * up to date. The server must not be running.
    * @param version the engine's `--version` line
    * @param incarnationId the ID of the data set. The AOF's offset records (`Mark`) count only if they have this ID.
    */
   async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
-    const removed = await this.removeLeftovers();
-    return { ...(await this.read(version, failure, incarnationId)), removed };
+    await this.removeLeftovers();
+    const { checked, ...inspection } = await this.check(version, failure, incarnationId);
+    const { fault, repair } = inspection.data;
+    if (checked && repair && !fault) await this.removeTornTails(checked, repair);
+    return inspection;
   }
 
   /** Checks the data files like `inspect()`, but changes nothing. The server may be running. */
-  async read(
-    version: string,
-    failure: LoadFailure | undefined,
-    incarnationId?: string,
-  ): Promise<Pick<VolumeInspection, 'data' | 'fingerprint'>> {
-    if (this.snapshots) return this.inspectSnapshot(version, failure);
-    const folder = join(this.dir, AOF_DIR);
-    const names = (await readdir(folder).catch(() => [])).sort();
-    const fingerprint = await fingerprintOf(folder, names);
-    const hasFiles = this.persistent && (await hasContent(folder, names));
-    if (!hasFiles) return { data: { there: false, position: NO_DATA }, fingerprint };
-    const files = await readManifest(folder, names).catch(() => undefined);
-    // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is different
-    // now, the synced data has been written.
-    const outdatedBase = await readFile(factPath(this.dataDir, 'outdated'), 'utf8').catch(() => undefined);
-    const outdated = outdatedBase !== undefined && outdatedBase === (files?.base ?? '');
-    const isWritten = outdatedBase !== undefined && !outdated;
-    // Files that never held a complete full sync do not count as data. They are still checked, because a server that
-    // cannot load them would crash-loop.
-    const there = isWritten || !(await exists(factPath(this.dataDir, 'incomplete')));
-    const fault = files
-      ? await faultOf(folder, files, version, appliesTo(failure, fingerprint) ? failure : undefined)
-      : { fault: 'the manifest of the append-only files is missing or unreadable' };
-    const position = there && files && !fault ? await readPosition(folder, files, incarnationId) : NO_DATA;
-    return { data: { there, position, ...(outdated && { outdated }), ...fault }, fingerprint };
+  read(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
+    return this.check(version, failure, incarnationId);
   }
 
   /**
-   * Inspects a volume that uses RDB snapshots. The agent cannot tell how up to date a snapshot is, so the election
-   * after a full outage ranks all snapshots equally, and above an empty volume.
-   */
-  private async inspectSnapshot(
-    version: string,
-    failure: LoadFailure | undefined,
-  ): Promise<Pick<VolumeInspection, 'data' | 'fingerprint'>> {
-    const names = [SNAPSHOT];
-    const fingerprint = await fingerprintOf(this.dir, names);
-    if (!(await hasContent(this.dir, names))) return { data: { there: false, position: NO_DATA }, fingerprint };
-    // A full sync that the engine could not load leaves its dump behind, and the server would exit on it at every
-    // start.
-    const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
-    const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
-    const fault = await faultOf(this.dir, file, version, appliesTo(failure, fingerprint) ? failure : undefined);
-    return {
-      data: { there, position: there && !fault ? UNKNOWN_POSITION : NO_DATA, ...fault },
-      fingerprint,
-    };
-  }
-
-  /**
-   * Renames unreadable data to `*.damaged` and returns the new path. Any earlier `*.damaged` copy is deleted first, to
-   * limit the disk space used.
-   */
-  async setAside(): Promise<string> {
-    const data = this.snapshots ? SNAPSHOT : AOF_DIR;
-    const damaged = join(this.dir, `${data}.damaged`);
-    await rm(damaged, { recursive: true, force: true });
-    await rename(join(this.dir, data), damaged);
-    await rm(factPath(this.dataDir, 'outdated'), { force: true });
-    return damaged;
-  }
-
-  /**
-   * Undoes `setAside()`: gives the `*.damaged` data its original name, and returns that path.
+   * Puts the newest data where the starting server will load it, and returns the directives that the server needs for that.
    *
-   * Does nothing and returns undefined if there is no such data, or if the server has written new data since. Data from
+   * | Newest data | Configured format | Action |
+   * |---|---|---|
+   * | Salvaged files | Either | They replace the damaged files |
+   * | Damaged files | Either | They are moved aside, and the server starts empty |
+   * | A snapshot | AOF | The snapshot becomes the base file of a new AOF |
+   * | An AOF | Snapshots | The server keeps the AOF until it has saved a snapshot (see `SnapshotConversion`) |
+   * @param data the result of the last inspection
+   */
+  async prepareStart(data: VolumeData): Promise<string[]> {
+    if (!this.persistent) return [];
+    const salvaged = join(this.dir, SALVAGED_DIR);
+    const isSalvaged = existsSync(salvaged);
+    const found = await newestSource(this.dataDir);
+    if (found?.format !== 'append-only') await rm(this.aofDir, { recursive: true, force: true });
+    if (found && (isSalvaged || data.fault !== undefined)) await this.setAside(found, data.there);
+    else if (found?.format === 'snapshot' && !this.snapshots && data.there) await this.convertSnapshot(found.path);
+    if (isSalvaged) {
+      await rename(salvaged, this.aofDir);
+      await syncDirectory(this.dir);
+      this.log(event('data-salvaged', { files: this.aofDir }));
+    }
+    const loadsAof = !this.snapshots || existsSync(this.aofDir);
+    const flag = snapshotFlagPath(this.dataDir);
+    if (existsSync(flag) === loadsAof) await setFlagFile(flag, !loadsAof);
+    if (!this.isConverting) return [];
+    const dump = join(this.dir, SNAPSHOT);
+    if (existsSync(dump)) await rename(dump, join(this.dir, SUPERSEDED_SNAPSHOT));
+    return ['appendonly yes'];
+  }
+
+  /** Whether snapshots are configured, but the server still keeps its data in the AOF that it has loaded. */
+  get isConverting(): boolean {
+    return this.snapshots && !existsSync(snapshotFlagPath(this.dataDir)) && existsSync(this.aofDir);
+  }
+
+  /** Whether a server that `isConverting` has saved its first snapshot. */
+  get hasSnapshot(): boolean {
+    return existsSync(join(this.dir, SNAPSHOT));
+  }
+
+  /** Makes the snapshot the volume's data, and deletes the AOF. The server must have stopped writing to the AOF. */
+  async finishConversion(): Promise<void> {
+    await syncDirectory(this.dir);
+    await setFlagFile(snapshotFlagPath(this.dataDir), true);
+    for (const name of [AOF_DIR, SUPERSEDED_SNAPSHOT]) await rm(join(this.dir, name), { recursive: true, force: true });
+    this.log(event('data-converted', { from: AOF_DIR, to: SNAPSHOT }));
+  }
+
+  /** Returns the files that were last moved aside as damaged, if they still exist. */
+  damagedSource(): DataSource | undefined {
+    const sources: DataSource[] = [
+      { format: 'append-only', path: `${this.aofDir}.damaged` },
+      { format: 'snapshot', path: join(this.dir, `${SNAPSHOT}.damaged`) },
+    ];
+    return sources.find(({ path }) => existsSync(path));
+  }
+
+  /**
+   * Gives the damaged files their original name again, and returns that path.
+   *
+   * Does nothing and returns undefined if there are no such files, or if the server has written new data since. Data from
    * an unfinished first sync does not count as new data, and is deleted.
    */
   async restoreSetAside(): Promise<string | undefined> {
-    const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);
-    const damaged = `${data}.damaged`;
-    if (!(await exists(damaged))) return undefined;
-    const isIncomplete = await exists(factPath(this.dataDir, 'incomplete'));
-    if ((await exists(data)) && !isIncomplete) return undefined;
-    await rm(data, { recursive: true, force: true });
-    await rename(damaged, data);
-    return data;
+    const damaged = this.damagedSource();
+    if (!damaged || !existsSync(factPath(this.dataDir, 'incomplete'))) return undefined;
+    const path = damaged.path.replace(/\.damaged$/, '');
+    await rm(this.aofDir, { recursive: true, force: true });
+    await rename(damaged.path, path);
+    await syncDirectory(this.dir);
+    return path;
   }
 
-  private async removeLeftovers(): Promise<string[]> {
+  /** Builds an AOF that replaces the damaged files at the next start of the server. */
+  stageSalvaged(build: (folder: string) => Promise<void>): Promise<void> {
+    return this.createAtomically(join(this.dir, SALVAGED_DIR), build);
+  }
+
+  private async check(
+    version: string,
+    failure: LoadFailure | undefined,
+    id: string | undefined,
+  ): Promise<VolumeInspection & { readonly checked?: CheckedData }> {
+    const isIncomplete = existsSync(factPath(this.dataDir, 'incomplete'));
+    const source = this.persistent ? await newestSource(this.dataDir) : undefined;
+    if (!source)
+      return { data: { there: false, position: NO_DATA, ...(await this.checkSetAside(id)) }, fingerprint: '' };
+    const fingerprint = await fingerprintOf(source);
+    const checked = await checkData(source, version, id);
+    const hasFailed = failure && (failure.fingerprint ?? fingerprint) === fingerprint;
+    const loadFault = `the data files could not be loaded (exit status ${failure?.status}; see the log of the redis container)`;
+    const { foreign, fault = hasFailed ? loadFault : undefined } = checked;
+    // The `outdated` file names the AOF base file that a full sync was about to replace. If the base file is a later one
+    // now, the synced data has been written.
+    const replaced = source.format === 'append-only' ? readText(factPath(this.dataDir, 'outdated')) : undefined;
+    const isWritten = sequenceOf(checked.base && basename(checked.base)) > sequenceOf(replaced);
+    const outdated = replaced !== undefined && !isWritten ? true : undefined;
+    // Files that never held a complete full sync do not count as data. They are still checked, because a server that
+    // cannot load them would crash-loop.
+    const there = isWritten || !isIncomplete;
+    const position = there ? checked.position : NO_DATA;
+    const repair = this.repairOf(source, checked);
+    const data = { there, position, outdated, repair, fault, foreign, ...(!there && (await this.checkSetAside(id))) };
+    return { data, fingerprint, checked };
+  }
+
+  /** Describes the files that were moved aside. The server may have confirmed later writes since, from memory. */
+  private async checkSetAside(id: string | undefined): Promise<Partial<VolumeData>> {
+    const damaged = this.damagedSource();
+    return damaged ? { isSetAside: true, outdated: true, position: (await checkData(damaged, '', id)).position } : {};
+  }
+
+  private repairOf({ format }: DataSource, { repair }: CheckedData): Repair | undefined {
+    // This snapshot is only the last full sync of a server whose AOF has disappeared.
+    if (format === 'snapshot' && !this.snapshots && !existsSync(snapshotFlagPath(this.dataDir))) return 'shortened';
+    const earlier = readText(repairPath(this.dataDir));
+    if (earlier === undefined) return repair;
+    return earlier === 'torn' ? (repair ?? earlier) : 'shortened';
+  }
+
+  /** Truncates each file after its last complete command, and keeps the removed bytes beside the AOF directory. */
+  private async removeTornTails({ increments }: CheckedData, repair: Repair): Promise<void> {
+    // A repaired file looks intact, so the repair is recorded first.
+    await replaceFileOnDisk(repairPath(this.dataDir), repair);
+    for (const { name, size, end, lostBytes } of increments) {
+      if (end === size && lostBytes === 0) continue;
+      const path = join(this.aofDir, name);
+      const kept = end < size ? join(this.dir, `${name}.${end}-${size}.torn`) : undefined;
+      if (kept) await replaceFileOnDisk(kept, readChunks(path, { start: end, end: size }));
+      await setFlagFile(join(this.aofDir, CHECKSUMS_FILE), false);
+      const file = await open(path, 'r+');
+      try {
+        await file.truncate(end);
+        await file.sync();
+      } finally {
+        await file.close();
+      }
+      this.log(event('data-repaired', { files: name, removedBytes: size - end, keptIn: kept, lostBytes }));
+    }
+  }
+
+  /**
+   * Renames unreadable files to `*.damaged`. Any earlier copy is deleted first, to limit the disk space used. The files
+   * of an unfinished sync get another name, so that they never replace the only complete copy.
+   */
+  private async setAside({ path }: DataSource, isComplete: boolean): Promise<void> {
+    const suffix = isComplete ? 'damaged' : 'incomplete';
+    for (const name of [AOF_DIR, SNAPSHOT])
+      await rm(join(this.dir, `${name}.${suffix}`), { recursive: true, force: true });
+    await rename(path, `${path}.${suffix}`);
+    await rm(factPath(this.dataDir, 'outdated'), { force: true });
+    this.log(event('data-moved-aside', { files: `${path}.${suffix}`, reason: 'unreadable' }));
+  }
+
+  /** A server that is configured with an AOF ignores `dump.rdb`, but loads the same file as the AOF's base. */
+  private async convertSnapshot(dump: string): Promise<void> {
+    await setFlagFile(factPath(this.dataDir, 'outdated'), false);
+    await this.createAtomically(this.aofDir, async (folder) => {
+      await link(dump, join(folder, FIRST_BASE));
+      await replaceFileOnDisk(join(folder, FIRST_INCREMENT), '');
+      await replaceFileOnDisk(
+        join(folder, MANIFEST),
+        formatManifest({ base: FIRST_BASE, increments: [FIRST_INCREMENT] }),
+      );
+    });
+    await rm(dump);
+    this.log(event('data-converted', { from: SNAPSHOT, to: AOF_DIR }));
+  }
+
+  private async createAtomically(folder: string, build: (draft: string) => Promise<void>): Promise<void> {
+    // The name matches LEFTOVER, so the next inspection removes the draft of a process that was killed.
+    const draft = join(this.dir, `temp-${process.pid}.aof`);
+    try {
+      await mkdir(draft, { mode: 0o700 });
+      await build(draft);
+      await rm(folder, { recursive: true, force: true });
+      await rename(draft, folder);
+      await syncDirectory(this.dir);
+    } finally {
+      await rm(draft, { recursive: true, force: true });
+    }
+  }
+
+  private async removeLeftovers(): Promise<void> {
     const removed: string[] = [];
-    for (const folder of [this.dir, join(this.dir, AOF_DIR)]) {
+    for (const folder of [this.dir, this.aofDir]) {
       for (const name of await readdir(folder).catch(() => [])) {
-        // Even without persistence, the server would load a dump that an earlier full sync left behind.
-        const stale = !this.persistent && folder === this.dir && name === SNAPSHOT;
+        // Even without persistence, the server would load a dump that an earlier full sync left behind. Salvaged files
+        // are valid only for the start that the operator has asked for.
+        const stale = name === SALVAGED_DIR || (!this.persistent && folder === this.dir && name === SNAPSHOT);
         if (!LEFTOVER.test(name) && !stale) continue;
         const path = join(folder, name);
         const { size } = await stat(path);
-        await rm(path, { force: true });
+        await rm(path, { recursive: true, force: true });
         removed.push(`${name}(${size})`);
       }
     }
-    return removed;
+    if (removed.length > 0) this.log(event('temp-files-removed', { files: removed.join(',') }));
   }
 }
 
@@ -186,70 +309,4 @@ export async function assertWritable(dir: string): Promise<void> {
   } finally {
     await rm(testFile, { force: true }).catch(() => {});
   }
-}
-
-function appliesTo(failure: LoadFailure | undefined, fingerprint: string): boolean {
-  return failure !== undefined && (failure.fingerprint ?? fingerprint) === fingerprint;
-}
-
-type Damage = Pick<VolumeData, 'fault' | 'foreign'> | undefined;
-
-async function faultOf(
-  folder: string,
-  files: AppendOnlyFiles,
-  versionLine: string,
-  failure: LoadFailure | undefined,
-): Promise<Damage> {
-  const { base, increments, manifest } = files;
-  for (const name of base === undefined ? increments : [base, ...increments]) {
-    if (!(await exists(join(folder, name)))) return { fault: `${name} is missing, although ${manifest} lists it` };
-  }
-  const foreign = base && (await foreignFault(folder, base, versionLine));
-  if (foreign) return { fault: foreign, foreign: true };
-  const truncation = base && (await truncated(folder, base));
-  if (truncation) return { fault: truncation };
-  if (!failure) return undefined;
-  return {
-    fault: `the data files could not be loaded (exit status ${failure.status}; see the log of the redis container)`,
-  };
-}
-
-async function foreignFault(folder: string, base: string, versionLine: string): Promise<string | undefined> {
-  const header = readRdbHeader(await readAt(join(folder, base), 0, HEADER_BYTES));
-  const version = parseEngineVersion(versionLine);
-  return header && version ? whyUnreadable(base, header, version) : undefined;
-}
-
-async function truncated(folder: string, base: string): Promise<string | undefined> {
-  const path = join(folder, base);
-  const { size } = await stat(path);
-  if (size === 0) return `${base} is empty`;
-  const isSnapshot = readRdbHeader(await readAt(path, 0, HEADER_BYTES)) !== undefined;
-  if (!isSnapshot) return undefined;
-  const [first] = await readAt(path, Math.max(0, size - SNAPSHOT_TAIL), 1);
-  return first === SNAPSHOT_END ? undefined : `${base} is truncated`;
-}
-
-async function fingerprintOf(folder: string, names: readonly string[]): Promise<string> {
-  const parts: string[] = [];
-  for (const name of names) {
-    const file = await stat(join(folder, name)).catch(() => undefined);
-    if (file) parts.push(`${name}:${file.size}:${Math.floor(file.mtimeMs)}`);
-  }
-  return parts.join(' ');
-}
-
-async function hasContent(folder: string, names: readonly string[]): Promise<boolean> {
-  for (const name of names) {
-    const file = await stat(join(folder, name)).catch(() => undefined);
-    if (file && file.size > 0) return true;
-  }
-  return false;
-}
-
-async function exists(path: string): Promise<boolean> {
-  return access(path).then(
-    () => true,
-    () => false,
-  );
 }

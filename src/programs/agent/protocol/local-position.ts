@@ -1,7 +1,7 @@
 // Rule 4: derives the local server's position from its record, its volume and its INFO.
 
 import type { ServerInfo } from '../../../contract/agent-status.js';
-import type { FilePosition, Position } from './position.js';
+import type { FilePosition, Position, Repair } from './position.js';
 import type { EpochRecord } from './state.js';
 
 /** The data on a server's volume. */
@@ -12,6 +12,9 @@ export interface StoredData {
   readonly isOutdated: boolean;
   /** Whether the server calls fsync before it confirms a write. */
   readonly isSynced: boolean;
+  readonly repair?: Repair;
+  /** Whether the files are damaged, so that the server cannot load them. */
+  readonly isUnreadable?: boolean;
 }
 
 /** A running server process. */
@@ -26,18 +29,24 @@ export const FIRST_EPOCH = 1;
 
 /**
  * Returns the position of the data on the volume.
- * @param data undefined if the volume has no usable data
+ * @param data undefined if the volume has no data
  */
 export function storedPosition({ term }: EpochRecord, ordinal: number, data: StoredData | undefined): Position {
   const maxEpoch = term.epoch;
   if (!data) return { epoch: 0, maxEpoch };
   // A later epoch in the file is forged by a client, unless the server has copied the marks of another topology.
   const file = data.file && (data.file.epoch <= maxEpoch || !term.isWritable) ? data.file : undefined;
-  const mayHaveLostWrites = data.isOutdated || !data.isSynced;
-  if (term.master === ordinal && !data.isOutdated) {
-    return { epoch: term.epoch, maxEpoch, wasMaster: true, file, mayHaveLostWrites };
-  }
-  return { epoch: file ? Math.min(file.epoch, maxEpoch) : FIRST_EPOCH, maxEpoch, file, mayHaveLostWrites };
+  const { repair } = data;
+  const isMaster = term.master === ordinal && !data.isOutdated;
+  const mayHaveLostWrites = data.isOutdated || !data.isSynced || repair === 'shortened';
+  const stored = { maxEpoch, file, mayHaveLostWrites, repair };
+  // The size of a master's file is no upper bound, because it is not comparable with that of a replica's file.
+  if (data.isUnreadable)
+    return { ...stored, epoch: 0, isUnreadable: true, mayHaveLostWrites: mayHaveLostWrites || isMaster };
+  // A file that was shortened to before the term's first mark may also lack writes of earlier terms.
+  if (isMaster && (repair !== 'shortened' || file?.epoch === term.epoch))
+    return { ...stored, epoch: term.epoch, wasMaster: true };
+  return { ...stored, epoch: file ? Math.min(file.epoch, maxEpoch) : FIRST_EPOCH };
 }
 
 /**

@@ -5,7 +5,17 @@ export interface FilePosition {
   readonly epoch: number;
   readonly offset: number;
   readonly bytes: number;
+  /** Whether some of those bytes are unreadable, and so may hide a later mark. */
+  readonly hasGap?: boolean;
 }
+
+/**
+ * The reason why an AOF may end earlier than it did.
+ * - `torn`: the file ended in an incomplete write. A power failure does that without losing a confirmed write, but so
+ *   does damage that has removed confirmed writes.
+ * - `shortened`: the file has provably lost complete writes.
+ */
+export type Repair = 'torn' | 'shortened';
 
 /**
  * A lower bound on the data that a server has, and an upper bound on the writes that it has confirmed. The bounds differ
@@ -26,6 +36,10 @@ export interface Position {
   readonly hasReadFile?: boolean;
   /** Whether the data comes from a file that may lack writes that the server had confirmed from memory. */
   readonly mayHaveLostWrites?: boolean;
+  /** Set if the data comes from a file whose end was lost. */
+  readonly repair?: Repair;
+  /** Whether the volume has data that cannot be loaded. `epoch` is then 0, and `file` is only an upper bound. */
+  readonly isUnreadable?: boolean;
 }
 
 /** Whether the server at the position `holder` provably has every acknowledged write that `other` has confirmed. */
@@ -37,7 +51,13 @@ export function covers(holder: Position, other: Position): boolean {
   // A master and a replica can encode one command differently, so their files' sizes prove nothing.
   if (holder.wasMaster || other.wasMaster || other.mayHaveLostWrites) return false;
   if (holder.file?.epoch !== holder.epoch || !other.file) return false;
-  return compareFiles(holder.file, other.file) >= 0;
+  return reaches(holder.file, other.file);
+}
+
+/** Whether the file that ends at `holder` provably ends no earlier than the one that ends at `other`. */
+function reaches(holder: FilePosition, other: FilePosition): boolean {
+  const hasSameMark = holder.epoch === other.epoch && holder.offset === other.offset;
+  return compareFiles(holder, other) >= 0 && (hasSameMark || !other.hasGap);
 }
 
 /**
@@ -49,6 +69,17 @@ function mayLackMarkOf({ epoch, stream, file }: Position, replica: Position): bo
   const lastMark = file?.epoch === epoch ? file.offset : -1;
   if (replica.stream && !replica.hasReadFile) return lastMark < replica.stream.offset;
   return replica.file?.epoch === epoch && lastMark < replica.file.offset;
+}
+
+/** Returns the position under the assumption that a torn file has lost confirmed writes. */
+export function distrustTornFile(position: Position): Position {
+  return position.repair === 'torn' ? { ...position, mayHaveLostWrites: true } : position;
+}
+
+/** Whether `holder` has a readable file that ends no earlier than any other, so that no volume has more data. */
+export function hasLongestFile({ epoch, file }: Position, all: readonly Position[]): boolean {
+  if (epoch === 0 || !file) return false;
+  return all.every((other) => file.epoch >= other.maxEpoch && other.file && reaches(file, other.file));
 }
 
 /** Whether a server that is at the position `now` still has the data that it reported as `reported`. */

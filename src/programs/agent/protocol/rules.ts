@@ -8,7 +8,7 @@
 
 import type { RunningServer } from './local-position.js';
 import { isMajority, mergeMemberships, sizesInForce } from './membership.js';
-import { covers, type Position, stillHolds } from './position.js';
+import { covers, distrustTornFile, hasLongestFile, type Position, stillHolds } from './position.js';
 import {
   type Ballot,
   type Choice,
@@ -78,14 +78,26 @@ export function promisesFor<R extends Report>(ballot: Ballot, reports: readonly 
   );
 }
 
-/** Rules 3 and 8: whether `candidate` provably has every acknowledged write. */
+/**
+ * Rules 3, 8 and 9: whether `candidate` provably has every acknowledged write that still exists.
+ *
+ * The end of a repaired file is no upper bound while a server is missing, because that server may have the lost writes.
+ */
 export function isElectable(
   candidate: Report & { position: Position },
   promises: readonly (Report & { position: Position })[],
 ): boolean {
-  const covered = promises.filter(({ position }) => covers(candidate.position, position)).map(({ ordinal }) => ordinal);
+  if (!candidate.ballot.sizes.includes(candidate.size)) return false;
   const sizes = sizesInForce(promises.map(({ membership }) => membership));
-  return candidate.ballot.sizes.includes(candidate.size) && sizes.every((size) => isMajority(covered, size));
+  const hasAll = sizes.every((size) => promises.filter(({ ordinal }) => ordinal < size).length === size);
+  const positions = promises.map(({ position }) => position);
+  const hasDamage = positions.some(({ repair, isUnreadable }) => repair === 'shortened' || isUnreadable);
+  if (hasAll && hasDamage && hasLongestFile(candidate.position, positions)) return true;
+  const bound = (position: Position) => (hasAll ? position : distrustTornFile(position));
+  const covered = promises
+    .filter(({ position }) => covers(bound(candidate.position), bound(position)))
+    .map(({ ordinal }) => ordinal);
+  return sizes.every((size) => isMajority(covered, size));
 }
 
 /** Whether the coordinator has chosen this member, and the member has not yet acted on that choice. */

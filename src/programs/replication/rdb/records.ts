@@ -18,10 +18,11 @@ export interface RecordMetadata {
 
 /**
  * Reads a record that starts with an opcode.
+ * @param target the server that will load the dump, if it is not the one that wrote it
  * @throws Untranslatable - if the record belongs to a module that the target lacks
  * @throws UnknownRecord - if the opcode is unknown
  */
-export function* readMetadata(reader: Reader, target: RunningEngine): Parsing<RecordMetadata> {
+export function* readMetadata(reader: Reader, target?: RunningEngine): Parsing<RecordMetadata> {
   const opcode = yield* reader.byte();
   switch (opcode) {
     case OPCODE.database:
@@ -46,10 +47,12 @@ export function* readMetadata(reader: Reader, target: RunningEngine): Parsing<Re
       yield* reader.skipString();
       yield* reader.skipString();
       return {};
-    case OPCODE.moduleData:
-      checkModuleType(target, yield* readModuleType(reader));
+    case OPCODE.moduleData: {
+      const type = yield* readModuleType(reader);
+      if (target) checkModuleType(target, type);
       yield* skipModuleFields(reader);
       return {};
+    }
     default:
       throw new UnknownRecord(`opcode ${opcode}`);
   }

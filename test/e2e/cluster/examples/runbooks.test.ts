@@ -1,20 +1,19 @@
 // @module-tag long
 // The tests share one topology. Each starts and ends with a healthy one.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { example } from '../../../repository/docs/support/examples.js';
 import { freePort } from '../../../support/free-port.js';
 import { CTRL_C } from '../../../support/shell.js';
 import { type Deployment, PASSWORD } from '../support/deployment.js';
 import { Shell } from '../support/documented.js';
-import { root } from '../support/environment.js';
 import { NodeAgents } from '../support/node-agents.js';
 import type { KubeObject } from '../support/objects.js';
 import { diagnose, inPod, prepare, startRedis } from './support.js';
 
 const FILE = 'name: production\nprofile: strict\nmemory: 256Mi\n';
-const DAMAGE = readFileSync(join(root, 'test/e2e/faults/scripts/damage.sh'), 'utf8');
+/** Appends a command that the agent takes for valid, so that only the server rejects the file. */
+const APPEND_UNKNOWN_COMMAND = `for file in "$DATA_DIR"/redis/appendonlydir/*.incr.aof; do printf '*1\\r\\n$6\\r\\nbroken\\r\\n' >>"$file"; done`;
+const TRUNCATE_MANIFEST = 'echo file >"$DATA_DIR"/redis/appendonlydir/appendonly.aof.manifest';
 
 let production: Deployment;
 let shell: Shell;
@@ -93,13 +92,12 @@ it('a switchover moves the master to the named pod', async () => {
 
 it('the logs explain a crash with a damaged append-only file, and the damaged copy is deleted', async () => {
   await shell.must('cdkrs switchover production --to production-1');
-  await cli('-- -r 1000 INCR counter');
-  await production.script('production-1', 'redis', DAMAGE, []);
+  await production.script('production-1', 'redis', APPEND_UNKNOWN_COMMAND, []);
   await new NodeAgents().signal(await production.pod('production-1'), 'redis', 'redis-server', 'KILL');
   await shell.until('kubectl logs production-1 -c agent', /data-moved-aside/);
   await healthy();
   expect(await shell.must(example('docs/runbooks.md', 'describe pod'))).toContain('reason=server-exited');
-  expect(await shell.must(example('docs/runbooks.md', '--previous'))).toContain('Bad file format');
+  expect(await shell.must(example('docs/runbooks.md', '--previous'))).toContain('Unknown command');
   expect(await shell.must(example('docs/runbooks.md', 'appendonlydir.damaged'))).toContain('.aof');
   expect(await shell.must('kubectl exec production-1 -c redis -- ls /data/redis')).not.toContain('damaged');
 });
@@ -135,6 +133,18 @@ it('the only server that has kept its data is promoted by hand', async () => {
     kubectl apply -f dist/production`);
   await shell.until(example('docs/runbooks.md', 'report.position'), /"production-1","epoch":[1-9]/);
   await shell.must(example('docs/runbooks.md', 'agent.cjs promote'));
+  expect(await healthy()).toContain('production-1 is master');
+  expect(await cli('-- GET kept')).toBe('yes\n');
+});
+
+it('the data is salvaged if no server can load its files', async () => {
+  for (const ordinal of [0, 1, 2]) await production.script(`production-${ordinal}`, 'redis', TRUNCATE_MANIFEST, []);
+  await shell.must(`kubectl delete statefulset production --cascade=orphan
+    kubectl delete pod production-0 production-1 production-2 --now
+    kubectl apply -f dist/production`);
+  await shell.until('kubectl logs production-1 -c agent', /servers 0, 1 and 2 cannot be read/);
+  expect(await shell.must(example('docs/runbooks.md', 'echo "$pod:"'))).not.toContain('MISSING');
+  await shell.must(example('docs/runbooks.md', 'salvage --apply'));
   expect(await healthy()).toContain('production-1 is master');
   expect(await cli('-- GET kept')).toBe('yes\n');
 });

@@ -32,8 +32,13 @@ export async function untilLogged(
 
 /** Runs the manual promotion command in a pod's agent container. */
 export function promote(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<ExecResult> {
+  return runSubcommand(rehearsal, pod, 'promote', ...options);
+}
+
+/** Runs a subcommand of `agent.cjs` in a pod's agent container. Its output is appended to the container's log. */
+export function runSubcommand(rehearsal: Rehearsal, pod: string, ...words: string[]): Promise<ExecResult> {
   const agent = rehearsal.container(pod, 'agent');
-  return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'promote', ...options], 10_000);
+  return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, ...words], 10_000);
 }
 
 /** Returns the total restarts of a pod's server and Sentinel containers. */

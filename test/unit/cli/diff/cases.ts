@@ -87,14 +87,6 @@ export const CASES: readonly Case[] = [
     /gets no password for blog$/,
   ],
   [
-    'the file format',
-    '',
-    'persistence: { snapshots: { save: ["900 1"] } }',
-    'volumes',
-    'danger',
-    /load snapshots instead of append-only files/,
-  ],
-  [
     'the user ID',
     '',
     'pod: { securityContext: { runAsUser: 1000, fsGroup: 999 } }',

@@ -1,11 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { crc32 } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
 import { UNKNOWN_POSITION } from '../../../../src/programs/agent/decide/position.js';
-import { readManifest } from '../../../../src/programs/agent/observe/append-only.js';
-import { markCommands, readPosition } from '../../../../src/programs/agent/observe/marks.js';
+import { formatChecked } from '../../../../src/programs/agent/files.js';
+import { listFiles, readManifest } from '../../../../src/programs/agent/observe/append-only.js';
+import { CHECKSUMS_FILE } from '../../../../src/programs/agent/observe/checksums.js';
+import { checkIncrements } from '../../../../src/programs/agent/observe/increments.js';
+import { markCommands } from '../../../../src/programs/agent/observe/marks.js';
 import { temporary } from '../../../support/agent/engine.js';
 
 const command = (...words: string[]) =>
@@ -19,17 +23,25 @@ const mark = (at: string, id = 'own') => {
 /** The number of bytes in a mark's transaction after the SET. */
 const REST = (command('DEL', MARK_KEY) + command('EXEC')).length;
 
-/** Writes the given incremental AOF files with a manifest, and reads the position from them. */
-async function positionOf(...files: (string | Buffer)[]) {
+async function positionOf(...files: string[]) {
+  return (await check(files)).position;
+}
+
+/**
+ * Writes the given incremental AOF files with a manifest, and checks them.
+ * @param original the content of the first file when the agent last recorded its checksum
+ */
+async function check(files: readonly string[], original = '') {
   const folder = temporary();
+  const checksum = { size: original.length, crc: crc32(original) };
+  writeFileSync(join(folder, CHECKSUMS_FILE), formatChecked({ 'appendonly.aof.1.incr.aof': checksum }));
   const names = files.map((_, index) => `appendonly.aof.${index + 1}.incr.aof`);
   for (const [index, name] of names.entries()) writeFileSync(join(folder, name), files[index] ?? '', 'latin1');
   // Redis 8 adds `startoffset`.
   const lines = names.map((name, index) => `file ${name} seq ${index + 1} type i startoffset 17\n`);
   const manifest = ['file appendonly.aof.1.base.rdb seq 1 type b\n', ...lines];
   writeFileSync(join(folder, 'appendonly.aof.manifest'), manifest.join(''));
-  const found = await readManifest(folder, ['appendonly.aof.manifest', ...names]);
-  return found && readPosition(folder, found, 'own');
+  return checkIncrements(folder, (await readManifest(folder))?.increments ?? [], 'own');
 }
 
 it('the position is the latest mark plus the number of bytes after it', async () => {
@@ -104,13 +116,107 @@ it.each([
   ['the file is empty', ''],
   ['the mark key has a foreign value', command('SET', MARK_KEY, "somebody else's")],
   ['all marks belong to another topology', mark('99/1', 'other') + command('SET', MARK_KEY, '99/2')],
-  ['the file is damaged', `${mark('4/200')}\0\0\0`],
 ])('the position is unknown if %s', async (_, file) => {
   expect(await positionOf(file)).toEqual(UNKNOWN_POSITION);
+});
+
+it('counts the unreadable bytes after the last mark, and reports that they may hide a later mark', async () => {
+  const position = await positionOf(`${mark('4/200')}???${INCR}`);
+  expect(position).toEqual({ epoch: 4, offset: 200, bytes: REST + 3 + INCR.length, hasGap: true });
 });
 
 it('ignores directories in the file names of the manifest', async () => {
   const folder = temporary();
   writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file ../../etc/passwd seq 1 type i\n');
-  expect(await readManifest(folder, ['appendonly.aof.manifest'])).toMatchObject({ increments: ['passwd'] });
+  expect(await readManifest(folder)).toMatchObject({ increments: ['passwd'] });
+});
+
+describe('an incremental file', () => {
+  const START = `${mark('4/100')}${INCR}`;
+  const VALUE = command('SET', 'key', 'v'.repeat(40));
+  const TRANSACTION = `${command('MULTI')}${INCR}${INCR}${command('EXEC')}`;
+  const POSITION = { epoch: 4, offset: 100, bytes: REST + INCR.length };
+
+  it('has a torn tail if it ends at any byte of a transaction, with or without zeros after that byte', async () => {
+    for (let length = 1; length < TRANSACTION.length; length++) {
+      for (const zeros of ['', '\0'.repeat(200)]) {
+        const { files, ...found } = await check([START + TRANSACTION.slice(0, length) + zeros], START);
+        expect(found).toEqual({ position: POSITION, repair: 'torn' });
+        expect(files).toMatchObject([{ end: START.length }]);
+      }
+    }
+  });
+
+  it.each([
+    ['zeros', ['\0'.repeat(12)]],
+    ['more zeros than one chunk', ['\0'.repeat(3_000_000)]],
+    ['bytes of another file', ['leftover\r\nbytes']],
+    ['a value whose end is zero-filled', [`${VALUE.slice(0, -12)}${'\0'.repeat(12)}`]],
+    ['a truncated command, before the empty file of a rewrite', [VALUE.slice(0, -5), '']],
+  ])('has a torn tail if it ends in %s', async (_, [tail, ...later]) => {
+    const found = await check([START + tail, ...later], START);
+    expect(found).toMatchObject({ position: POSITION, repair: 'torn', fault: undefined });
+    expect(found.files[0]?.end).toBe(START.length);
+  });
+
+  it.each([
+    ['ends exactly before that command', ''],
+    ['ends inside that command', VALUE.slice(0, -5)],
+    ['has zeros instead of that command', '\0'.repeat(VALUE.length)],
+    ['has other bytes instead of that command', '?'.repeat(VALUE.length)],
+  ])('is shortened if its checksum covers one more command, and it %s', async (_, tail) => {
+    const found = await check([START + tail], START + VALUE);
+    expect(found).toMatchObject({ position: POSITION, repair: 'shortened', fault: undefined });
+    expect(found.files[0]?.lostBytes).toBe(VALUE.length);
+  });
+
+  it.each([
+    ['zeros before a later command', [`${START}\0\0\0${INCR}`], '', /is corrupt after byte/],
+    ['a length that swallows a later mark', [START + VALUE.replace('$40', '$9999') + mark('4/200')], '', /is corrupt/],
+    ['a length that swallows the rest', [START + VALUE.replace('$40', '$99') + INCR], START + VALUE + INCR, /checksum/],
+    ['a changed value', [START + VALUE.replace('vv', 'vw')], START + VALUE, /does not match its checksum/],
+    ['a torn tail before the writes of a later file', [START + VALUE.slice(0, -5), INCR], '', /is truncated/],
+    ['a lost command before the writes of a later file', [START, INCR], START + VALUE, /is truncated/],
+  ])('is damaged if it has %s', async (_, files, original, fault) => {
+    expect((await check(files, original)).fault).toMatch(fault);
+  });
+
+  it('is readable again from the first mark after the damage', async () => {
+    const rest = `${mark('4/200')}${INCR}`;
+    const file = `${START}???${INCR}${mark('9/9', 'other')}${rest}`;
+    const { files, position } = await check([file]);
+    expect(position).toEqual({ ...POSITION, offset: 200 });
+    expect(files[0]?.readable).toEqual([
+      { start: 0, end: START.length },
+      { start: file.length - rest.length + SELECT.length + command('MULTI').length, end: file.length },
+    ]);
+  });
+});
+
+describe('a manifest', () => {
+  const [BASE, FIRST, SECOND] = ['1.base.rdb', '1.incr.aof', '2.incr.aof'].map((end) => `appendonly.aof.${end}`);
+  const LINES = [`file ${BASE} seq 1 type b\n`, `file ${FIRST} seq 1 type i\n`, `file ${SECOND} seq 2 type i\n`];
+
+  function folderWith(manifest: string, files: Record<string, string> = {}) {
+    const folder = temporary();
+    const all = { [`${BASE}`]: 'base', [`${FIRST}`]: INCR, [`${SECOND}`]: INCR, ...files };
+    for (const [name, content] of Object.entries(all)) writeFileSync(join(folder, name), content);
+    writeFileSync(join(folder, 'appendonly.aof.manifest'), manifest);
+    return folder;
+  }
+
+  it('is damaged if it is truncated at any byte, and the files are then found by their names', async () => {
+    const text = LINES.join('');
+    for (let length = 0; length < text.length; length++) {
+      const found = await listFiles(folderWith(text.slice(0, length)));
+      expect(found).toEqual({ base: BASE, increments: [FIRST, SECOND], fault: expect.any(String) });
+    }
+  });
+
+  it.each([
+    ['is about to list the empty file of a rewrite', { [`${SECOND}`]: '' }],
+    ['is about to list the files of a full sync', { 'appendonly.aof.2.base.rdb': 'base' }],
+  ])('is intact if it %s', async (_, files) => {
+    expect(await listFiles(folderWith(LINES.slice(0, 2).join(''), files))).toEqual({ base: BASE, increments: [FIRST] });
+  });
 });

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { VolumeFacts } from '../../../../src/programs/agent/act/volume-facts.js';
@@ -45,7 +45,7 @@ it.each([
   const folder = join(dataDir, 'redis/appendonlydir');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n');
-  writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), 'some commands');
+  writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), '*1\r\n$4\r\nPING\r\n');
   const server = {
     token: 'before',
     loaded: false,
@@ -53,6 +53,7 @@ it.each([
   };
   writeFileSync(join(runDir, 'agent.json'), JSON.stringify({ server }));
   writeFileSync(pidFilePath(runDir), '7\n');
+  writeFileSync(join(runDir, 'promote'), '');
   writeFileSync(join(runDir, 'redis.ended'), `before ${status}\n`);
   writeFileSync(join(runDir, 'redis.waiting'), 'now\nRedis server v=7.0.15\n');
   const lifecycle = new Lifecycle(
@@ -64,4 +65,6 @@ it.each([
   lifecycle.poll(context.clock.now());
   await until(() => lifecycle.data.there, 'the volume was not looked at');
   expect(lifecycle.data.fault?.includes(`status ${status}`) ?? false).toBe(isBlamed);
+  // A request to promote this server must not outlive its data.
+  expect(existsSync(join(runDir, 'promote'))).toBe(!isBlamed);
 });

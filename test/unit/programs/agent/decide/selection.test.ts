@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { whyNotForce } from '../../../../../src/programs/agent/decide/forced-promotion.js';
 import type { AgentReport, ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { selectMaster } from '../../../../../src/programs/agent/decide/selection.js';
 import type { Position } from '../../../../../src/programs/agent/protocol/position.js';
@@ -45,6 +46,10 @@ const MASTER_FILE = fileAt(5, 20, { wasMaster: true });
 const LIVE_MASTER = streamAt(5, 20, { wasMaster: true });
 const WIPED = { epoch: 0, maxEpoch: 5 };
 const NEW = { epoch: 0, maxEpoch: 0 };
+const TORN = { repair: 'torn' } as const;
+const SHORTENED = { repair: 'shortened', mayHaveLostWrites: true } as const;
+const UNREADABLE = { ...WIPED, isUnreadable: true };
+const GAP = { ...UNREADABLE, file: { epoch: 5, offset: 0, bytes: 5, hasGap: true } };
 const LATE = { afterMs: 600_000 };
 
 describe.each([true, false])('with strict: %s, an election', (strict) => {
@@ -85,9 +90,46 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
     ],
     ['abandons that master after 30 s', { promised: [NONE, SHORT_FILE, LONG_FILE], afterMs: 30_000 }, 'proves 2'],
     ['chooses that master as soon as it is back', { promised: [MASTER_FILE, LONG_FILE] }, 'proves 0'],
-    ['never starts empty by default', { promised: [WIPED, WIPED, WIPED], ...LATE }, 'run promote'],
+    ['never starts empty by default', { promised: [WIPED, WIPED, WIPED], ...LATE }, 'no reachable server'],
+    [
+      'chooses the master if a power failure has torn every file',
+      { promised: [MASTER_FILE, SHORT_FILE, LONG_FILE].map((position) => ({ ...position, ...TORN })) },
+      'proves 0',
+    ],
+    [
+      'chooses the longest file if every file was shortened',
+      {
+        promised: [{ ...SHORT_FILE, wasMaster: true }, SHORT_FILE, LONG_FILE].map((one) => ({ ...one, ...SHORTENED })),
+      },
+      'proves 2',
+    ],
+    [
+      'chooses the only readable file if no damaged file ends later',
+      { promised: [{ ...LONG_FILE, ...UNREADABLE }, { ...SHORT_FILE, ...UNREADABLE }, LONG_FILE] },
+      'proves 2',
+    ],
+    [
+      'waits if the damaged files end later than the only readable one',
+      {
+        promised: [{ ...LONG_FILE, ...UNREADABLE, ...SHORTENED }, { ...LONG_FILE, ...UNREADABLE }, SHORT_FILE],
+        ...LATE,
+      },
+      'the data files of servers 0 and 1 cannot be read',
+    ],
+    [
+      'does not take unreadable files for empty ones, even if it may start empty',
+      { promised: [WIPED, WIPED, UNREADABLE], plan: { whenEmpty: 'start' }, ...LATE },
+      'the data files of server 2 cannot be read',
+    ],
   ])('%s', (_, election, outcome) => {
     expect(outcomeOf(strict, election)).toContain(outcome);
+  });
+
+  it.each<[string, Election['promised']]>([
+    ['a server is missing', [NONE, WIPED, WIPED]],
+    ['a file is unreadable', [WIPED, WIPED, UNREADABLE]],
+  ])('does not advise a promotion while %s', (_, promised) => {
+    expect(outcomeOf(strict, { promised, ...LATE })).not.toMatch(/promote|proves|guesses/);
   });
 });
 
@@ -97,7 +139,27 @@ it.each<[string, Election, string]>([
   [
     'needs an operator after two lost volumes',
     { promised: [WIPED, AHEAD, WIPED], ...LATE },
-    'Data has been lost on at least one server. To accept a possible loss of data, run promote',
+    'Data has been lost on at least one server',
+  ],
+  ...[TORN, SHORTENED].map((repair): [string, Election, string] => [
+    `does not take the end of a ${repair.repair} file for the last write that its server confirmed`,
+    { promised: [NONE, { ...SHORT_FILE, ...repair }, LONG_FILE], plan: { holdsReplies: true }, ...LATE },
+    'Waiting for server 0',
+  ]),
+  [
+    'does not trust the torn file of the master while a server is missing',
+    { promised: [{ ...MASTER_FILE, ...TORN }, LONG_FILE], ...LATE },
+    'Waiting for server 2',
+  ],
+  [
+    'does not take a file for the longest if a damaged part of the others may hide its last mark',
+    { promised: [GAP, GAP, LONG_FILE], ...LATE },
+    'Data has been lost',
+  ],
+  [
+    'does not choose the longest file if it is from an earlier term',
+    { promised: [{ ...fileAt(4, 10), ...UNREADABLE }, fileAt(4, 10, { maxEpoch: 5 }), fileAt(4, 20)], ...LATE },
+    'Data has been lost',
   ],
   [
     'does not wait for the last master in durable',
@@ -151,4 +213,10 @@ it.each<[string, Election, string]>([
   ],
 ])('an election that needs no proof %s', (_, election, outcome) => {
   expect(outcomeOf(false, election)).toContain(outcome);
+});
+
+it('an empty server is not promoted by force while another has unreadable files', () => {
+  const report = (ordinal: number, position: Position) => reportOf(ordinal, recordOf(5, 0), { position });
+  expect(whyNotForce(report(1, WIPED), [report(0, WIPED)], true)).toBeUndefined();
+  expect(whyNotForce(report(1, WIPED), [report(0, UNREADABLE)], true)).toContain('server 0');
 });

@@ -28,6 +28,7 @@ it.each([
   ['a replica waits if its master is down', waiting('s1').says('s0', 'refused').agentSays(0, { isLeading: false }), []],
   ['the last master waits for an election', waiting('s0'), []],
   ['a chosen server starts', waiting('s0').agentSays(1, CHOSEN), [START]],
+  ['a chosen server whose files then fail to load waits', waiting('s0', { fault: 'bad' }).agentSays(1, CHOSEN), []],
   ['an empty volume is first marked as incomplete', waiting('s1', { there: false }), [INCOMPLETE, START]],
   ['a damaged file is set aside', waiting('s1', { fault: 'bad' }), [INCOMPLETE, { ...START, setAside: true }]],
   ["a newer engine's file stays in place", waiting('s1', { fault: 'newer', foreign: true }), []],

@@ -11,6 +11,8 @@ import { replica } from '../decide/world.js';
 
 const MASTER = { wasMaster: true };
 const LOSSY = { mayHaveLostWrites: true };
+const SHORTENED = { repair: 'shortened' } as const;
+const UNREADABLE = { isUnreadable: true };
 const NEW = { epoch: 0, maxEpoch: 0 };
 const WIPED = { epoch: 0, maxEpoch: 5 };
 const UNMARKED = { epoch: 1, maxEpoch: 5 };
@@ -70,6 +72,16 @@ describe('the position of a volume', () => {
     ['the master without a mark', 0, { file: undefined }, { epoch: 5, maxEpoch: 5, ...MASTER }],
     ['the master without fsync', 0, { isSynced: false }, fileAt(5, 10, { ...MASTER, ...LOSSY })],
     ['the master whose file predates a full sync', 0, { isOutdated: true }, fileAt(5, 10, LOSSY)],
+    ['a replica with a shortened file', 1, SHORTENED, fileAt(5, 10, { ...SHORTENED, ...LOSSY })],
+    ['the master with a shortened file', 0, SHORTENED, fileAt(5, 10, { ...SHORTENED, ...MASTER, ...LOSSY })],
+    [
+      'the master that has lost its marks',
+      0,
+      { ...SHORTENED, file: undefined },
+      { ...UNMARKED, ...SHORTENED, ...LOSSY },
+    ],
+    ['a replica with damaged files', 1, UNREADABLE, fileAt(5, 10, { ...UNREADABLE, epoch: 0 })],
+    ['the master with damaged files', 0, UNREADABLE, fileAt(5, 10, { ...UNREADABLE, ...LOSSY, epoch: 0 })],
   ])('of %s', (_, ordinal, changes, position) => {
     const data = { file: fileAt(5, 10).file, isOutdated: false, isSynced: true, ...changes };
     expect(storedPosition(recordOf(5, 0), ordinal, data)).toEqual({ mayHaveLostWrites: false, ...position });

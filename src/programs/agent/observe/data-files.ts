@@ -1,0 +1,84 @@
+// Checks the data files of a volume in either persistence format. Nothing in this file writes.
+
+import { existsSync } from 'node:fs';
+import { readdir, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { snapshotFlagPath } from '../config/paths.js';
+import type { VolumeData } from '../decide/observed-state.js';
+import { UNKNOWN_POSITION } from '../decide/position.js';
+import { AOF_DIR, listFiles, readAt } from './append-only.js';
+import { type CheckedIncrement, checkIncrements } from './increments.js';
+import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
+
+export const SNAPSHOT = 'dump.rdb';
+/** The byte that marks the end of the data in an RDB file. Only an 8-byte checksum follows it. */
+const SNAPSHOT_END = 0xff;
+const SNAPSHOT_TAIL = 9;
+
+/** The location of a data set: an AOF directory or a snapshot file. */
+export interface DataSource {
+  readonly format: 'append-only' | 'snapshot';
+  readonly path: string;
+}
+
+export interface CheckedData extends Pick<VolumeData, 'position' | 'repair' | 'fault' | 'foreign'> {
+  /** The path of the snapshot, or of the AOF's base file. */
+  readonly base?: string;
+  readonly increments: readonly CheckedIncrement[];
+}
+
+/**
+ * Returns the files that hold the volume's newest data, whichever format is configured. A starting server loads them.
+ *
+ * A volume often has both formats, because every full sync leaves a `dump.rdb` behind. That file is the newer one only if
+ * the last server ran without an AOF.
+ */
+export async function newestSource(dataDir: string): Promise<DataSource | undefined> {
+  const [folder, dump] = [join(dataDir, 'redis', AOF_DIR), join(dataDir, 'redis', SNAPSHOT)];
+  const snapshot = existsSync(dump) ? ({ format: 'snapshot', path: dump } as const) : undefined;
+  if (snapshot && existsSync(snapshotFlagPath(dataDir))) return snapshot;
+  const names = existsSync(folder) ? await readdir(folder) : [];
+  return names.some((name) => !name.startsWith('temp-')) ? { format: 'append-only', path: folder } : snapshot;
+}
+
+/**
+ * Checks whether a server can load the files, and how up to date they are. The checksum of an RDB file is left to the
+ * server, which verifies it while it loads the file.
+ * @param version the engine's `--version` line
+ * @param id the ID of the data set
+ */
+export async function checkData({ format, path }: DataSource, version: string, id?: string): Promise<CheckedData> {
+  // The agent cannot tell how up to date a snapshot is, so an election ranks all snapshots equally.
+  if (format === 'snapshot')
+    return { base: path, increments: [], position: UNKNOWN_POSITION, ...(await checkBase(path, version)) };
+  const listed = await listFiles(path);
+  const base = listed.base && join(path, listed.base);
+  const { files: increments, position, repair, fault } = await checkIncrements(path, listed.increments, id);
+  // Without a valid manifest, a later file may be missing.
+  if (listed.fault) return { base, increments, position, repair: 'shortened', fault: listed.fault };
+  return { base, increments, position, repair, fault, ...(base && (await checkBase(base, version))) };
+}
+
+async function checkBase(path: string, versionLine: string): Promise<Pick<VolumeData, 'fault' | 'foreign'>> {
+  const name = basename(path);
+  const { size } = await stat(path);
+  if (size === 0) return { fault: `${name} is empty` };
+  const header = readRdbHeader(await readAt(path, 0, HEADER_BYTES));
+  if (!header) return name.endsWith('.aof') ? {} : { fault: `${name} is not an RDB file` };
+  const version = parseEngineVersion(versionLine);
+  const foreign = version && whyUnreadable(name, header, version);
+  if (foreign) return { fault: foreign, foreign: true };
+  const [last] = await readAt(path, Math.max(0, size - SNAPSHOT_TAIL), 1);
+  return last === SNAPSHOT_END ? {} : { fault: `${name} is truncated` };
+}
+
+/** Returns a value that changes whenever one of the files changes. */
+export async function fingerprintOf({ format, path }: DataSource): Promise<string> {
+  const names = format === 'snapshot' ? [''] : (await readdir(path)).filter((name) => name.startsWith('appendonly.'));
+  const parts: string[] = [];
+  for (const name of names.sort()) {
+    const { size, mtimeMs } = await stat(join(path, name));
+    parts.push(`${name}:${size}:${Math.floor(mtimeMs)}`);
+  }
+  return parts.join(' ');
+}

@@ -1,0 +1,158 @@
+import { stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { TailChecksum } from '../../replication/rdb/checksum.js';
+import { CHECKSUM_BYTES, emptyDump, OPCODE } from '../../replication/rdb/format.js';
+import { MalformedData } from '../../replication/rdb/malformed.js';
+import { findReadablePart } from '../../replication/rdb/readable-part.js';
+import { replaceFileOnDisk } from '../files.js';
+import { type ByteRange, formatManifest, MANIFEST, readChunks, sizeWithoutZeros } from './append-only.js';
+import { checkData, type DataSource } from './data-files.js';
+import type { CheckedIncrement } from './increments.js';
+import { BEFORE_MARK, findBytes, MarkScanner, MULTI } from './marks.js';
+import { FIRST_BASE, FIRST_INCREMENT } from './volume.js';
+
+/** The end of one command, and the first byte of the next. */
+const NEXT_COMMAND = Buffer.from('\r\n*');
+
+/** A piece of a salvaged file: a range of a damaged file, or bytes that make such ranges loadable. */
+type Piece = (ByteRange & { readonly path: string }) | Buffer;
+
+interface SalvagedFile {
+  readonly pieces: readonly Piece[];
+  /** One line for each finding, which names the data that is missing. */
+  readonly report: readonly string[];
+}
+
+/** The readable parts of damaged data files. */
+export interface SalvagePlan {
+  readonly report: readonly string[];
+  readonly isDamaged: boolean;
+  /** Writes the parts to `folder` as an AOF. The damaged files stay as they are. */
+  write(folder: string): Promise<void>;
+}
+
+/**
+ * Finds the parts of damaged data files that a server can load.
+ * @param id the ID of the data set
+ * @param stopsAtDamage whether to drop the writes after the first damage, so that the data is as it was at one moment
+ */
+export async function planSalvage(
+  source: DataSource,
+  id: string | undefined,
+  stopsAtDamage: boolean,
+): Promise<SalvagePlan> {
+  const { base, increments, position, fault } = await checkData(source, '', id);
+  const snapshot = await salvageBase(base);
+  const commands = await salvageIncrements(source.path, increments, stopsAtDamage);
+  const report = [
+    ...(fault === undefined ? [] : [`Damage: ${fault}.`]),
+    ...snapshot.report,
+    ...commands.report,
+    position.epoch > 0
+      ? `The files end at epoch ${position.epoch}, offset ${position.offset}, plus ${position.bytes} bytes.`
+      : 'The files do not show how up to date they are.',
+  ];
+  const manifest = formatManifest({ base: FIRST_BASE, increments: [FIRST_INCREMENT] });
+  return {
+    report,
+    isDamaged: fault !== undefined || !snapshot.isIntact,
+    async write(folder) {
+      await replaceFileOnDisk(join(folder, FIRST_BASE), contentOf(snapshot));
+      await replaceFileOnDisk(join(folder, FIRST_INCREMENT), contentOf(commands));
+      await replaceFileOnDisk(join(folder, MANIFEST), manifest);
+    },
+  };
+}
+
+async function* contentOf({ pieces }: SalvagedFile): AsyncGenerator<Buffer> {
+  for (const piece of pieces) yield* Buffer.isBuffer(piece) ? [piece] : readChunks(piece.path, piece);
+}
+
+async function salvageBase(path: string | undefined): Promise<SalvagedFile & { readonly isIntact?: boolean }> {
+  if (path === undefined)
+    return { pieces: emptyDump(), report: ['MISSING: the base file, with every key from before the last rewrite.'] };
+  const name = basename(path);
+  const { size } = await stat(path);
+  if (await matchesChecksum(path, size))
+    return { pieces: [{ path, start: 0, end: size }], report: [`${name}: intact.`], isIntact: true };
+  const content = readChunks(path, { start: 0, end: await sizeWithoutZeros(path) });
+  const { end, keys, announcedKeys } = await findReadablePart(content, size);
+  if (keys === 0) return { pieces: emptyDump(), report: [`${name}: MISSING: all keys.`] };
+  // A checksum of zero turns the server's check off.
+  const trailer = Buffer.concat([Buffer.of(OPCODE.end), Buffer.alloc(CHECKSUM_BYTES)]);
+  const finding =
+    end + trailer.length === size
+      ? `all ${keys} keys are readable. ALTERED: the checksum does not match, so at least one key or value is wrong.`
+      : `${keys} keys are readable. MISSING: ${announcedKeys - keys} keys, and all databases after byte ${end}.`;
+  return { pieces: [{ path, start: 0, end }, trailer], report: [`${name}: ${finding}`] };
+}
+
+async function matchesChecksum(path: string, size: number): Promise<boolean> {
+  const checksum = new TailChecksum(Buffer.alloc(CHECKSUM_BYTES));
+  for await (const chunk of readChunks(path, { start: 0, end: size })) checksum.add(chunk);
+  try {
+    checksum.check();
+    return true;
+  } catch (error) {
+    if (error instanceof MalformedData) return false;
+    throw error;
+  }
+}
+
+async function salvageIncrements(
+  folder: string,
+  files: readonly CheckedIncrement[],
+  stopsAtDamage: boolean,
+): Promise<SalvagedFile> {
+  const pieces: Piece[] = [];
+  const report: string[] = [];
+  let isStopped = false;
+  for (const file of files) {
+    const { name, size, readable, hasGap, isAltered, lostBytes, end } = file;
+    const path = join(folder, name);
+    const wanted = stopsAtDamage ? readable.slice(0, 1) : await withCommandsInGaps(path, file);
+    const ranges: ByteRange[] = isStopped ? [] : wanted.filter((range) => range.start < range.end);
+    for (const range of ranges) {
+      const isAtMark = range.start > 0 && readable.includes(range);
+      pieces.push(...(isAtMark ? [BEFORE_MARK] : []), { path, ...range });
+    }
+    const originalSize = Math.max(size, end + lostBytes);
+    const gaps = [{ end: 0 }, ...ranges]
+      .map((range, index) => ({ start: range.end, end: ranges[index]?.start ?? originalSize }))
+      // The `MULTI` of a mark is not a write.
+      .filter((gap) => gap.start < gap.end && gap.end - gap.start !== MULTI.length);
+    for (const gap of gaps)
+      report.push(`${name}: MISSING: the writes in bytes ${gap.start} to ${gap.end} of ${originalSize}.`);
+    if (isAltered && !hasGap)
+      report.push(`${name}: ALTERED: the checksum does not match, so at least one write is wrong.`);
+    else if (gaps.length === 0) report.push(`${name}: intact.`);
+    isStopped ||= stopsAtDamage && gaps.length > 0;
+  }
+  return { pieces, report };
+}
+
+async function withCommandsInGaps(path: string, { readable, hasGap, size }: CheckedIncrement): Promise<ByteRange[]> {
+  const ranges: ByteRange[] = [];
+  for (const [index, range] of readable.entries()) {
+    const found = hasGap && (await findCommands(path, { start: range.end, end: readable[index + 1]?.start ?? size }));
+    ranges.push(range, ...(found ? [found] : []));
+  }
+  return ranges;
+}
+
+/**
+ * Returns the commands between the last damage in `gap` and its end. Unlike those after a mark, they may be the rest of a
+ * transaction, and a `SELECT` before them may be lost.
+ */
+async function findCommands(path: string, gap: ByteRange): Promise<ByteRange | undefined> {
+  const scanner = new MarkScanner(undefined);
+  for (let from = gap.start; from < gap.end; ) {
+    const at = await findBytes(path, { start: from, end: gap.end }, NEXT_COMMAND);
+    if (at === undefined) break;
+    const start = at + NEXT_COMMAND.length - 1;
+    const { end, lastCommand, invalidAt = gap.end } = await scanner.scan(path, { start, end: gap.end }, false);
+    if (end > start && invalidAt === gap.end) return { start, end };
+    from = lastCommand;
+  }
+  return undefined;
+}

@@ -1,0 +1,10 @@
+// @module-tag long
+import { it } from 'vitest';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { checkDamagesOf, DATA_FILES, OTHER_FILES } from './support/damage-matrix.js';
+
+it.each([...DATA_FILES, ...OTHER_FILES])(
+  'durable recovers as much data as it can from any damage to %s',
+  (file) => checkDamagesOf(file, { profile: Profile.DURABLE }),
+  600_000,
+);
