@@ -14,7 +14,7 @@ export function cluster(observation = observed()): Answers {
     ...observation.sets.map(({ name, replicas }) => ({
       kind: 'StatefulSet',
       metadata: { name, labels },
-      spec: { replicas },
+      spec: { replicas, template: { spec: { containers: [] } } },
     })),
     ...observation.pods.map(({ name, node }) => ({
       kind: 'Pod',
