@@ -6,7 +6,7 @@
  */
 import type { LogEvent } from './log.js';
 import type { DataSummary } from './replacement.js';
-import type { WriterClaim, WriterRecord } from './writer.js';
+import { movedTo, type WriterClaim, type WriterRecord } from './writer.js';
 
 /** A point in a replication stream. */
 export interface SitePosition {
@@ -167,6 +167,8 @@ export function includesPosition(position: SitePosition | undefined, other: Site
 export function whyNotPromotable(site: SiteStatus, peer: SiteStatus): string | undefined {
   const [role, peerRole] = [site.record.role, peer.record.role];
   if (peerRole === 'active' || !peer.isSettled) return 'A server of the other site may still accept writes.';
+  const external = movedTo(site.record) ?? movedTo(peer.record);
+  if (external) return `A cutover has moved the writes to ${external}.`;
   if (!site.isSettled) return 'Not all servers and Sentinels of this site are ready.';
   if (peerRole === 'demoted') {
     return includesPosition(site.commonPosition, peer.position)

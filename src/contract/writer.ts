@@ -41,6 +41,8 @@ export interface RecordedMigration extends Migration {
   readonly id: string;
   /** The term before the first cutover. */
   readonly startTerm: number;
+  /** The replication ID that the external Redis had when a cutover last started from there. */
+  readonly origin?: string;
 }
 
 /** The record of whether a topology may accept writes. Agents keep it on their volumes; no configuration sets it. */
@@ -117,6 +119,11 @@ export function isSiteRecord(record: WriterRecord | undefined): record is Writer
 /** Whether the record's migration has moved the writes at least once. */
 export function hasCutOver({ term, migration }: WriterRecord): boolean {
   return migration !== undefined && term > migration.startTerm;
+}
+
+/** Returns the address of the external Redis to which a cutover has moved the topology's writes, if there is one. */
+export function movedTo(record: WriterRecord | undefined): string | undefined {
+  return record && record.role !== 'active' && hasCutOver(record) ? record.migration?.external : undefined;
 }
 
 /**

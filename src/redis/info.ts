@@ -92,3 +92,33 @@ function secondsIn(fields: ReadonlyMap<string, string>, name: string): number {
   const seconds = numberIn(fields, name, -1);
   return seconds < 0 ? Number.POSITIVE_INFINITY : seconds * 1000;
 }
+
+/** A point in a replication stream. */
+export interface ReplicationPosition {
+  readonly replicationId: string;
+  /** The number of bytes of the stream before this point. */
+  readonly offset: number;
+}
+
+/**
+ * Whether a server's replication history includes the given position, so that the server has every write up to it.
+ * False for a server that restarted empty or from an older snapshot.
+ * @param info the server's `INFO replication`
+ */
+export function includesHistory(info: Info, { replicationId, offset }: ReplicationPosition): boolean {
+  if (info.get('master_replid') === replicationId) return true;
+  return info.get('master_replid2') === replicationId && offset < Number(info.get('second_repl_offset'));
+}
+
+/**
+ * Whether a server would grant a partial resync. This is computed from `INFO`, because a `PSYNC` that cannot be granted
+ * starts an expensive full sync.
+ */
+export function canResume(info: Info, position: ReplicationPosition): boolean {
+  return (
+    includesHistory(info, position) &&
+    info.get('repl_backlog_active') === '1' &&
+    position.offset + 1 >= Number(info.get('repl_backlog_first_byte_offset')) &&
+    position.offset <= Number(info.get('master_repl_offset'))
+  );
+}

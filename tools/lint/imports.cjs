@@ -54,6 +54,12 @@ const rules = [
     to: { pathNot: '^src/', reachable: true },
   },
   {
+    name: 'bridge-stands-without-mover',
+    comment: 'Move code that both programs need to src/programs/replication or src/programs/runtime.',
+    from: { path: '^src/programs/(bridge|replication)/' },
+    to: { path: '^src/programs/mover/' },
+  },
+  {
     name: 'cdk8s-at-synth-time-only',
     comment: 'cdk8s must not be bundled into the programs that run in pods.',
     from: { path: '^src/(contract|redis|programs)/' },

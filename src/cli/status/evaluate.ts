@@ -76,7 +76,7 @@ export function evaluate(observation: Observation): Evaluation {
     ]),
     ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
     ...asSymptomsOf(NO_SERVERS, asSymptomsOf('condition:ConnectionFails', failedConnections)),
-    ...transferFindings(observation.transfer, incarnation),
+    ...transferFindings(observation.transfer, incarnation, observation.bridge !== undefined),
     ...siteFindings(topology, observation.bridge, incarnation?.writer),
     ...(isReceiving(incarnation) && !isSiteRecord(incarnation?.writer)
       ? []
@@ -87,10 +87,12 @@ export function evaluate(observation: Observation): Evaluation {
     ...stageFindings(observation),
     ...passwordFindings(passwords),
     ...rotationFindings(topology, target, pods),
-    ...leftoverFindings(topology, target, observation.leftovers),
     ...imageFindings(observation),
   ]);
   const verdict = verdictOf(findings, agents.length > 0);
+  // While the topology is broken, a leftover volume may hold the only copy, and a leftover bridge or mover may be needed.
+  const mayCleanUp = verdict === 'healthy' || verdict === 'degraded';
+  const leftovers = mayCleanUp ? leftoverFindings(topology, target, observation.leftovers) : [];
   return {
     topology,
     verdict,
@@ -105,7 +107,7 @@ export function evaluate(observation: Observation): Evaluation {
     sentinels: isReceiving(incarnation) ? [] : sentinels,
     waiting,
     passwords,
-    findings: withTarget(findings, { name: topology, kubectl: target, outputFolder }),
+    findings: withTarget([...findings, ...leftovers], { name: topology, kubectl: target, outputFolder }),
   };
 }
 

@@ -44,7 +44,7 @@ export function* receivingFindings(
   { transfer, bridge }: Pick<Observation, 'transfer' | 'bridge'>,
 ): Generator<Finding> {
   const { load, attached, phase, head, writer } = incarnation ?? {};
-  if (isRestoring(incarnation) && !transfer) {
+  if (isRestoring(incarnation) && (!transfer || transfer.isMover)) {
     yield {
       kind: 'error',
       message: `the topology is read-only, because a restore did not finish${load?.problem ? `: ${load.problem}` : ''}`,

@@ -64,7 +64,7 @@ export function* siteFindings(
     yield {
       kind: 'degraded',
       message: 'the other site cannot be reached',
-      fix: `check 'standbyOf' and the network; ${fix}`,
+      fix: `check 'standbyOf' and the network with ${fix}. If one site is no longer needed, see docs/disaster-recovery.md#remove-a-standby`,
     };
   } else if (bridge.state !== 'active' && !bridge.peer.hasMaster) {
     yield { kind: 'degraded', message: 'the active site has no master', fix: "Run 'cdkrs status' on the other site" };

@@ -3,7 +3,7 @@ import { COMPONENT } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
 import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
-import { hasCutOver } from '../../contract/writer.js';
+import { movedTo } from '../../contract/writer.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding } from './evaluation.js';
@@ -13,6 +13,8 @@ import { isReceiving } from './receiving.js';
 export interface ObservedTransfer extends Pick<MoverStatus, 'phase' | 'text'> {
   /** The pod that copies the data. */
   readonly pod: string;
+  /** Whether that pod is the mover, and not a restore Job. */
+  readonly isMover?: boolean;
 }
 
 type Query = (...command: string[]) => Promise<{ readonly isReply: boolean; readonly line: string }>;
@@ -48,14 +50,23 @@ export async function observeTransfer(
 export function* transferFindings(
   seen: ObservedTransfer | undefined,
   incarnation: Evaluation['incarnation'],
+  hasBridge: boolean,
 ): Generator<Finding> {
   const writer = incarnation?.writer;
-  if (!seen && writer && writer.role !== 'active' && hasCutOver(writer)) {
+  if (!seen && !hasBridge && movedTo(writer)) {
     yield {
       kind: 'error',
-      message: `the topology is read-only, because a cutover has moved its writes to ${writer.migration?.external}`,
+      message: `the topology is read-only, because a cutover has moved its writes to ${movedTo(writer)}`,
       fix: 'Uninstall the topology, or see docs/migration.md#make-the-topology-writable-again',
     };
+  } else if (writer?.isPending && seen?.phase === 'waiting') {
+    yield {
+      kind: 'error',
+      message: `a cutover was interrupted, so both sides may be read-only: ${seen.text}`,
+      fix: `The mover completes or undoes the cutover once it reaches both sides. Run kubectl logs ${seen.pod}`,
+    };
+  } else if (seen?.phase === 'moved' && isReceiving(incarnation) && !writer?.term) {
+    yield { kind: 'degraded', message: 'the topology is read-only, but has no record of a cutover', fix: seen.text };
   } else if (seen?.phase === 'no-writer') {
     yield { kind: 'error', message: 'no side of the migration accepts writes', fix: seen.text };
   } else if (seen?.phase === 'waiting') {
@@ -70,8 +81,8 @@ export function* transferFindings(
 async function queryMover(pod: string, query: Query): Promise<ObservedTransfer> {
   const { line } = await query('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(STATUS));
   const event = parseLogLine<MoverEvent>(line);
-  if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod };
-  return { pod, phase: 'waiting', text: line };
+  if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod, isMover: true };
+  return { pod, isMover: true, phase: 'waiting', text: line };
 }
 
 /** Reads the progress of a restore from the last event in its pod's log, because a Job has no status endpoint. */

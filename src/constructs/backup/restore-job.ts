@@ -16,7 +16,7 @@ import type { BackupLocation, ResolvedRestore } from './resolved.js';
  * @param own the location of the topology's own backups, which the pod checks for newer data
  */
 export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {
-  const side = { ...props, isFeeder: true, user: props.hasUsers ? ('mover' as const) : undefined };
+  const side = { ...props, user: props.hasUsers ? ('mover' as const) : undefined };
   const settings = variables({
     AGENT_PORT,
     FEED_PORT,

@@ -14,12 +14,6 @@ export interface TopologySide {
   readonly sentinelAddresses: readonly string[];
   /** The host name of each server pod, by ordinal. @default - none; the pod only needs the Sentinels' addresses */
   readonly servers?: readonly string[];
-  /**
-   * Whether the pod loads data by acting as the master of the head. With TLS, such a pod also needs the certificate's
-   * private key.
-   * @default false
-   */
-  readonly isFeeder?: boolean;
   readonly masterName: string;
   readonly secrets: Secrets;
   /** The ACL user to log in as. Its password is derived from the topology's password. @default - the default user */
@@ -57,11 +51,12 @@ export function topologyVariables({
 }
 
 export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
-  const { secrets, tls, isFeeder } = props;
+  const { secrets, tls } = props;
   return [
     ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
     ...(hasSeparateSentinelSecret(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
-    ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' && !isFeeder ? ['ca'] : undefined),
+    // The pod acts as the master of the head, so it always needs the certificate's private key.
+    ...tlsVolume('tls', tls?.secret, props, undefined),
   ];
 }
 

@@ -1,6 +1,5 @@
 import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
 import type { SiteStatus } from '../../contract/site.js';
-import { compareWriters } from '../../contract/writer.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { within } from '../../redis/timer.js';
 import { infoIn } from '../replication/query.js';
@@ -8,7 +7,7 @@ import { ReceivingTopology, type ReceivingTopologyOptions } from '../replication
 import type { SiteChange } from './decide/routine.js';
 import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
 import { PolledConnection } from './polled-connection.js';
-import { recordOf, type SiteReplies, summarize } from './summary.js';
+import { type SiteReplies, storingAgent, summarize } from './summary.js';
 
 /** The timeout for a reply from an agent or a server. A pod that is down delays each poll of the site by this long. */
 const REPLY_TIMEOUT_MS = 1000;
@@ -84,14 +83,10 @@ export class LocalSite {
    * Sends the site's new role and term (promotion counter) to one agent, from which the other agents copy them. The
    * agent refuses the change if the site has changed since it was polled.
    */
-  async save({ agents, infos, status, head = -1 }: ObservedSite, change: SiteChange): Promise<void> {
-    const { version, role } = status.record;
-    const isCurrent = (ordinal: number) =>
-      agents[ordinal] && compareWriters(recordOf(agents[ordinal]), status.record) === 0;
-    // The master's agent comes first, because it is the one that stops the writes.
-    const ordinal = (role === 'active' ? [masterIn(infos), ...agents.keys()] : [head]).find(isCurrent);
+  async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
+    const ordinal = storingAgent(agents, masterIn(infos), status.record);
     if (ordinal === undefined) throw new Error("No agent is ready to store this site's role.");
-    const writer = { ...change, version: version + 1 };
+    const writer = { ...change, version: status.record.version + 1 };
     await this.topology.order(ordinal, agents[ordinal] as IncarnationStatus, { order: 'writer', writer });
   }
 

@@ -1,11 +1,11 @@
 import { CLAIM_COMMAND, claimOf, SITE_COMMAND, type SiteStatus } from '../../contract/site.js';
-import type { Info } from '../../redis/info.js';
-import { canResume, includesHistory } from '../mover/decide/sync-plan.js';
-import { MirrorSync } from '../mover/sync/mirror-sync.js';
-import { Task } from '../mover/task.js';
+import type { ReplicationPosition } from '../../redis/info.js';
+import { canResume, type Info, includesHistory } from '../../redis/info.js';
 import { FeedServer, type FeedServerOptions, type ReplicaLink } from '../replication/feed-server.js';
-import { type ReplicationPosition, SourceLink } from '../replication/source-link.js';
+import { SourceLink } from '../replication/source-link.js';
+import { StreamMirror } from '../replication/stream-mirror.js';
 import { retry } from '../runtime/retry.js';
+import { Task } from '../runtime/task.js';
 import type { LocalSite } from './local-site.js';
 
 /**
@@ -83,7 +83,7 @@ export class PeerServer {
     if (source.position.replicationId !== replicationId) throw new Error('The replica has been promoted.');
     if (source.isFullSync) await link.fullSync(source.position, source.dump());
     else link.resume(source.position);
-    new MirrorSync(source, link, [], task);
+    new StreamMirror(source, link, [], task);
   }
 }
 

@@ -1,14 +1,14 @@
 import type { SiteStatus } from '../../contract/site.js';
 import type { Endpoint } from '../../redis/endpoint.js';
-import { MirrorSync } from '../mover/sync/mirror-sync.js';
-import { type Task, withTimeout } from '../mover/task.js';
 import { engineOf, sameDialect } from '../replication/engine.js';
 import { FeedServer, type FeedServerOptions } from '../replication/feed-server.js';
 import { checkCapacity } from '../replication/preflight.js';
 import { query, queryInfo } from '../replication/query.js';
 import type { ReceivingTopology } from '../replication/receiving-topology.js';
 import { SourceLink } from '../replication/source-link.js';
+import { StreamMirror } from '../replication/stream-mirror.js';
 import { errorCount } from '../replication/verify-copy.js';
+import { type Task, withTimeout } from '../runtime/task.js';
 
 const CONNECT_TIMEOUT_MS = 15_000;
 
@@ -60,5 +60,5 @@ export async function replicate(
     // The other bridge only continues once the dump is acknowledged.
     source.acknowledge(source.position.offset, true);
   } else link.resume(source.position);
-  new MirrorSync(source, link, [], task);
+  new StreamMirror(source, link, [], task);
 }

@@ -1,7 +1,7 @@
 import type { BridgeEvent, BridgeStatus, SiteStatus } from '../../contract/site.js';
-import { Task } from '../mover/task.js';
 import type { ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
+import { Task } from '../runtime/task.js';
 import { type ReplicationOptions, replicate } from './replicate.js';
 
 /**

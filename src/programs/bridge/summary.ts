@@ -66,8 +66,18 @@ export function summarize(
  * Returns the site's role and term (promotion counter) as stored by an agent. Until the bridge has stored them, the
  * role is derived from the topology's phase: `standby` while it is receiving data, and `active` otherwise.
  */
-export function recordOf({ writer, phase }: IncarnationStatus): WriterRecord {
+function recordOf({ writer, phase }: IncarnationStatus): WriterRecord {
   return writer ?? { version: 0, role: phase === 'receiving' ? 'standby' : 'active', term: 0 };
+}
+
+/**
+ * Returns the ordinal of the agent that must store the successor of `record`, if one is ready. The master's agent comes
+ * first, because it stops the writes. An active site has a head instead while it is being restored.
+ */
+export function storingAgent(agents: SiteReplies['agents'], master: number, record: WriterRecord): number | undefined {
+  const head = headAmong(agents) ?? -1;
+  const candidates = isActive(record) ? [master, head, ...agents.keys()] : [head];
+  return candidates.find((ordinal) => agents[ordinal] && compareWriters(recordOf(agents[ordinal]), record) === 0);
 }
 
 function isActive({ role }: WriterRecord): boolean {

@@ -1,9 +1,9 @@
 import { queryInfo, totalKeys } from '../replication/query.js';
 import type { ReplaceOptions } from '../replication/replace-data.js';
 import { deferred } from '../runtime/deferred.js';
+import { Task } from '../runtime/task.js';
 import type { Roles } from './roles.js';
 import type { SyncSession } from './sync/session.js';
-import { Task } from './task.js';
 
 export type DiscardOptions = Omit<ReplaceOptions, 'keys'>;
 

@@ -2,6 +2,7 @@ import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
 import { query } from '../replication/query.js';
 import type { Logger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
+import { type Task, withTimeout } from '../runtime/task.js';
 import type { CutoverStep, StepResult } from './decide/cutover.js';
 import { committed, type ResolvedOwnership } from './decide/ownership.js';
 import type { StreamPosition } from './decide/sync-plan.js';
@@ -10,7 +11,6 @@ import { MARKER_KEY } from './marker.js';
 import { Roles } from './roles.js';
 import { ServerConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
-import { type Task, withTimeout } from './task.js';
 import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
 import type { WriterStore } from './writer-store.js';
 

@@ -5,6 +5,7 @@ import { NO_HEAD, ReceivingTopology } from '../replication/receiving-topology.js
 import { prepareReplacement } from '../replication/replace-data.js';
 import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
+import { Task } from '../runtime/task.js';
 import { Attempt, type DiscardOptions } from './attempt.js';
 import { disconnectClients, disconnectFrom, disconnectWriters } from './clients.js';
 import type { CompareExtent } from './compare/compare.js';
@@ -21,7 +22,6 @@ import { HeadConnector } from './sync/head.js';
 import { Inbound } from './sync/inbound.js';
 import { hasCompleteCopy, startOutbound } from './sync/outbound.js';
 import type { SyncSession } from './sync/session.js';
-import { Task } from './task.js';
 import { WriterStore } from './writer-store.js';
 
 const MONITOR_INTERVAL_MS = 2000;

@@ -2,6 +2,7 @@ import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
 import { engineOf } from '../replication/engine.js';
 import { queryInfo } from '../replication/query.js';
 import type { Logger } from '../runtime/log.js';
+import { withTimeout } from '../runtime/task.js';
 import { assertCapacity } from './capacity.js';
 import { clientAddresses } from './clients.js';
 import { type CompareExtent, compare, describeComparison } from './compare/compare.js';
@@ -9,7 +10,6 @@ import { whyNotFenceable } from './fence.js';
 import type { Roles } from './roles.js';
 import type { ServerConnection } from './side.js';
 import type { SyncSession } from './sync/session.js';
-import { withTimeout } from './task.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
 

@@ -1,20 +1,15 @@
 import type { MigrationSide } from '../../contract/mover.js';
 import { hasCutOver, type Migration } from '../../contract/writer.js';
-import type { FeedServerOptions } from '../replication/feed-server.js';
-import type { ReceivingTopologyOptions } from '../replication/receiving-topology.js';
+import type { FeederOptions } from '../replication/feeder-settings.js';
 import type { ResolvedOwnership } from './decide/ownership.js';
 import { Fence } from './fence.js';
 import { MARKER_KEY, Marker } from './marker.js';
 import { onEachServer, ServerConnection, type SideConnection } from './side.js';
 
-export interface MoverOptions {
+export interface MoverOptions extends FeederOptions {
   readonly migration: Migration;
   /** The topology that the mover belongs to, and the external Redis in `migrateFrom` or `migrateTo`. */
   readonly sides: Readonly<Record<'topology' | 'external', SideConnection>>;
-  readonly topology: ReceivingTopologyOptions;
-  /** The IP address at which the head reaches the mover to replicate from it. */
-  readonly host: string;
-  readonly feed: FeedServerOptions;
 }
 
 /** The roles of the two sides until the next cutover. The `writer` accepts writes, and the `follower` holds a copy. */

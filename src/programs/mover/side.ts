@@ -8,7 +8,7 @@ import { type Info, type ListedReplica, parseInfo, replicasIn } from '../../redi
 import { describe, type Reply } from '../../redis/outcome.js';
 import { sentinelPeers } from '../../redis/sentinel.js';
 
-export type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
+type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
 export interface SideOptions {
   /** The name in messages, such as `source`. */

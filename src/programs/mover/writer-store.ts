@@ -48,7 +48,7 @@ export class WriterStore {
   }
 
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
-    const record = pending(ownership.record);
+    const record = pending(ownership);
     await this.store(ownership, record);
     // Wait now until the head's agent has stored the record. Otherwise the promotion would have to wait for it,
     // while writes are paused.

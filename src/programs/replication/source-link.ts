@@ -1,15 +1,9 @@
 import type { Socket } from 'node:net';
 import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
+import type { ReplicationPosition } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
 import { MalformedData } from './rdb/malformed.js';
 import { encodeCommands } from './resp.js';
-
-/** A point in a master's replication stream. */
-export interface ReplicationPosition {
-  readonly replicationId: string;
-  /** The number of bytes of the stream before this point. */
-  readonly offset: number;
-}
 
 export interface SourceLinkOptions {
   /** Requests a partial resync from this position. The source may still reply with a full sync. */

@@ -1,10 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Endpoint } from '../../redis/endpoint.js';
-import type { Info } from '../../redis/info.js';
+import type { Info, ReplicationPosition } from '../../redis/info.js';
 import { dataMemory, memoryProblem } from './preflight.js';
 import { keyCounts, queryInfo, totalKeys } from './query.js';
 import { LinkClosed } from './replica-link.js';
-import type { ReplicationPosition } from './source-link.js';
 
 /** The data that the servers of a receiving topology must hold. */
 export interface ExpectedCopy {

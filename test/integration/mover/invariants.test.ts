@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
+import { Link } from './support/link.js';
 import {
   acceptsWrites,
   podOf,
@@ -126,6 +127,24 @@ test(
     await expect(migration.cutOver()).rejects.toThrow('not in sync');
     await migration.cutOver('target', { force: true });
     expect([await target.ask('KEYS', '*'), await acceptsWrites(target)]).toEqual([['renamed'], true]);
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'a source that returns after a forced cutover is made read-only, and keeps its data',
+  async () => {
+    const [source, rehearsal] = await Promise.all([server(), receivingTopology()]);
+    const link = await Link.to(source);
+    await source.ask('SET', 'before', '1');
+    const migration = await new RunningMover(rehearsal, link).until('following');
+    link.cut();
+    await migration.until('waiting');
+    await migration.cutOver('target', { force: true });
+    await source.ask('SET', 'not copied', '2');
+    link.heal();
+    await migration.until('waiting', 'may hold the only copy');
+    expect([await acceptsWrites(source), await source.ask('DBSIZE')]).toEqual([false, 2]);
   },
   TIMEOUT_MS,
 );

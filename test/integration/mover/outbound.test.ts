@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { type MoverOptions, Roles } from '../../../src/programs/mover/roles.js';
 import { startOutbound } from '../../../src/programs/mover/sync/outbound.js';
-import { Task } from '../../../src/programs/mover/task.js';
+import { Task } from '../../../src/programs/runtime/task.js';
 import { differences } from '../../support/compare-servers.js';
 import { freePort } from '../../support/free-port.js';
 import { Application } from './support/application.js';

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import type { ObservedBridge } from '../../../src/cli/status/site.js';
 import { evaluationText } from '../../../src/cli/status/table.js';
+import type { MoverStatus } from '../../../src/contract/mover.js';
 import type { IncarnationStatus } from '../../../src/contract/receiving.js';
 import type { BridgeStatus } from '../../../src/contract/site.js';
+import type { WriterRecord } from '../../../src/contract/writer.js';
 import { siteStatus } from '../programs/bridge/status.js';
 import { type Deviation, observed } from './support/observed.js';
 
@@ -48,6 +50,28 @@ test.each([
 ])('%s is reported', (_, { verdict, findings }, expectedVerdict, message) => {
   expect(verdict).toBe(expectedVerdict);
   expect(findings[0]?.message).toContain(message);
+});
+
+const MIGRATION = { direction: 'to', external: 'new:6379', id: 'a', startTerm: 0 } as const;
+const DEMOTED = { version: 2, role: 'demoted', term: 1, migration: MIGRATION } as const;
+
+test.each<[string, WriterRecord | undefined, MoverStatus['phase'] | undefined, string]>([
+  ['after a cutover', DEMOTED, 'moved', 'healthy'],
+  ['after a cutover, without a mover', DEMOTED, undefined, 'unhealthy'],
+  ['during an interrupted cutover', { ...DEMOTED, isPending: true }, 'waiting', 'unhealthy'],
+  ['without a record of a cutover', undefined, 'moved', 'degraded'],
+  ['whose source is read-only too', undefined, 'no-writer', 'unhealthy'],
+])('the status of a read-only topology %s', (_, writer, phase, verdict) => {
+  const agent = { incarnation: { ...RECEIVING, writer } };
+  const members = observed({ servers: { 0: HEAD }, sentinels: [null, null, null], agents: [agent, agent, agent] });
+  expect(evaluate({ ...members, transfer: phase && { phase, text: '', pod: 'mover' } }).verdict).toBe(verdict);
+});
+
+test('deleting a leftover volume is advised only while the topology works', () => {
+  const leftovers = [{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data-cache-3' } }];
+  const textOf = (deviation: Deviation) => evaluationText(evaluate({ ...observed(deviation), leftovers }));
+  expect(textOf({})).toContain('kubectl delete');
+  expect(textOf({ servers: { 0: null } })).not.toContain('kubectl delete');
 });
 
 const STANDBY: BridgeStatus = {

@@ -33,7 +33,6 @@ export function addMover(context: TopologyContext, mounts: Mounts): void {
     ...feederProps(context, mounts),
     external,
     direction: migrateFrom ? 'from' : 'to',
-    isFeeder: true,
   });
 }
 
@@ -49,7 +48,6 @@ export function addBridge(context: TopologyContext, mounts: Mounts): void {
   new BridgeDeployment(context.scope, 'Bridge', {
     ...feederProps(context, mounts),
     otherSite: standbyOf,
-    isFeeder: true,
   });
 }
 

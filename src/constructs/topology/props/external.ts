@@ -17,7 +17,7 @@ export interface ExternalProps {
   readonly migrateFrom?: ExternalRedis;
   /**
    * An empty Redis or Valkey to migrate to. The topology's data is copied to this target. After `cdkrs cutover`, the
-   * target accepts writes instead of the topology.
+   * target accepts writes instead of the topology. Add this setting to a running topology: a new one starts read-only.
    * @default - no migration
    */
   readonly migrateTo?: ExternalRedis;

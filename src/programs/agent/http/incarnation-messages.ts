@@ -131,6 +131,7 @@ function parseMigration(value: unknown): RecordedMigration {
     external: text(fields, 'external'),
     id: text(fields, 'id', ID),
     startTerm: integer(fields, 'startTerm', 0, MAX_TERM),
+    ...(fields.origin !== undefined && { origin: text(fields, 'origin') }),
   };
 }
 

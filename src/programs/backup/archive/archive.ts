@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
-import { type ReplicationPosition, SourceLink } from '../../replication/source-link.js';
+import type { ReplicationPosition } from '../../../redis/info.js';
+import { SourceLink } from '../../replication/source-link.js';
 import type { Logger } from '../../runtime/log.js';
 import { Backoff } from '../../runtime/retry.js';
 import { folderOf } from '../catalog.js';

@@ -1,5 +1,6 @@
+import type { ReplicationPosition } from '../../../redis/info.js';
 import { CommandFramer, type Frame } from '../../replication/framer.js';
-import type { ReplicationPosition, SourceLink } from '../../replication/source-link.js';
+import type { SourceLink } from '../../replication/source-link.js';
 import { OpenSegment } from './open-segment.js';
 import type { Segment } from './segments.js';
 

@@ -1,7 +1,6 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { Info } from '../../../redis/info.js';
+import type { Info, ReplicationPosition } from '../../../redis/info.js';
 import { queryInfo } from '../../replication/query.js';
-import type { ReplicationPosition } from '../../replication/source-link.js';
 import type { BackupSource } from '../source.js';
 
 export interface StartPoint {

@@ -1,5 +1,5 @@
 import { type BridgeState, claimOf, includesPosition, lastSecond, type SiteStatus } from '../../../contract/site.js';
-import { newPair, outranks, type WriterClaim, type WriterRecord } from '../../../contract/writer.js';
+import { movedTo, newPair, outranks, type WriterClaim, type WriterRecord } from '../../../contract/writer.js';
 
 /**
  * The new role and term (promotion counter) to store for a site. The version number is added when the change is saved.
@@ -89,6 +89,9 @@ function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineS
 
 /** Names the site with the later data. A promotion deletes nothing: the other site follows only if it loses no data. */
 function adviseOnPromotion(site: SiteStatus, peer: SiteStatus): string {
+  const external = movedTo(site.record) ?? movedTo(peer.record);
+  if (external)
+    return `A cutover has moved the writes to ${external}: see docs/migration.md#make-the-topology-writable-again.`;
   if (site.servers === 0 || peer.servers === 0)
     return 'Start the servers of both sites, so that their data can be compared.';
   const lead =
@@ -158,7 +161,10 @@ export function following({ record }: SiteStatus, peer: SiteStatus): SiteChange 
   return { role: 'standby', term: Math.max(record.term, peer.record.term), pair: peer.record.pair, follows: peer.id };
 }
 
-/** Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data. */
+/**
+ * Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data.
+ * It also keeps its pair, by which its agents recognize the record if their data set IDs differ.
+ */
 export function fenced({ record }: SiteStatus, peer: Pick<WriterClaim, 'record'>): SiteChange {
-  return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: peer.record.pair ?? record.pair };
+  return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: record.pair ?? peer.record.pair };
 }

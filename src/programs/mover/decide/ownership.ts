@@ -1,7 +1,8 @@
-import { headAmong, type IncarnationRecord, type IncarnationStatus } from '../../../contract/receiving.js';
+import { headAmong, type IncarnationRecord, type IncarnationStatus, isRestoring } from '../../../contract/receiving.js';
 import {
   hasCutOver,
   isSameWriter,
+  isSiteRecord,
   type Migration,
   newestWriter,
   promoted,
@@ -19,6 +20,8 @@ export interface ResolvedOwnership {
   readonly record: MoverRecord;
   /** Whether the topology is read-only, and the external Redis is the side that accepts writes. */
   readonly isReceiving: boolean;
+  /** The replication ID of the external Redis that a read-only topology has copied. */
+  readonly origin?: string;
   /** The ordinal of the server that receives the data. Undefined during an election, and after the promotion. */
   readonly head?: number;
   /**
@@ -57,7 +60,9 @@ export function ownershipOf(agents: readonly (AgentState | undefined)[], migrati
   if (!isMajority(holders) || (!isActive && holders.some(({ phase }) => phase !== 'receiving'))) {
     return unknown('The topology is starting, or is changing its role.');
   }
-  if (stored?.role === 'active' && !isActive) return unknown('The topology is being restored.');
+  if (members.some(isRestoring) || (stored?.role === 'active' && !isActive))
+    return unknown('The topology is being restored.');
+  if (!isActive && isSiteRecord(stored)) return unknown("The topology is a read-only site. Add 'standbyOf' again.");
   // The record only applies to the address that the writes were moved to. A server at another address may hold unrelated
   // data.
   const earlier = stored?.migration;
@@ -79,15 +84,16 @@ export function ownershipOf(agents: readonly (AgentState | undefined)[], migrati
   // A promotion is final once two servers have recorded it. Among three servers, no other head can be elected after that.
   const needsAll = head === undefined || agents.length > 3;
   const witnesses = [...agents.keys()].filter((ordinal) => needsAll || agents[ordinal]?.head === head);
-  return { kind: 'known', id, record, isReceiving: !isActive, head, witnesses };
+  const origin = agents[head ?? -1]?.load?.source;
+  return { kind: 'known', id, record, isReceiving: !isActive, origin, head, witnesses };
 }
 
 function unknown(reason: string): Ownership {
   return { kind: 'unknown', reason };
 }
 
-export function pending(record: MoverRecord): MoverRecord {
-  return { ...record, version: record.version + 1, isPending: true };
+export function pending({ record, origin = record.migration.origin }: ResolvedOwnership): MoverRecord {
+  return { ...record, version: record.version + 1, migration: { ...record.migration, origin }, isPending: true };
 }
 
 export function aborted({ isPending: _, ...record }: MoverRecord): MoverRecord {

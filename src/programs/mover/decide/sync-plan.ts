@@ -1,5 +1,4 @@
 import { hasCutOver, type WriterRecord } from '../../../contract/writer.js';
-import type { Info } from '../../../redis/info.js';
 
 /** A point in the replication stream of the side that accepts writes. */
 export interface StreamPosition {
@@ -45,6 +44,8 @@ export interface FollowerObservation {
   readonly hasData: boolean;
   /** Whether this migration has written the checkpoint key, which shows that it has also written the data. */
   readonly isOwnCopy: boolean;
+  /** Whether the master still has the replication ID that it had when the topology copied it. */
+  readonly isOrigin: boolean;
   /** Whether a user has asked to delete the copy and start again. */
   readonly isDiscarded: boolean;
 }
@@ -52,46 +53,23 @@ export interface FollowerObservation {
 export type SyncPlan =
   | { readonly action: 'resume'; readonly checkpoint: Checkpoint; readonly shouldFence: boolean }
   | { readonly action: 'copy'; readonly shouldFence: boolean }
-  | { readonly action: 'refuse' };
+  | { readonly action: 'refuse'; readonly shouldFence: boolean; readonly mayDiscard: boolean };
 
 /**
  * Decides whether to resume copying to a master, to copy everything, or to refuse. Existing data on that master is
  * deleted only if a user has asked for it. Before the first cutover, the data must also be this migration's copy: the
  * topology may have lost the record of a cutover that made that master the only writer.
  *
- * After the first cutover, the plan also makes that master read-only for
- * applications (`shouldFence`).
+ * After the first cutover, the plan also makes that master read-only for applications (`shouldFence`). That includes a
+ * source that returns after a forced cutover, but no server that may be unrelated to the migration.
  */
-export function planSync({ record, checkpoint, hasData, isOwnCopy, isDiscarded }: FollowerObservation): SyncPlan {
+export function planSync(observed: FollowerObservation): SyncPlan {
+  const { record, checkpoint, hasData, isOwnCopy, isOrigin, isDiscarded } = observed;
   const isAfterCutover = hasCutOver(record);
-  if (isDiscarded && (isAfterCutover || isOwnCopy || !hasData)) return { action: 'copy', shouldFence: isAfterCutover };
+  const mayDiscard = isAfterCutover || isOwnCopy || !hasData;
+  if (isDiscarded && mayDiscard) return { action: 'copy', shouldFence: isAfterCutover };
   if (checkpoint) return { action: 'resume', checkpoint, shouldFence: isAfterCutover };
   // After a cutover, an empty server at the same address may be a new one that has nothing to do with the migration.
   if (!hasData && !isAfterCutover) return { action: 'copy', shouldFence: false };
-  return { action: 'refuse' };
-}
-
-type Position = Omit<StreamPosition, 'database'>;
-
-/**
- * Whether a server's replication history includes the given position, so that the server has every write up to it.
- * False for a server that restarted empty or from an older snapshot.
- * @param info the server's `INFO replication`
- */
-export function includesHistory(info: Info, { replicationId, offset }: Position): boolean {
-  if (info.get('master_replid') === replicationId) return true;
-  return info.get('master_replid2') === replicationId && offset < Number(info.get('second_repl_offset'));
-}
-
-/**
- * Whether a server would grant a partial resync. This is computed from `INFO`, because a `PSYNC` that cannot be granted
- * starts an expensive full sync.
- */
-export function canResume(info: Info, position: Position): boolean {
-  return (
-    includesHistory(info, position) &&
-    info.get('repl_backlog_active') === '1' &&
-    position.offset + 1 >= Number(info.get('repl_backlog_first_byte_offset')) &&
-    position.offset <= Number(info.get('master_repl_offset'))
-  );
+  return { action: 'refuse', shouldFence: isAfterCutover && isOrigin, mayDiscard };
 }

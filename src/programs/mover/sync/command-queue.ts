@@ -1,7 +1,7 @@
 import { CommandFramer, Frame } from '../../replication/framer.js';
 import type { SourceLink } from '../../replication/source-link.js';
+import type { Task } from '../../runtime/task.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
-import type { Task } from '../task.js';
 
 /** A whole command of the replication stream. */
 export interface StreamCommand {

@@ -1,9 +1,9 @@
 import { Untranslatable } from '../../replication/engine.js';
 import type { SourceLink } from '../../replication/source-link.js';
 import type { CommandTranslator } from '../../replication/translate-command.js';
+import type { Task } from '../../runtime/task.js';
 import type { Checkpoint, StreamPosition } from '../decide/sync-plan.js';
 import type { ServerConnection } from '../side.js';
-import type { Task } from '../task.js';
 import { CommandQueue } from './command-queue.js';
 import { DirtyKeys, keyId } from './dirty-keys.js';
 import type { KeyFinder } from './key-finder.js';

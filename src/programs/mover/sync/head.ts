@@ -4,12 +4,12 @@ import { FeedServer } from '../../replication/feed-server.js';
 import { queryInfo } from '../../replication/query.js';
 import type { ReceivingTopology } from '../../replication/receiving-topology.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
+import { NeedsTranslation } from '../../replication/stream-mirror.js';
 import { errorCount, InvalidCopy } from '../../replication/verify-copy.js';
+import { type Task, withTimeout } from '../../runtime/task.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 import type { MoverOptions } from '../roles.js';
-import { type Task, withTimeout } from '../task.js';
 import type { WriterStore } from '../writer-store.js';
-import { NeedsTranslation } from './mirror-sync.js';
 import type { Follower, Sync } from './session.js';
 
 const CONNECT_TIMEOUT_MS = 15_000;

@@ -1,26 +1,27 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { Info } from '../../../redis/info.js';
+import type { ReplicationPosition } from '../../../redis/info.js';
+import { canResume, type Info } from '../../../redis/info.js';
 import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
 import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
 import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
-import { type ReplicationPosition, SourceLink, SyncRefused } from '../../replication/source-link.js';
+import { SourceLink, SyncRefused } from '../../replication/source-link.js';
+import { NeedsTranslation } from '../../replication/stream-mirror.js';
 import { errorCount } from '../../replication/verify-copy.js';
 import { retry } from '../../runtime/retry.js';
+import type { Task } from '../../runtime/task.js';
 import { ByteClient } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
-import { describeStaleCopy } from '../decide/advice.js';
-import { canResume, includesHistory } from '../decide/sync-plan.js';
+import { whyNotReceive } from '../decide/advice.js';
 import { isCommandUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
-import type { Task } from '../task.js';
 import { ChangedKeys } from './changes.js';
 import { type HeadConnector, type HeadLink, ReceivingFollower } from './head.js';
 import { KeyReader } from './key-reader.js';
 import { KeySync } from './key-sync.js';
 import { LinkSink } from './link-sink.js';
-import { MirrorSync, NeedsTranslation } from './mirror-sync.js';
+import { MirrorSync } from './mirror-sync.js';
 import { NeedsOperator, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
 
@@ -121,21 +122,15 @@ export class Inbound {
   private async assertSourceHasAllWrites(roles: Roles, source: Info): Promise<boolean> {
     const infos = await Promise.all(roles.options.topology.servers.map(queryInfo));
     const keys = Math.max(...infos.map(totalKeys));
-    if (keys === 0) return false;
     const { load } = await this.head.topology.status();
-    const recorded = { replicationId: load?.source ?? '', offset: Number.POSITIVE_INFINITY };
-    const known = [
-      recorded,
+    const positions = [
       positionOf(infos[this.head.topology.headOrdinal] as Info),
       ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
     ];
-    if (known.some((position) => includesHistory(source, position))) return true;
-    const problem =
-      load === undefined
-        ? `The ${roles.writerName} took over without the last writes of the ${roles.followerName}.`
-        : `The ${roles.writerName} has restarted or was replaced.`;
-    const copy = { keys, writerKeys: totalKeys(source), isContained: false, isComplete: load?.state === 'complete' };
-    throw new NeedsOperator(`${problem} ${describeStaleCopy({ ...copy, side: roles.followerName })}`);
+    const sides = { side: roles.followerName, keys, writerKeys: totalKeys(source) };
+    const refusal = whyNotReceive(sides, load, positions, source);
+    if (refusal) throw new NeedsOperator(refusal);
+    return keys > 0;
   }
 
   private replicate(attempt: Attempt): Promise<Started> {

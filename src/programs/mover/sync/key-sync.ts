@@ -1,9 +1,9 @@
 import type { Reply } from '../../../redis/outcome.js';
+import type { Task } from '../../runtime/task.js';
 import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { pairsOf } from '../compare/digest.js';
 import { nullIfUnavailable } from '../refusal.js';
 import type { ServerConnection } from '../side.js';
-import type { Task } from '../task.js';
 import { ANY_DATABASE, type ChangedKeys } from './changes.js';
 import { keyId } from './dirty-keys.js';
 import type { KeyRef } from './key-finder.js';

@@ -1,18 +1,24 @@
+import { canResume, includesHistory } from '../../../redis/info.js';
 import { engineOf } from '../../replication/engine.js';
 import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { peekHeader } from '../../replication/rdb/header.js';
 import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
+import type { Task } from '../../runtime/task.js';
 import { ByteClient, bufferOf, ServerError } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
-import { describeStaleCopy, type StaleCopy } from '../decide/advice.js';
-import { type Checkpoint, canResume, includesHistory, planSync } from '../decide/sync-plan.js';
+import {
+  type CountedSides,
+  describeForeignData,
+  describeLostStream,
+  describeOccupiedTarget,
+} from '../decide/advice.js';
+import { type Checkpoint, planSync } from '../decide/sync-plan.js';
 import { whyNotFenceable } from '../fence.js';
 import { MARKER_KEY } from '../marker.js';
 import { nullIfUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
 import type { ServerConnection } from '../side.js';
-import type { Task } from '../task.js';
 import { evictionCount } from './evictions.js';
 import { ExpiryProbes } from './expiry-probes.js';
 import { fenceFollower, MasterFollower } from './master-follower.js';
@@ -34,15 +40,17 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     checkpoint: roles.marker.decode(marker),
     hasData,
     isOwnCopy: roles.marker.isOwn(marker),
+    isOrigin: (await observer.info('replication')).get('master_replid') === roles.ownership.record.migration.origin,
     isDiscarded,
   });
-  if (plan.action === 'refuse') {
-    const problem = `The ${roles.followerName} is not a copy of the ${roles.writerName}.`;
-    throw await needsOperator(roles, problem, { isContained: marker === roles.marker.incomplete, isComplete: false });
-  }
-
   const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
   if (isFenced) await fenceFollower(roles, observer);
+  if (plan.action === 'refuse') {
+    const sides = await countKeys(roles);
+    const isUnfinished = marker === roles.marker.incomplete;
+    throw new NeedsOperator(plan.mayDiscard ? describeForeignData(sides, isUnfinished) : describeOccupiedTarget(sides));
+  }
+
   const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
   // Every transaction fails if another client has changed MARKER_KEY, so two movers can never both apply the same
   // commands.
@@ -57,10 +65,8 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (plan.action === 'resume') {
     checkpoint = plan.checkpoint;
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
-    const isContained = includesHistory(info, checkpoint.applied);
-    const problem = `The ${roles.writerName} has restarted, or can no longer send the writes that the ${roles.followerName} has missed.`;
-    const lost = () => needsOperator(roles, problem, { isContained, isComplete: true });
-    if (!canResume(info, checkpoint.clean) || !isContained) throw await lost();
+    const lost = async () => new NeedsOperator(describeLostStream(await countKeys(roles), plan.checkpoint, info));
+    if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw await lost();
     link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));
     if (link.isFullSync) throw await lost();
   } else {
@@ -97,14 +103,10 @@ async function readMarker(client: ByteClient): Promise<unknown> {
   return (await client.ask('TYPE', MARKER_KEY)) === 'string' ? client.ask('GET', MARKER_KEY) : null;
 }
 
-async function needsOperator(
-  { writer, follower, followerName: side }: Roles,
-  problem: string,
-  copy: Pick<StaleCopy, 'isContained' | 'isComplete'>,
-): Promise<NeedsOperator> {
+async function countKeys({ writer, follower, followerName: side }: Roles): Promise<CountedSides> {
   const count = async (master: ServerConnection) => totalKeys(await master.info('keyspace'));
   const [writerKeys, keys] = await Promise.all([writer.onMaster(count), follower.onMaster(count)]);
-  return new NeedsOperator(`${problem} ${describeStaleCopy({ ...copy, side, keys, writerKeys })}`);
+  return { side, keys, writerKeys };
 }
 
 async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommands>, task: Task): Promise<void> {

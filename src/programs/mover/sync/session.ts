@@ -1,7 +1,7 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
+import type { Task } from '../../runtime/task.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 import type { ServerConnection } from '../side.js';
-import type { Task } from '../task.js';
 
 /** Forwards the writes of one side to the other side. */
 export interface Sync {

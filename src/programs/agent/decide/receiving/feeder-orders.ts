@@ -6,7 +6,7 @@ import {
   type ReceiveOrder,
   STALE_NONCE,
 } from '../../../../contract/receiving.js';
-import { hasCutOver, isSiteRecord } from '../../../../contract/writer.js';
+import { isSiteRecord, movedTo } from '../../../../contract/writer.js';
 import { event } from '../../events.js';
 import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
@@ -117,8 +117,8 @@ function whyNotImport(observed: ReceivingState, record: IncarnationRecord, order
   if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
     return "The topology has 'standbyOf', so it only accepts data while it is the standby, and only the other site's data set.";
   }
-  if (order.order === 'promote' && writer && writer.role !== 'active' && hasCutOver(writer) && !writer.isPending) {
-    return `A cutover has moved the topology's writes to ${writer.migration?.external}.`;
+  if (order.order === 'promote' && movedTo(writer) && !writer?.isPending) {
+    return `A cutover has moved the topology's writes to ${movedTo(writer)}.`;
   }
   return undefined;
 }

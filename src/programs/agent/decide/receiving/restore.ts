@@ -9,7 +9,7 @@ import { freshInfo, localServer } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, reply, waitOrRefuse } from './order-steps.js';
 import { save } from './phase.js';
 import { whyNotReplaceLocal } from './replace.js';
-import { type ReceivingState, WATCH_PEERS } from './state.js';
+import { headOf, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /**
  * Executes or refuses the order that begins an in-place restore. Only the master or the head accepts it, if there is one.
@@ -43,7 +43,7 @@ export function beginRestore(context: OrderContext, order: OrderOf<'restore'>): 
  *
  * | Condition | Action |
  * |---|---|
- * | A server is restoring this pod's data set, and no master has been elected since it began | Join the restore |
+ * | A server is restoring this pod's data set, and is the head, or no master has been elected since it began | Join the restore |
  * | A majority of the servers is restoring | Join the restore |
  * | This pod is restoring, but a master of a later epoch has another data set | Abandon the restore |
  * | This pod has only a Sentinel and is restoring, but a majority of the servers has another data set | Abandon the restore |
@@ -51,7 +51,7 @@ export function beginRestore(context: OrderContext, order: OrderOf<'restore'>): 
 export function decideRestore(observed: ReceivingState): Step<undefined> {
   const { record, isSaving, mayRestore } = observed.incarnation;
   const noAction = idle(undefined, 'no restore begins or expires', mayRestore ? WATCH_PEERS : undefined);
-  if (!record || isSaving || record.phase === 'promoting') return noAction;
+  if (!record || isSaving) return noAction;
   const restoring = serverRecords(observed).filter((peer) => isRestoring(peer) && peer.id !== record.id);
   const begun = restoring.find((peer) => isCurrent(observed, peer) || isOfMajority(observed, peer));
   if (begun) return save(asRestoring(record, begun), 'restore-joined');
@@ -80,9 +80,11 @@ function serverRecords({ plan, incarnation }: ReceivingState): IncarnationRecord
   return plan.servers.flatMap((address) => incarnation.peers.get(address)?.record ?? []);
 }
 
-function isCurrent({ incarnation, epochRecord }: ReceivingState, { load }: IncarnationRecord): boolean {
-  const { id, epoch = -1 } = load?.replaces ?? {};
-  return id === incarnation.record?.id && epochRecord !== undefined && epochRecord.term.epoch <= epoch;
+function isCurrent(observed: ReceivingState, peer: IncarnationRecord): boolean {
+  const { plan, incarnation, epochRecord } = observed;
+  const { id, epoch = -1 } = peer.load?.replaces ?? {};
+  const isHead = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record === peer;
+  return id === incarnation.record?.id && epochRecord !== undefined && (epochRecord.term.epoch <= epoch || isHead);
 }
 
 function isOfMajority(observed: ReceivingState, { id, phase }: IncarnationRecord): boolean {

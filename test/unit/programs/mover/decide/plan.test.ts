@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest';
 import type { IncarnationRecord, Phase } from '../../../../../src/contract/receiving.js';
 import type { Migration, WriterRecord } from '../../../../../src/contract/writer.js';
-import { describeStaleCopy } from '../../../../../src/programs/mover/decide/advice.js';
+import {
+  describeForeignData,
+  describeLostStream,
+  whyNotReceive,
+} from '../../../../../src/programs/mover/decide/advice.js';
 import { ownershipOf } from '../../../../../src/programs/mover/decide/ownership.js';
-import { includesHistory, planSync } from '../../../../../src/programs/mover/decide/sync-plan.js';
+import { planSync } from '../../../../../src/programs/mover/decide/sync-plan.js';
+import { includesHistory } from '../../../../../src/redis/info.js';
 
 const FROM: Migration = { direction: 'from', external: 'old' };
 const TO: Migration = { direction: 'to', external: 'new' };
@@ -65,32 +70,50 @@ test.each([
   ['a target with data', { term: 0 }, {}, { action: 'refuse' }],
   ['a marker without a cutover', { term: 0 }, { checkpoint }, { action: 'resume', shouldFence: false }],
   ['a marker after a cutover', {}, { checkpoint }, { action: 'resume', shouldFence: true }],
-  ['an empty server after a cutover', {}, { hasData: false }, { action: 'refuse' }],
+  ['an empty server after a cutover', {}, { hasData: false }, { action: 'refuse', shouldFence: false }],
+  ['a source that returns after a forced cutover', {}, { isOrigin: true }, { action: 'refuse', shouldFence: true }],
+  ['a marker without a valid signature', {}, { isOwnCopy: true }, { action: 'refuse', shouldFence: false }],
   ['a discard request', {}, { isDiscarded: true }, { action: 'copy', shouldFence: true }],
   ['a request to discard an earlier copy', { term: 0 }, { isDiscarded: true, isOwnCopy: true }, { action: 'copy' }],
   ['a request to discard other data', { term: 0 }, { isDiscarded: true }, { action: 'refuse' }],
 ] as const)('the plan for %s', (_, fields, observed, expected) => {
   expect(
-    planSync({ record: record(fields), hasData: true, isOwnCopy: false, isDiscarded: false, ...observed }),
+    planSync({
+      record: record(fields),
+      hasData: true,
+      isOwnCopy: false,
+      isOrigin: false,
+      isDiscarded: false,
+      ...observed,
+    }),
   ).toMatchObject(expected);
 });
 
+const SIDES = { side: 'target', keys: 9, writerKeys: 1 } as const;
+const NO_WRITER_KEYS = { ...SIDES, writerKeys: 0 };
+const [SAME, RESTARTED] = [new Map([['master_replid', 'a']]), new Map([['master_replid', 'b']])];
+const [DISCARD, FORCE] = ['cdkrs cutover --discard target', 'cdkrs cutover --force'];
+
 test.each([
-  ['an empty copy', { keys: 0 }, 'cdkrs cutover --discard target'],
-  ['a copy that has only fallen behind', { isContained: true }, 'cdkrs cutover --discard target'],
-  ['a copy of an empty source', { writerKeys: 0 }, 'cdkrs cutover --force'],
-  ['other data and an empty source', { writerKeys: 0, isComplete: false }, undefined],
-  ['a copy of a source that has restarted', {}, undefined],
-])('the advice for %s', (_, changes, command) => {
-  const text = describeStaleCopy({
-    side: 'target',
-    keys: 9,
-    writerKeys: 1,
-    isContained: false,
-    isComplete: true,
-    ...changes,
-  });
-  expect(/'(cdkrs.*)'/.exec(text)?.[1]).toBe(command);
+  ['an empty server', describeForeignData({ ...SIDES, keys: 0 }, false), DISCARD],
+  ['an interrupted copy', describeForeignData(SIDES, true), DISCARD],
+  ['other data', describeForeignData(SIDES, false), undefined],
+  ['other data and an empty source', describeForeignData(NO_WRITER_KEYS, false), undefined],
+  ['a copy that has only fallen behind', describeLostStream(SIDES, checkpoint, SAME), DISCARD],
+  ['a copy of a source that has restarted', describeLostStream(SIDES, checkpoint, RESTARTED), undefined],
+  ['a copy of an empty source', describeLostStream(NO_WRITER_KEYS, checkpoint, RESTARTED), FORCE],
+  [
+    'a topology with a complete copy',
+    whyNotReceive(NO_WRITER_KEYS, { source: 'a', state: 'complete' }, [], RESTARTED),
+    FORCE,
+  ],
+  [
+    'a topology with a partial copy',
+    whyNotReceive(NO_WRITER_KEYS, { source: 'a', state: 'loading' }, [], RESTARTED),
+    undefined,
+  ],
+])('the advice for %s', (_, text, command) => {
+  expect(/'(cdkrs.*)'/.exec(`${text}`)?.[1]).toBe(command);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
-import { deferred } from '../runtime/deferred.js';
+import { deferred } from './deferred.js';
 
 /** A group of background loops and connections that stop together. The first failure stops all of them. */
 export class Task {
@@ -14,7 +14,7 @@ export class Task {
   readonly ended = this.end.promise;
   readonly signal: AbortSignal = this.controller.signal;
 
-  stop(reason = new Error('The mover stopped copying.')): void {
+  stop(reason = new Error('The task was stopped.')): void {
     this.controller.abort(reason);
     this.end.resolve(reason);
     for (const cleanup of this.cleanups.splice(0)) cleanup();
