@@ -51,6 +51,17 @@ it(
   },
 );
 
+it('a promoted site keeps its term through a restore, so the lost site returns read-only', TIMEOUT, async () => {
+  const [[east, west], backup] = await Promise.all([startSites(BACKED_UP), backupWithKeys(2)]);
+  await east.crash();
+  await west.send({ command: 'force-promote' });
+  expect(await runRestoreJob(await inPlaceOptions(west.rehearsal, backup))).toMatchObject({ keys: 2 });
+  east.startWriting();
+  east.start();
+  await east.until('blocked', 'was fenced');
+  expect([east.acknowledged.size, await west.onMaster('SET', 'live', 'value')]).toEqual([0, 'OK']);
+});
+
 it(
   'an active site is restored with its bridge running, and the standby keeps its data until it follows',
   TIMEOUT,
