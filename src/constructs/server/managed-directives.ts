@@ -45,6 +45,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
     'A topology has the standard 16 databases. With more, servers with default settings could not load its data.',
   maxmemory: "Set the top-level 'maxmemory' instead, which is checked against 'memory'.",
   'maxmemory-policy': "Set 'maxmemoryPolicy' instead.",
+  'io-threads': "Set 'ioThreads' instead, which is checked against the CPU request.",
   'maxmemory-clients': "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
   'client-output-buffer-limit':
     "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",

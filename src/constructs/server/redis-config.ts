@@ -48,6 +48,8 @@ export interface RedisConfigProps extends BudgetOptions {
   readonly minReplicasToWrite: number;
   /** The value of `min-replicas-max-lag`. It is ignored if `minReplicasToWrite` is 0. */
   readonly maxLag: Duration;
+  /** The value of `io-threads`. @default 1 */
+  readonly ioThreads?: number;
   /** The user's directives. They replace default directives of the same name. @default - none */
   readonly redisConfig?: RedisDirectives;
   /** The modules to load. @default - none */
@@ -75,6 +77,7 @@ export class RedisConfig {
       ['shutdown-timeout', 20],
       // Anything that blocks the server for 100 ms, such as a slow disk, then appears in `LATENCY LATEST`.
       ['latency-monitor-threshold', 100],
+      ...this.ioThreads(),
       ...this.lazyFree(),
       ...this.memory(),
       ...this.persistence(),
@@ -85,6 +88,11 @@ export class RedisConfig {
     const own = directives.filter(([name]) => !custom.some(([other]) => other === name));
     const supported = [...own, ...custom].filter(([name]) => supports(name, kind, version));
     return supported.map(([name, value]) => `${name} ${value}\n`).join('');
+  }
+
+  private ioThreads(): Directive[] {
+    const { ioThreads = 1 } = this.props;
+    return ioThreads > 1 ? [['io-threads', ioThreads]] : [];
   }
 
   private userDirectives(): Directive[] {

@@ -45,6 +45,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   maxmemory: 'maxmemory: 50%',
   maxmemoryPolicy: 'maxmemoryPolicy: allkeys-lfu',
   replicationBacklog: 'replicationBacklog: 100Mi',
+  ioThreads: ['resources: { redis: { cpu: 4 } }', 'resources: { redis: { cpu: 4 } }\nioThreads: 4'],
   redisConfig: 'redisConfig: { hz: 20 }',
   modules: 'modules: [redisbloom]',
   ...ofAnotherRedis('migrateFrom'),

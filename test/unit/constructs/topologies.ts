@@ -69,6 +69,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
   },
   spread: { nodes: Spread.PREFERRED, zones: Spread.REQUIRED },
   maxmemoryPolicy: 'volatile-lfu',
+  ioThreads: 2,
   maxmemory: Maxmemory.of(Size.gibibytes(5)),
   replicationBacklog: Size.mebibytes(200),
   redisConfig: { 'slowlog-max-len': 512, hz: 20, 'tcp-keepalive': 30 },

@@ -57,6 +57,7 @@ failover:
   pollPeriods: { info: 1s, ask: 500ms, ping: 500ms }
 spread: { nodes: preferred, zones: required }
 maxmemoryPolicy: volatile-lru
+ioThreads: 2
 maxmemory: 70%
 replicationBacklog: 100Mi
 redisConfig: { hz: 20, activedefrag: true, notify-keyspace-events: Ex, rename-command: ['FLUSHALL ""'] }
@@ -142,6 +143,7 @@ annotations: { contact: shop@example.com }
     },
     spread: { nodes: Spread.PREFERRED, zones: Spread.REQUIRED },
     maxmemoryPolicy: 'volatile-lru',
+    ioThreads: 2,
     resources: {
       redis: { cpu: '2', requests: { memory: Size.gibibytes(1) }, limits: { cpu: '4' } },
       sentinel: { cpu: '100m', memory: Size.mebibytes(64) },

@@ -2,7 +2,7 @@ import { supportedSince, supports } from '../../../contract/engine/directives.js
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
 import { describeValue, isMapping, type ValueKind } from '../../schema/value-kind.js';
-import { choice, listOf } from '../../schema/values.js';
+import { choice, count, listOf } from '../../schema/values.js';
 import {
   MODULES,
   MODULES_SINCE,
@@ -31,6 +31,7 @@ import { type BacklogProps, backlogBytes, backlogKeys, backlogRules } from './ba
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
+import { millicores } from './resource-defaults.js';
 import type { ResourceSettings } from './resources.js';
 
 /** The props for the Redis configuration. */
@@ -50,6 +51,12 @@ export interface RedisProps extends BacklogProps {
    */
   readonly maxmemoryPolicy?: MaxmemoryPolicy;
   /**
+   * The number of threads that each server uses for network I/O (`io-threads`), including its main thread. Commands still
+   * run on the main thread. With more than 1, `resources.redis.cpu` must request one CPU for each thread.
+   * @default 1
+   */
+  readonly ioThreads?: number;
+  /**
    * Additional redis.conf directives. Use a list to repeat a directive. Directives that the agent or another setting
    * manages are rejected. The server does not start if it does not recognize a directive.
    * @default - none
@@ -67,11 +74,14 @@ export interface RedisProps extends BacklogProps {
 export interface RedisSettings extends Required<Omit<RedisProps, keyof BudgetOptions>>, BudgetOptions {}
 
 const NAMES = Object.keys(MODULES) as RedisModule[];
+/** The highest `io-threads` that Redis accepts. */
+const MAX_IO_THREADS = 128;
 
 export const redisKeys: EntriesOf<RedisProps> = {
   maxmemory: maxmemorySchema(),
   maxmemoryPolicy: choice(...MAXMEMORY_POLICIES),
   ...backlogKeys,
+  ioThreads: count(4),
   redisConfig: directives('{ notify-keyspace-events: Ex, slowlog-max-len: 512 }'),
   modules: listOf(choice(...NAMES), '[redisjson, redisearch]'),
 };
@@ -130,6 +140,7 @@ export function resolveRedis(
     maxmemory: props.maxmemory?.bytesOf(bytes(memory)),
     maxmemoryPolicy: props.maxmemoryPolicy ?? profile.values.maxmemoryPolicy,
     replicationBacklog: backlogBytes(props),
+    ioThreads: props.ioThreads ?? 1,
     redisConfig: props.redisConfig ?? {},
     modules: props.modules ?? [],
   };
@@ -141,6 +152,7 @@ export function* redisRules(
 ): Generator<Violation> {
   yield* budgetRules(settings, props);
   yield* policyRules(settings);
+  yield* ioThreadRules(settings);
   const chosen = chosenDirectives(settings);
   for (const [name, value] of Object.entries(settings.redisConfig)) yield* directiveRules(name, value, chosen);
   yield* moduleRules(settings);
@@ -161,6 +173,19 @@ function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSetting
     yield {
       path: ['maxmemoryPolicy'],
       message: `'maxmemoryPolicy' must be supported by ${engine.kind} ${engine.version}, got ${maxmemoryPolicy}. Use ${maxmemoryPolicy.replace('lrm', 'lru')}, or switch to ${since.engine} ${since.version} or newer.`,
+    };
+  }
+}
+
+function* ioThreadRules({ ioThreads, resources }: RedisSettings & ResourceSettings): Generator<Violation> {
+  const { cpu } = resources.redis.requests;
+  if (!Number.isInteger(ioThreads) || ioThreads < 1 || ioThreads > MAX_IO_THREADS) {
+    const problem = `'ioThreads' must be a whole number from 1 to ${MAX_IO_THREADS}`;
+    yield violation(['ioThreads'], problem, ioThreads, 'Remove it to use only the main thread.');
+  } else if (ioThreads > 1 && millicores(cpu) < ioThreads * 1000) {
+    yield {
+      path: ['ioThreads'],
+      message: `'ioThreads' must not exceed the server's CPU request of ${cpu}, got ${ioThreads}. Set 'resources: { redis: { cpu: ${ioThreads} } }', or use fewer threads. Threads that wait for a CPU make the server slower than a single thread.`,
     };
   }
 }

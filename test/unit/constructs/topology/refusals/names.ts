@@ -81,6 +81,18 @@ export const NAMES: readonly Refusal[] = [
     message: /one of noeviction, .* got 'lru'/,
   },
   {
+    fault: 'more I/O threads than requested CPUs',
+    props: { ioThreads: 4, resources: { redis: { cpu: '3500m' } } },
+    path: ['ioThreads'],
+    message: "CPU request of 3500m, got 4. Set 'resources: { redis: { cpu: 4 } }'",
+  },
+  {
+    fault: 'no I/O thread',
+    props: { ioThreads: 0 },
+    path: ['ioThreads'],
+    message: 'from 1 to 128, got 0',
+  },
+  {
     fault: 'a policy of a newer Redis',
     props: { maxmemoryPolicy: 'allkeys-lrm', engine: Engine.redis('8.5.9') },
     path: ['maxmemoryPolicy'],
