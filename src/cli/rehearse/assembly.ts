@@ -4,7 +4,9 @@ import { isIP } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
+import { OLDEST_VERSION } from '../../contract/engine/engine.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
+import { isAtLeast } from '../../contract/versions/version.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
 import { type Binaries, type EngineName, gatherBinaries } from './binaries.js';
@@ -74,7 +76,7 @@ export class Assembly {
     for (const name of this.hosts.keys()) this.recreatePod(name);
     this.verification = manifest.verification && this.podOf(manifest.verification);
     this.endpoints = this.podEndpoints();
-    this.notes = [...notesOn(manifest), ...this.modules.notesOn(manifest.serverConfiguration)];
+    this.notes = [...notesOn(manifest, this.binaries), ...this.modules.notesOn(manifest.serverConfiguration)];
   }
 
   /**
@@ -221,8 +223,10 @@ function tlsOf(pods: Iterable<LocalPod>): RehearsalEndpoints['tls'] {
   return undefined;
 }
 
-function notesOn(manifest: RehearsedManifest): string[] {
+function notesOn(manifest: RehearsedManifest, { version }: Binaries): string[] {
+  const lacksWaitAof = manifest.declared('HOLDS_REPLIES', 'no') === 'yes' && !isAtLeast(version, OLDEST_VERSION.redis);
   return [
+    ...(lacksWaitAof ? [`Redis ${version} has no WAITAOF, so replies do not wait for the replicas' disks`] : []),
     ...manifest.missingSecrets.map(
       (secret) => `Secret '${secret}' is not in the manifest, so a random password is used`,
     ),

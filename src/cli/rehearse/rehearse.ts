@@ -12,6 +12,11 @@ export interface RehearseOptions extends RehearsalOptions {
   readonly print?: (line: string) => void;
   /** Receives each event as structured data. @default - events are only printed */
   readonly event?: (event: RehearsalEvent) => void;
+  /**
+   * Keeps the verified topology running until the returned promise resolves, instead of injecting faults.
+   * @default - the faults are injected
+   */
+  readonly keepUntil?: () => Promise<unknown>;
 }
 
 /** The measurements that are reported with a step of the `rehearse` command. */
@@ -61,7 +66,7 @@ export async function rehearse(objects: readonly KubeObject[], options: Rehearse
   const rehearsal = await Rehearsal.create(withoutReceiving(objects), options);
   let failed = false;
   try {
-    await new Scenario(rehearsal, print, event).run();
+    await new Scenario(rehearsal, print, event).run(options.keepUntil);
   } catch (error) {
     failed = true;
     print(`FAILED: ${(error as Error).message}`);
@@ -81,12 +86,17 @@ class Scenario {
     private readonly event: (event: RehearsalEvent) => void,
   ) {}
 
-  async run(): Promise<void> {
+  async run(keepUntil?: () => Promise<unknown>): Promise<void> {
     this.printHeader();
     this.rehearsal.start();
     this.emit('started', `${this.rehearsal.pods.length} pods, all at once`);
     const master = await this.healthy();
     await this.verify();
+    if (keepUntil) {
+      this.printConnection(master);
+      await keepUntil();
+      return;
+    }
     const newMaster = await this.crash(master);
     await this.verify();
     await this.switchOver(newMaster);
@@ -101,6 +111,22 @@ class Scenario {
       `  addresses ${[...new Set([...servers, ...sentinels])].map((pod) => endpoints.addressOf(pod)).join(' ')}`,
     );
     for (const note of notes) this.print(`  note: ${note}`);
+  }
+
+  private printConnection(master: string): void {
+    const { endpoints, sentinels, folder } = this.rehearsal;
+    const { masterName, user, password, sentinelPassword = password, redisPort, sentinelPort } = endpoints;
+    const details = {
+      master: `${endpoints.addressOf(master)}:${redisPort}`,
+      Sentinels: sentinels.map((pod) => `${endpoints.addressOf(pod)}:${sentinelPort}`).join(','),
+      'master name': masterName,
+      user,
+      password,
+      'Sentinel password': sentinelPassword === password ? undefined : sentinelPassword,
+      'logs and files': folder,
+    };
+    for (const [name, value] of Object.entries(details)) if (value) this.print(`  ${name.padEnd(17)}  ${value}`);
+    this.print('The topology keeps running. Press Ctrl-C to stop it and delete its data.');
   }
 
   private async crash(master: string): Promise<string> {

@@ -8,7 +8,7 @@ export type Invariant =
   | 'a read is stale'
   | 'two servers accept writes'
   | 'an empty server became master'
-  | 'two masters in one epoch'
+  | 'the Sentinels disagree in one epoch'
   | 'an unnecessary failover'
   | 'a healthy server was killed'
   | 'a password was sent to a non-member'
@@ -198,7 +198,7 @@ export class Checks {
     if (observed === undefined) this.masters.set(configEpoch, master);
     else if (observed !== master) {
       this.violated(
-        'two masters in one epoch',
+        'the Sentinels disagree in one epoch',
         `${sentinel.name} reports ${master.name} in epoch ${configEpoch}, and others report ${observed.name}`,
       );
     }

@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type RehearsalEvent, rehearse } from '../../../src/cli/rehearse/rehearse.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { ask } from '../../../src/redis/connection.js';
 import { RECEIVING } from '../../support/feeder-client.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
@@ -34,6 +35,19 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
   const folder = /are in (\S+)$/.exec(text)?.[1] ?? '';
   expect(existsSync(folder)).toBe(true);
   rmSync(folder, { recursive: true });
+});
+
+test('keeps the topology running on request, and prints how to connect to it', async () => {
+  const lines: string[] = [];
+  const detail = (name: string) => new RegExp(`^ {2}${name} {2,}(\\S+)$`, 'm').exec(lines.join('\n'))?.[1] ?? '';
+  let outcome: unknown;
+  const keepUntil = async () => {
+    const [host = '', port] = detail('master').split(':');
+    outcome = await ask({ host, port: Number(port), password: detail('password') }, ['SET', 'mine', '1'], 5000);
+  };
+  expect(await rehearse(objectsOf(), { print: (line) => lines.push(line), keepUntil }), lines.join('\n')).toBe(0);
+  expect(outcome).toMatchObject({ kind: 'reply', reply: 'OK' });
+  expect(lines.join('\n')).not.toContain('killed');
 });
 
 test('a write that is acknowledged and then gone is counted as lost', async () => {

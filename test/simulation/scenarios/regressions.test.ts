@@ -208,7 +208,9 @@ describe.each(['strict', 'default', 'cache'] as const)(
           topology.becomesHealthy();
         }
         // The test itself creates two masters in one epoch.
-        expect(topology.violations.filter((invariant) => invariant !== 'two masters in one epoch')).toEqual([]);
+        expect(topology.violations.filter((invariant) => invariant !== 'the Sentinels disagree in one epoch')).toEqual(
+          [],
+        );
         expect(topology.lost.confirmed).toBe(0);
       }
     });
