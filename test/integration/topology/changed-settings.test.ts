@@ -60,6 +60,15 @@ it('restores and reports the settings that a client has changed, except in a pod
   expect(await setting(keeping, 'appendfsync')).toMatch(/always$/);
 }, 120_000);
 
+it('restores the password of a Sentinel that can no longer log in to the master', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const [pod = ''] = rehearsal.sentinels;
+  await rehearsal.view.sentinel(pod, 'SENTINEL', 'SET', 'mymaster', 'auth-pass', 'mistyped');
+  await untilLogged(rehearsal, 'setting-restored setting=auth-pass', [pod], RESTORED_WITHIN_MS);
+  expect(await rehearsal.healthy()).toBe(master);
+  expect(timesLogged(rehearsal, pod, 'mistyped')).toBe(0);
+});
+
 it('restores the master and its epoch after SENTINEL REMOVE on all Sentinels', {
   tags: 'long',
   timeout: 180_000,

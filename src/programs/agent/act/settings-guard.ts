@@ -6,6 +6,7 @@ import { EVENT_WINDOW_SECONDS } from '../../../contract/conditions.js';
 import type { Outcome } from '../../../redis/outcome.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
+import { loginOf } from '../auth/accounts.js';
 import type { MasterView } from '../decide/observed-state.js';
 import {
   changedSettings,
@@ -18,6 +19,7 @@ import { Periodic } from '../drive/periodic.js';
 import { type AgentEvent, event } from '../events.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
+import { quoted } from '../render/quoted.js';
 import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;
@@ -123,6 +125,7 @@ export class SettingsGuard {
         ['SENTINEL', 'SET', settings.masterName],
         changedSettings(this.expectedSentinel, fields),
       );
+      if (fields.get('flags')?.includes('s_down')) await this.checkSentinelPassword(link);
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.
     const isRemoved = master.kind === 'error' && master.message.includes('No such master');
@@ -130,6 +133,22 @@ export class SettingsGuard {
     this.wasRemoved = isRemoved;
     if (!staysRemoved) return;
     await this.handle({ setting: 'monitor', found: 'none', expected: settings.masterName }, () => this.monitorAgain());
+  }
+
+  /**
+   * Undoes SENTINEL SET auth-pass. With a wrong password, a Sentinel considers every master down, which causes one
+   * switchover after another. No command returns the password, so it is read from the Sentinel's file.
+   */
+  private async checkSentinelPassword(link: Link): Promise<void> {
+    const { settings, passwords } = this.context;
+    const text = await readFile(join(settings.dataDir, 'sentinel', 'sentinel.conf'), 'utf8');
+    const [, found = ''] = /^sentinel auth-pass \S+ (.*)$/m.exec(text) ?? [];
+    const valid = [passwords.used, passwords.accepted].map((one) => loginOf(settings, 'sentinel', one).password);
+    const [password] = valid;
+    if (password === undefined || valid.some((one) => one !== undefined && [one, quoted(one)].includes(found))) return;
+    const command = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', password];
+    const change = { setting: 'auth-pass', found: 'another password', expected: "the topology's password" };
+    await this.handle(change, async () => (await send(link, command)).kind === 'reply');
   }
 
   /**
