@@ -137,6 +137,8 @@ const NEEDED_COMMANDS: ReadonlySet<string> = new Set([
     'info',
     'latency',
     'multi',
+    // The agent must recognize this command in the append-only file.
+    'pfcount',
   ],
   ...['ping', 'psync', 'publish', 'replconf', 'replicaof', 'role', 'select', 'set', 'shutdown', 'slaveof', 'subscribe'],
   ...['sync', 'time', 'ttl', 'wait', 'waitaof'],

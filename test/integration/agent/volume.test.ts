@@ -99,7 +99,12 @@ describe('a volume', () => {
     const { data } = await volume.inspect(VERSION, undefined);
     expect(data).toMatchObject({ there: true, position: { epoch: 3, offset: 4711 } });
     expect(data.fault).toBeUndefined();
-    const after = [['DEL', MARK_KEY], ['EXEC'], ['SET', 'after', 'mark']].map(encode).join('');
+    const after = [
+      ['DEL', MARK_KEY],
+      ['SET', 'after', 'mark'],
+    ]
+      .map(encode)
+      .join('');
     expect(data.position.bytes).toBe(after.length);
   });
 

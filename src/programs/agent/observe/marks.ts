@@ -20,9 +20,11 @@ const MARK_VALUE = /^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/;
 const SELECT_START = Buffer.from('*2\r\n$6\r\nSELECT\r\n');
 export const MULTI = Buffer.from('*1\r\n$5\r\nMULTI\r\n');
 const EXEC = Buffer.from('*1\r\n$4\r\nEXEC\r\n');
+const PFCOUNT_START = Buffer.from('*2\r\n$7\r\nPFCOUNT\r\n');
 const TIMESTAMP_START = Buffer.from('#TS:');
 const CRLF = Buffer.from('\r\n');
 const [ARRAY, BULK, ZERO, NINE] = [0x2a, 0x24, 0x30, 0x39];
+const LOWER_CASE_BIT = 0x20;
 const MAX_DIGITS = 15;
 const CHUNK_BYTES = 2 ** 20;
 /**
@@ -73,17 +75,25 @@ export interface ScanResult {
  *
  * Files are parsed from their start, because a search from the end could not tell a mark from the same bytes inside a
  * value. Marks with other IDs arrive with migrated or restored data, and count as ordinary writes.
+ *
+ * **Invariant: the bytes after a mark count only the master's writes, which every replica logs identically.** Anything else
+ * would let a replica that lacks a write appear to have it. These entries depend on the server, so they are not counted:
+ *
+ * - SELECT and timestamps.
+ * - PFCOUNT. A replica logs this read if it updates the cached cardinality, even for its own clients. The engines have no
+ *   other command that a read-only replica accepts and logs.
+ * - MULTI and EXEC, which a server logs only around two or more logged commands.
  */
 export class MarkScanner {
   private mark?: Omit<FilePosition, 'bytes'>;
-  /** The total size of the complete commands and transactions that follow `mark`. */
+  /** The total size of the complete writes that follow `mark`. */
   private bytes = 0;
   /** The values that `mark` and `bytes` get once the current command or transaction is complete. */
   private nextMark?: Omit<FilePosition, 'bytes'>;
   private nextBytes = 0;
   private end = 0;
   private commandStart = 0;
-  private command: 'select' | 'mark' | 'multi' | 'exec' | 'other' = 'other';
+  private command: 'local' | 'mark' | 'multi' | 'exec' | 'write' = 'write';
   private argumentsLeft = 0;
   private isAfterValue = false;
   private isInTransaction = false;
@@ -191,9 +201,10 @@ export class MarkScanner {
     if (mark) {
       this.nextMark = mark;
       this.command = 'mark';
-    } else if (startsWith(chunk, at, SELECT_START)) this.command = 'select';
+    } else if (startsWith(chunk, at, SELECT_START) || startsWithAnyCase(chunk, at, PFCOUNT_START))
+      this.command = 'local';
     else if (startsWith(chunk, at, MULTI)) this.command = 'multi';
-    else this.command = startsWith(chunk, at, EXEC) ? 'exec' : 'other';
+    else this.command = startsWith(chunk, at, EXEC) ? 'exec' : 'write';
   }
 
   private markAt(chunk: Buffer, at: number): Mark | undefined {
@@ -205,8 +216,7 @@ export class MarkScanner {
   private endCommand(end: number): void {
     const { command } = this;
     if (command === 'mark') this.nextBytes = 0;
-    // Each server writes its own SELECT commands and timestamps, so they would make equal files differ.
-    else if (command !== 'select') this.nextBytes += end - this.commandStart;
+    else if (command === 'write') this.nextBytes += end - this.commandStart;
     if (command === 'multi' || command === 'exec') this.isInTransaction = command === 'multi';
     this.commit(end);
   }
@@ -221,5 +231,12 @@ export class MarkScanner {
 
 function startsWith(chunk: Buffer, at: number, prefix: Buffer): boolean {
   for (let index = 0; index < prefix.length; index++) if (chunk[at + index] !== prefix[index]) return false;
+  return true;
+}
+
+/** A server logs a command's name as the client has spelled it. */
+function startsWithAnyCase(chunk: Buffer, at: number, prefix: Buffer): boolean {
+  for (let index = 0; index < prefix.length; index++)
+    if (((chunk[at + index] ?? 0) | LOWER_CASE_BIT) !== ((prefix[index] ?? 0) | LOWER_CASE_BIT)) return false;
   return true;
 }

@@ -20,8 +20,8 @@ const mark = (at: string, id = 'own') => {
   const [epoch = 0, offset = 0] = at.split('/').map(Number);
   return markCommands({ epoch, offset, id }).reduce((text, words) => text + command(...words), SELECT);
 };
-/** The number of bytes in a mark's transaction after the SET. */
-const REST = (command('DEL', MARK_KEY) + command('EXEC')).length;
+/** The number of bytes that are counted in a mark's transaction after the SET. */
+const REST = command('DEL', MARK_KEY).length;
 
 async function positionOf(...files: string[]) {
   return (await check(files)).position;
@@ -107,7 +107,7 @@ it('finds a mark at any position relative to the read chunks', async () => {
 
 it('counts the marks of a migrated or restored topology as ordinary writes', async () => {
   const foreign = mark('99/1', 'other');
-  const bytes = REST + foreign.length - SELECT.length;
+  const bytes = REST + foreign.length - (SELECT + command('MULTI') + command('EXEC')).length;
   expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes });
 });
 
