@@ -33,8 +33,8 @@ export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
  *
  * - `new`: the volume is empty, and the agent has not yet learned the phase from its peers.
  * - `receiving`: the server is a read-only replica, and data may be loaded into it.
- * - `promoting`: the head has recorded the order to become writable. This promotion is final as soon as any server
- *   reports `active`.
+ * - `promoting`: the pod has recorded the order to become writable. The promotion is final once a majority of the servers
+ *   has recorded it, and they then report `active`.
  * - `active`: the topology is writable, because it was promoted or never had data to load. Agents refuse orders that
  *   would replace or flush its data. The election of its master may still be running.
  */

@@ -9,6 +9,7 @@ import {
   type ReceivingState,
   unconfirmedMembers,
   WATCH_PEERS,
+  withPromotionOf,
 } from './state.js';
 
 /**
@@ -26,7 +27,7 @@ import {
  * | `new` | This pod is server 0, and has no data set ID | Propose the ID that a peer has, or a new one |
  * | `new` | This pod is server 0, and all peers have adopted its ID | Become `receiving`, and copy their import state |
  * | `new` or `receiving` | Server 0 has a different ID, and all peers are `new` or `receiving` | Adopt that ID, and become `receiving` |
- * | `receiving` | All peers, or one with the same ID, are `active`, or are `promoting` in the current epoch | Become `active` |
+ * | `receiving` | All peers, or one with the same ID, are `active`, or are `promoting` in the current epoch | Become `active`, or `promoting` if that is not yet a majority |
  * | `receiving` | The head has recorded a different import state | Copy that state |
  */
 export function decidePhase(observed: ReceivingState): Step<undefined> {
@@ -88,10 +89,7 @@ function whileReceiving(observed: ReceivingState, record: IncarnationRecord): St
   // set. The exception is when all other members are promoted, because the ID may have changed since the promotion.
   const isUnanimous = promoted.length === otherMembers(plan).length;
   const promotedPeer = promoted.find(({ id }) => id === record.id || isUnanimous);
-  if (promotedPeer) {
-    const { load = record.load, promotedOffset, writer } = promotedPeer;
-    return save({ ...record, phase: 'active', load, promotedOffset, writer }, 'peer-is-active');
-  }
+  if (promotedPeer) return save(withPromotionOf(observed, record, promotedPeer), 'peer-is-active');
   const head = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record;
   if (
     head?.phase === 'receiving' &&

@@ -6,29 +6,30 @@ import { idle, type Step } from '../orders.js';
 import { addressOf, peerReports, recentReports } from '../reports.js';
 import { freshInfo, localServer } from '../views.js';
 import { save } from './phase.js';
-import { isAttached, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
+import { isAttached, isPromotionFinal, type ReceivingState, WATCH_PEERS } from './state.js';
 import { asPromoting } from './writer-orders.js';
 
 const INFO_MAX_AGE_MS = 500;
 
 /**
- * Ends the phase `promoting`, in which only the head has recorded the order to become writable. Once the members are
+ * Ends the phase `promoting`, in which too few servers have recorded the order to become writable. Once the members are
  * `active`, they start their Sentinels and elect a master as in any failover.
  *
  * | Condition | Action |
  * |---|---|
- * | Another member has recorded the promotion | Enter the phase `active` |
+ * | Another member is `active`, or a majority of the servers has recorded the promotion | Enter the phase `active` |
  * | The other servers have elected a new head without learning of the promotion | Return to the phase `receiving` |
  * | Otherwise | Wait |
  */
 export function decidePromotion(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
-  const { plan, incarnation, epochRecord } = observed;
-  const wait = idle(undefined, 'waiting for another member to record the promotion', WATCH_PEERS);
+  const { incarnation, epochRecord } = observed;
+  const wait = idle(undefined, 'waiting for a majority of the servers to record the promotion', WATCH_PEERS);
   // Clear an operator's `promote` request. Once the topology is active, it would be taken as consent to lose data.
   if (observed.promoteOrdered) return { ...wait, orders: [{ do: 'forget-promote' }], again: 20 };
   if (incarnation.isSaving) return wait;
   const isRecorded = [...incarnation.peers.values()].some((peer) => peer.record.phase === 'active');
-  if (isRecorded || otherMembers(plan).length === 0) return save({ ...record, phase: 'active' }, 'promoted');
+  if (isRecorded || isPromotionFinal(observed, record.promotedIn))
+    return save({ ...record, phase: 'active' }, 'promoted');
   const { promotedIn = 0, promotedOffset: _, ...rest } = record;
   const isSuperseded = epochRecord?.term.isWritable === false && epochRecord.term.epoch > promotedIn;
   const writer = newestWriter([...incarnation.peers.values()].map((peer) => peer.record));

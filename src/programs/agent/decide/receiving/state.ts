@@ -38,6 +38,30 @@ export function isPastReceiving({ phase }: IncarnationRecord): boolean {
 }
 
 /**
+ * Whether a majority of the servers has recorded the promotion that began in `epoch`, if this pod records it too. Those
+ * servers refuse to elect another head, so the promotion can no longer be dropped.
+ */
+export function isPromotionFinal({ plan, incarnation }: ReceivingState, epoch: number | undefined): boolean {
+  const hasRecorded = (address: MemberAddress) => {
+    const { phase, promotedIn } = incarnation.peers.get(address)?.record ?? {};
+    return address === plan.me || (phase === 'promoting' && promotedIn === epoch);
+  };
+  return plan.servers.filter(hasRecorded).length > plan.servers.length / 2;
+}
+
+/** Returns the record of a read-only pod that learns from `peer` that the topology is being promoted, or has been. */
+export function withPromotionOf(
+  observed: ReceivingState,
+  record: IncarnationRecord,
+  { phase, load = record.load, promotedOffset, promotedIn, writer }: IncarnationRecord,
+): IncarnationRecord {
+  const promoted = { ...record, load, promotedOffset, writer };
+  // Two servers cannot elect another head without the first.
+  const isFinal = phase !== 'promoting' || observed.plan.servers.length <= 2 || isPromotionFinal(observed, promotedIn);
+  return isFinal ? { ...promoted, phase: 'active' } : { ...promoted, phase, promotedIn };
+}
+
+/**
  * Returns the other members whose import phase is `promoting`, `active` or unknown. A phase is unknown unless the
  * member has replied to a request that was sent at or after `since`.
  */

@@ -5,7 +5,7 @@ import { idle, type Step } from '../orders.js';
 import { isWritable, peerReports } from '../reports.js';
 import { freshInfo, otherServers } from '../views.js';
 import { save } from './phase.js';
-import { isPastReceiving, type ReceivingState, WATCH_PEERS } from './state.js';
+import { isPastReceiving, type ReceivingState, WATCH_PEERS, withPromotionOf } from './state.js';
 import { asReadOnly } from './writer-orders.js';
 
 const REPLY_MAX_AGE_MS = 1500;
@@ -30,7 +30,7 @@ export function mayChangeWriter(observed: ObservedState): boolean {
  * |---|---|
  * | The peer's volume is from an earlier topology (its data set ID, site pair and migration all differ) | Ignore the peer |
  * | The peer's record is not newer than this pod's | None |
- * | The record's role is `active`, this pod is `receiving`, and the peer is not restoring | Copy the record and become `active` |
+ * | The record's role is `active`, this pod is `receiving`, and the peer is not restoring | Copy the record and join the promotion |
  * | The record's role is read-only, and this pod is `active` or `promoting` | Copy the record and become `receiving` |
  * | Otherwise | Copy the record and keep the phase |
  */
@@ -43,12 +43,11 @@ export function decideWriter(observed: ReceivingState): Step<undefined> {
   if (!writer || writer === record.writer) return noAction;
   const reason = `role-${writer.role}`;
   const isActive = writer.role === 'active';
-  const holder = peers.find((peer) => peer.writer === writer);
+  const holder = peers.find((peer) => peer.writer === writer) as IncarnationRecord;
   if (isActive === isPastReceiving(record) || (isActive && isRestoring(holder)))
     return { ...save({ ...record, writer }, reason), log: [] };
   if (!isActive) return save(asReadOnly(record, writer), reason);
-  const { load, promotedOffset } = holder ?? {};
-  return save({ ...record, phase: 'active', load, promotedOffset, writer }, reason);
+  return save(withPromotionOf(observed, record, holder), reason);
 }
 
 function relatedPeers({ incarnation }: ReceivingState, own: IncarnationRecord): IncarnationRecord[] {

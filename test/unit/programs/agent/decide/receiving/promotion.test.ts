@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ADDRESSES, observedState } from '../../../../../support/agent/observed-state.js';
 import {
   ACTIVE,
   COMPLETE,
@@ -23,7 +24,11 @@ const DETACH = 'detach';
 describe('a command from the feeder', () => {
   it.each<[string, Scene, string]>([
     ['to an active topology', { record: ACTIVE, order: { ...ATTACH, discard: true } }, 'The topology is active'],
-    ['during the promotion', { record: PROMOTING, order: ATTACH }, 'The topology is promoting'],
+    [
+      'during the promotion',
+      { record: PROMOTING, peers: [COMPLETE, COMPLETE], order: ATTACH },
+      'The topology is promoting',
+    ],
     ['to a server other than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of the head'],
     ['while a peer is active', { peers: [{ phase: 'active' }], order: ATTACH }, `The member at ${SECOND} is active`],
     ['to a former head', { head: 1, order: ATTACH }, 'Only the agent of the head'],
@@ -102,7 +107,11 @@ describe('a command from the feeder', () => {
     ['record is confirmed once it is durable, however late', { order: RECORD_COMPLETE, afterMs: 9000 }, ['accepted']],
     ['promote waits for a replica to catch up', { order: PROMOTE, servers: { 2: { offset: 1 } } }, []],
     ['promote first detaches the head', { order: PROMOTE }, [DETACH]],
-    ['promote is not confirmed before it is final', { record: PROMOTING, order: PROMOTE }, []],
+    [
+      'promote is not confirmed before it is final',
+      { record: PROMOTING, peers: [COMPLETE, COMPLETE], order: PROMOTE },
+      [],
+    ],
   ])('%s', (_, scene, orders) => {
     expect(ordersAfter({ record: COMPLETE, ...scene })).toEqual(orders);
   });
@@ -137,6 +146,24 @@ it.each<[string, Scene, string[]]>([
   ],
 ])('a head that has recorded the promotion %s', (_, scene, orders) => {
   expect(ordersAfter({ record: PROMOTING, servers: DETACHED, ...scene })).toEqual(orders);
+});
+
+it.each<[string, Scene, string[]]>([
+  [
+    'the second server only records it',
+    { record: COMPLETE, peers: [PROMOTING, COMPLETE] },
+    ['save promoting A old complete'],
+  ],
+  ['two servers wait', { record: PROMOTING, peers: [PROMOTING, COMPLETE] }, []],
+  [
+    'the third server makes it final',
+    { record: COMPLETE, peers: [PROMOTING, PROMOTING] },
+    ['save active A old complete'],
+  ],
+  ['three servers become active', { record: PROMOTING, peers: [PROMOTING, PROMOTING] }, ['save active A old complete']],
+])('in the promotion of five servers, %s', (_, scene, orders) => {
+  const plan = { ...observedState().observed.plan, servers: [...ADDRESSES, '10.0.0.4', '10.0.0.5'] };
+  expect(ordersAfter({ ordinal: 1, observed: { plan }, ...scene })).toEqual(orders);
 });
 
 it.each<[string, Scene, string[]]>([
