@@ -2,6 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import type { Component } from '../../contract/labels.js';
 import type { Workload } from '../shared/kubernetes.js';
 import { containersOf } from '../shared/kubernetes.js';
+import { DEGRADED_UPDATE_GUIDE, updateRisk } from '../status/update-risk.js';
 import type { DiffRule, DiffSides, RuleFinding } from './finding.js';
 import { templateText, textOf } from './normalize.js';
 import { counted, listed } from './phrases.js';
@@ -42,9 +43,14 @@ export function podTemplateOf(topology: TopologyManifest, component: Component):
   return workload && workload.spec.replicas !== 0 ? templateText(workload.spec.template) : undefined;
 }
 
-function replaced(component: Component, sides: DiffSides): string {
+function replaced(component: Component, sides: DiffSides): string | RuleFinding {
   const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
   const why = `Changes in the ${component === 'sentinel' ? 'Sentinel' : component} pods: ${listed(causes(before, after, sides))}`;
+  const risk = component === 'server' && updateRisk(sides.before.objects);
+  if (risk) {
+    const advice = `First repair the topology, until \`cdkrs status\` reports that it is healthy. See ${DEGRADED_UPDATE_GUIDE}`;
+    return { message: why, overlap: { outcome: 'outage', message: risk, advice } };
+  }
   return component === 'proxy' ? `The proxies are replaced one at a time, and their clients reconnect. ${why}` : why;
 }
 

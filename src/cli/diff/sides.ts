@@ -63,9 +63,9 @@ function topologiesBelow(folder: string): DiffSide {
 
 /**
  * The kinds of object that are compared with the cluster. Secrets are never read. Jobs are left out because a change
- * creates a new Job instead of updating the old one.
+ * creates a new Job instead of updating the old one. Pods are read only for their readiness.
  */
-const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies'];
+const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies', 'pods'];
 
 /** Fetches a topology's objects from the cluster. Returns an empty array if the topology is not deployed. */
 export async function fetchRunning(

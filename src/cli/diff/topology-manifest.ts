@@ -2,7 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, topologyOf } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { containersOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
+import { agentVariableOf, containersOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
 
 /**
  * A read-only view of one topology's Kubernetes objects, whether they come from a topology file, a TypeScript chart or
@@ -39,7 +39,8 @@ export class TopologyManifest {
 
   /** The value of one of the agent's environment variables. */
   setting(name: string): string | undefined {
-    return this.container('agent')?.env?.find((variable) => variable.name === name)?.value;
+    const servers = this.workload('server');
+    return servers && agentVariableOf(servers, name);
   }
 
   /**

@@ -45,6 +45,12 @@ export function isRolledOut({ metadata, spec, status }: Workload, state: 'ready'
   return observedGeneration === metadata.generation && counts.every((count = 0) => count === spec.replicas);
 }
 
+/** Returns the value of an environment variable of the agent in a workload's pods. */
+export function agentVariableOf({ spec }: Workload, variable: string): string | undefined {
+  const agent = containersOf(spec.template.spec).find(({ name }) => name === 'agent');
+  return agent?.env?.find(({ name }) => name === variable)?.value;
+}
+
 /** Returns the GitOps tool that applies an object, and may therefore undo manual changes to it. */
 export function gitOpsToolOf({ metadata }: KubeObject): 'Argo CD' | 'Flux' | undefined {
   const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });

@@ -1,5 +1,5 @@
 import { SUMMARY_ANNOTATION } from '../../constructs/topology/summary.js';
-import { containersOf, type Workload } from './kubernetes.js';
+import { agentVariableOf, type Workload } from './kubernetes.js';
 import { readSummary } from './summary.js';
 
 /** A feature that a running topology turns on or off in stages, so that old and new pods stay compatible. */
@@ -30,8 +30,8 @@ export const TLS_STAGES: StagedFeature = {
   applicationStage: 3,
   guide: 'docs/day-2.md#turn-tls-on-or-off',
   stageOf(servers) {
-    if (settingOf(servers, 'TLS_DIR') === undefined) return 0;
-    const transition = settingOf(servers, 'TLS_TRANSITION');
+    if (agentVariableOf(servers, 'TLS_DIR') === undefined) return 0;
+    const transition = agentVariableOf(servers, 'TLS_TRANSITION');
     if (transition !== 'prefer') return transition === 'accept' ? 1 : 4;
     // The pods are the same in `internal` and `prefer`.
     return servers.metadata.annotations?.[SUMMARY_ANNOTATION] && !readSummary(servers).client.tls ? 2 : 3;
@@ -44,7 +44,7 @@ const USER_STAGES: StagedFeature = {
   stages: ['no `users`', '`defaultUser: used`', '`defaultUser: open`', '`users` without `defaultUser`'],
   applicationStage: 2,
   guide: 'docs/day-2.md#turn-on-acl-users',
-  stageOf: (servers) => ['used', 'open', 'closed'].indexOf(settingOf(servers, 'DEFAULT_USER') ?? '') + 1,
+  stageOf: (servers) => ['used', 'open', 'closed'].indexOf(agentVariableOf(servers, 'DEFAULT_USER') ?? '') + 1,
 };
 
 export const STAGED_FEATURES = [USER_STAGES, TLS_STAGES] as const;
@@ -57,9 +57,4 @@ export function nextCommit(feature: StagedFeature, stage: number, direction: 1 |
   if (direction === 1 && stage === applicationStage) return `once every application uses ${name}, commit ${next}`;
   if (direction === -1 && stage === applicationStage - 1) return `once no application uses ${name}, commit ${next}`;
   return `commit ${next}`;
-}
-
-function settingOf({ spec }: Workload, variable: string): string | undefined {
-  const agent = containersOf(spec.template.spec).find(({ name }) => name === 'agent');
-  return agent?.env?.find(({ name }) => name === variable)?.value;
 }

@@ -25,6 +25,7 @@ import { siteFindings, siteOf } from './site.js';
 import { stageFindings } from './stage-findings.js';
 import { switchedServiceFindings } from './switched-services.js';
 import { transferFindings } from './transfer.js';
+import { updateFindings } from './update-risk.js';
 
 /** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {
@@ -85,6 +86,7 @@ export function evaluate(observation: Observation): Evaluation {
     ...versionFindings(observation),
     ...trustFindings(agents, podOf),
     ...stageFindings(observation),
+    ...(objects ? updateFindings(objects) : []),
     ...passwordFindings(passwords),
     ...rotationFindings(topology, target, pods),
     ...imageFindings(observation),

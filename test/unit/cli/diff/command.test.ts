@@ -132,7 +132,7 @@ describe('diff', () => {
       stderr: '',
     });
     expect(standIn.calls.map(({ words }) => words.join(' '))).toEqual([
-      '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies -l app.kubernetes.io/name=redis-sentinel -o json',
+      '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies,pods -l app.kubernetes.io/name=redis-sentinel -o json',
     ]);
     writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(1);
