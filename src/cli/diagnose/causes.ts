@@ -236,10 +236,13 @@ function connectionLeak({ pod, hosts, increase, workload }: Measurements): Cause
   const leak = hosts.find(({ idle }) => idle >= LEAKED_CONNECTIONS);
   if (!leak) return [];
   const added = increase('connected_clients');
+  const isGrowing = added >= LEAKED_CONNECTIONS / 100;
+  // With the relay of `durable`, the pools of all applications come from the loopback address.
+  if (!isGrowing && ['127.0.0.1', '::1'].includes(leak.host)) return [];
   const message = `A client at ${leak.host} holds ${leak.connections} connections, of which ${leak.idle} are idle.`;
   const fix =
     'Make the application reuse or close its connections. If that address is a proxy, check the clients behind it.';
-  return found('ConnectionLeak', added >= LEAKED_CONNECTIONS / 100 ? 'error' : 'warning', message, fix, [
+  return found('ConnectionLeak', isGrowing ? 'error' : 'warning', message, fix, [
     `The server of ${pod} has ${workload.clients} of at most ${workload.maxClients} connections. Added during the measurement: ${added}.`,
   ]);
 }

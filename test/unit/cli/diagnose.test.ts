@@ -38,6 +38,12 @@ test.each<[string, MeasuredPod, string[], Deviation?]>([
   ['one command that the kernel has interrupted', measured({ cmdstat_hget: 'calls=1,usec=90000' }), []],
   ['a cache that evicts slowly', measured({ evicted_keys: '30' }), []],
   ['a large pool that is in use', measured({}, { hosts: [{ host: '10.1.0.9', connections: 900, idle: 40 }] }), []],
+  ['idle pools behind the relay', measured({}, { hosts: [{ host: '127.0.0.1', connections: 900, idle: 800 }] }), []],
+  [
+    'a leak that has stopped growing',
+    measured({}, { hosts: [{ host: '10.1.0.9', connections: 900, idle: 800 }] }),
+    ['ConnectionLeak'],
+  ],
   ['a slow command once a second', measured({ cmdstat_smembers: 'calls=3,usec=60000' }), ['SlowCommand']],
   ['a slow disk', measured({ eventloop_duration_aof_sum: '2500000', eventloop_cycles: '50' }), ['SlowDisk']],
   ['a saturated core', measured({ used_cpu_user_main_thread: '2.9' }), ['CpuSaturated']],

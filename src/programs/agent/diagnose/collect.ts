@@ -10,7 +10,7 @@ import {
 import { clientsIn, connectionsByHost, hostOf, unreadOutputOf } from '../../../redis/client-list.js';
 import { Connection } from '../../../redis/connection.js';
 import { numberIn, parseInfo } from '../../../redis/info.js';
-import { INTERNAL_USERS } from '../../../redis/internal-users.js';
+import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import { listedUsers, loginOf } from '../auth/accounts.js';
 import { topologyPassword } from '../cli-login.js';
@@ -33,7 +33,7 @@ const INTERNAL_CLIENT = /^(agent|sentinel|gateway)-|^diagnose$/;
 export async function collectEvidence(settings: AgentSettings, scanMs: number): Promise<PodEvidence> {
   // This process shares its container's CPU with the agent.
   setPriority(constants.priority.PRIORITY_LOW);
-  const users = ['default', ...(settings.usersDir === undefined ? [] : listedUsers(settings))];
+  const users = ['default', BACKUP_USER, ...(settings.usersDir === undefined ? [] : listedUsers(settings))];
   const readServer = async (send: Send): Promise<PodEvidence> => {
     const [server, denials] = await Promise.all([serverEvidence(send), denialsOf(send, 'server', users)]);
     if (scanMs === 0 || server.after.role !== 'slave') return { server, denials };
@@ -137,7 +137,7 @@ async function denialsOf(send: Send, process: Denial['process'], users: readonly
     return {
       process,
       reason: field('reason'),
-      user: users.includes(user) ? user : undefined,
+      user: field('reason') !== 'auth' || users.includes(user) ? user : undefined,
       host: client.host,
       count: Number(field('count')),
       ageSeconds: Number(field('age-seconds')),
