@@ -36,7 +36,7 @@ export interface Workload {
 
 /** A server's workload, with the changes that its agent has observed. */
 export interface WorkloadStatus extends Workload {
-  /** The increase of each counter per second, over at most the last minute. Undefined after only one reading. */
+  /** The increase of each counter per second, over about the last minute at most. Undefined after only one reading. */
   readonly rates?: WorkloadCounters;
   /** The seconds since each counter last increased. A counter is missing if the agent has never seen it increase. */
   readonly secondsSince: Partial<WorkloadCounters>;

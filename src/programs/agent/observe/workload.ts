@@ -11,9 +11,9 @@ import { Link } from './link.js';
 import { type ServerConnections, serverLink } from './servers.js';
 
 /** The interval between readings while no client requests the status or the metrics. */
-const READING_INTERVAL_MS = 30_000;
+const READING_INTERVAL_MS = 60_000;
 /** Rates are computed over at most this time, and an older reading is not reported. */
-const MAX_READING_AGE_MS = 65_000;
+const MAX_READING_AGE_MS = READING_INTERVAL_MS + 10_000;
 /** The minimum interval between two readings that are kept as the baseline for rates. */
 const BASELINE_INTERVAL_MS = 5000;
 /** The minimum interval between two refreshes, which limits the load that HTTP requests can put on the server. */
