@@ -1,5 +1,5 @@
 import { type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
-import { hasCutOver, isSiteRecord, newestWriter } from '../../contract/writer.js';
+import { isSiteRecord, movedTo, newestWriter } from '../../contract/writer.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { Observation, ObservedPod } from './observe.js';
 
@@ -62,10 +62,10 @@ export function* receivingFindings(
       message: 'no server has been elected to receive the data',
       fix: "Start a majority of the servers. The agents' logs name the servers that the election is waiting for",
     };
-  } else if (phase === 'receiving' && !attached && !isSiteRecord(writer) && !(writer && hasCutOver(writer))) {
+  } else if (phase === 'receiving' && !attached && !bridge && !isSiteRecord(writer) && !movedTo(writer)) {
     yield {
       // Without such a pod, nothing will ever make the topology writable.
-      kind: transfer || bridge ? 'warning' : 'error',
+      kind: transfer ? 'warning' : 'error',
       message: 'no mover or restore Job is connected, so no data is being loaded and the topology stays read-only',
       fix: 'See docs/runbooks.md#redissentinelreceiving',
     };

@@ -5,8 +5,8 @@ import type { Side, Surroundings } from './surroundings.js';
 export class External implements Side {
   data: Data;
   isUp = true;
-  /** Whether the server has restarted since the topology copied it. It then looks like any other server to the mover. */
-  hasRestarted = false;
+  /** Whether the topology has copied this server process. Otherwise it looks like any other server to the mover. */
+  wasCopied = false;
   /** Whether a cutover has moved the writes of the topology to this server. */
   hasTakenOver = false;
   /** The IDs of the migrations that have removed the write permissions. */
@@ -40,7 +40,7 @@ export class External implements Side {
   restart(volume: 'kept' | 'lost'): void {
     this.data = asMaster(volume === 'kept' ? { ...this.data, position: undefined } : EMPTY, this.around.newId());
     this.fences.clear();
-    this.hasRestarted = true;
+    this.wasCopied = false;
     this.isUp = true;
   }
 }

@@ -197,7 +197,7 @@ export class Mover {
     const source = external.data.position?.replicationId ?? '';
     topology.orderHead({ order: 'record', load: { source, state: 'loading' } });
     topology.load(external.data);
-    external.hasRestarted = false;
+    external.wasCopied = true;
     topology.orderHead({ order: 'record', load: { source, state: 'complete' } });
   }
 

@@ -105,8 +105,10 @@ export class Topology implements Side {
   stop(ordinal: number): void {
     if (this.pods[ordinal] === this.leader) this.depose();
     this.pods[ordinal] = undefined;
-    if (!this.pods.some((pod) => pod?.isRunning)) this.data = { ...this.data, position: undefined };
     this.touch();
+    if (this.pods.some((pod) => pod?.isRunning)) return;
+    this.data = { ...this.data, position: undefined };
+    this.isFenced = false;
   }
 
   stopAll(): void {

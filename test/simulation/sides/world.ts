@@ -201,7 +201,7 @@ export class World {
     if (!this.mover || !external || !east.pods.every(Boolean)) return;
     if (!this.writers.includes(external) || !east.acceptsWrites) {
       if (!external.hasClients) this.forced.delete(external);
-    } else if (!external.hasRestarted)
+    } else if (external.wasCopied)
       around.violate(`the mover reaches the ${external.name}, and both sides accept writes`);
   }
 }

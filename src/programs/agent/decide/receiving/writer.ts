@@ -50,11 +50,15 @@ export function decideWriter(observed: ReceivingState): Step<undefined> {
   return save(withPromotionOf(observed, record, holder), reason);
 }
 
-function relatedPeers({ incarnation }: ReceivingState, own: IncarnationRecord): IncarnationRecord[] {
+function relatedPeers({ incarnation, plan, epochRecord }: ReceivingState, own: IncarnationRecord): IncarnationRecord[] {
   const relationOf = ({ writer }: IncarnationRecord) => writer?.pair ?? writer?.migration?.id;
   const relation = relationOf(own);
   const records = [...incarnation.peers.values()].map(({ record }) => record);
-  return records.filter((peer) => peer.id === own.id || (relation !== undefined && relationOf(peer) === relation));
+  // A master that has started empty has a new ID, which its replicas may not have copied yet.
+  const master = incarnation.peers.get(plan.servers[epochRecord?.term.master ?? -1] ?? '')?.record;
+  return records.filter(
+    (peer) => peer === master || peer.id === own.id || (relation !== undefined && relationOf(peer) === relation),
+  );
 }
 
 /**

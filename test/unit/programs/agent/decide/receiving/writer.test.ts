@@ -67,6 +67,11 @@ test.each<[string, Scene, string]>([
 });
 
 test.each<[string, Scene, string | undefined]>([
+  [
+    'a replica copies a demotion from its master, whose data set ID it lacks',
+    { ordinal: 1, record: { phase: 'active', id: 'old' }, peers: [DEMOTED] },
+    'save receiving old',
+  ],
   ['an active member copies a demotion', { record: ACTIVE, peers: [DEMOTED, ACTIVE] }, 'save receiving A'],
   [
     'a member without standbyOf copies a demotion',
