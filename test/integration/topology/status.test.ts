@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
+import { Persistence, Profile } from '../../../src/index.js';
+import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
+import { untilPhase } from '../../support/feeder-client.js';
+import { backupWithKeys, inPlaceOptions, jobOptions } from '../restore/job-options.js';
+import { receivingRehearsal } from './support/receiving.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { untilEvaluated } from './support/status.js';
+import { evaluated, untilEvaluated } from './support/status.js';
 
 it('derives the status from the agents: healthy, or unhealthy while a replica hangs', async () => {
   const { rehearsal, master } = await healthyRehearsal();
@@ -15,4 +20,27 @@ it('derives the status from the agents: healthy, or unhealthy while a replica ha
   await until('unhealthy');
   rehearsal.killServer(replica, 'SIGCONT');
   await until('healthy');
+});
+
+it('reports an outage if a restored topology loses its data, until it is restored again', {
+  tags: 'slow',
+}, async () => {
+  const to = 's3:bucket';
+  const backups = { schedule: '0 3 * * *', to, passwordSecret: 'cache-auth' };
+  const props = { migrateFrom: undefined, restore: { from: to }, backup: backups, persistence: Persistence.none() };
+  const [rehearsal, backup] = await Promise.all([
+    receivingRehearsal({ ...props, profile: Profile.CACHE }),
+    backupWithKeys(2),
+  ]);
+  await runRestoreJob(jobOptions(rehearsal, 'latest', backup));
+  await Promise.all(rehearsal.pods.map((pod) => rehearsal.crashPod(pod)));
+  rehearsal.start();
+  await untilPhase(rehearsal, 'receiving');
+  const outage = { kind: 'error', message: expect.stringContaining('the topology stays read-only') };
+  await expect
+    .poll(() => evaluated(rehearsal), { timeout: 30_000 })
+    .toMatchObject({ verdict: 'unhealthy', findings: expect.arrayContaining([expect.objectContaining(outage)]) });
+
+  await runRestoreJob(await inPlaceOptions(rehearsal, backup));
+  expect(await rehearsal.view.redis(await rehearsal.healthy(), 'DBSIZE')).toBe(2);
 });
