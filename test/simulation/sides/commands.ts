@@ -83,6 +83,7 @@ export function promoteByHand(world: World, topology: Topology): void {
   world.stopFeeder(topology);
   world.allowTwoWriters();
   head.promoteOrdered = true;
+  world.forced.add(world.source).add(world.target);
   topology.touch();
 }
 

@@ -24,10 +24,7 @@ const ADVICE: Readonly<Record<string, readonly [RegExp, Action]>> = {
     /'cdkrs cutover( --back)?( --force)?'/,
     (world, _, [, back, force]) => cutOver(world, { to: back ? 'source' : 'target', force: force !== undefined }),
   ],
-  'choose a site': [
-    /disaster-recovery.md#rejoin-a-site/,
-    (world, site) => sendToBridge(world, site, world.around.random.pick(['follow', 'force-promote'])),
-  ],
+  'choose a site': [/disaster-recovery.md#rejoin-a-site/, chooseSite],
   'choose a side': [/migration.md#choose-which-side-to-keep/, chooseSide],
   'align the passwords': [
     /the same password/,
@@ -93,6 +90,12 @@ function findOtherSite(world: World): void {
   world.stopFeeder(west);
   for (const ordinal of west.pods.keys()) west.loseVolume(ordinal);
   west.setting = 'nothing';
+}
+
+function chooseSite(world: World, site: Topology): void {
+  const command = world.around.random.pick(['follow', 'force-promote'] as const);
+  if (command === 'force-promote') world.forced.add(world.source).add(world.target);
+  sendToBridge(world, site, command);
 }
 
 function chooseSide(world: World): Promise<void> {

@@ -26,7 +26,7 @@ export class World {
   readonly history: Setting[] = [];
   /** Whether a user has forced a site to accept writes, and the bridges have not had a chance to react. */
   areSitesForced = false;
-  /** The external servers that a forced cutover may have left writable. */
+  /** The external servers that a forced cutover or promotion may have left writable. */
   readonly forced = new Set<External>();
   readonly backups: Data[] = [];
   private writes = 0;
