@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-1adc2cb5
-      ConfigMap/application-agent-99bdae16
+      ConfigMap/application-agent-8d4b2e7b
+      ConfigMap/application-agent-fa16c9db
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-1adc2cb5
+                  name: application-agent-8d4b2e7b
               - configMap:
-                  name: application-agent-99bdae16
+                  name: application-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288

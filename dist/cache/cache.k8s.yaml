@@ -660,14 +660,14 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-1adc2cb5
-      ConfigMap/cache-agent-99bdae16
+      ConfigMap/cache-agent-8d4b2e7b
+      ConfigMap/cache-agent-fa16c9db
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
-      ConfigMap/cache-verify-364191e5
-      ConfigMap/cache-verify-7cdfe6dc
+      ConfigMap/cache-verify-9b967368
+      ConfigMap/cache-verify-1a1d8b14
       Job.batch/cache-auth-47876162
-      Job.batch/cache-verify-a5d0ab81
+      Job.batch/cache-verify-5a3ea8a0
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/cache
       ServiceAccount/cache-auth
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-1adc2cb5
+                  name: cache-agent-8d4b2e7b
               - configMap:
-                  name: cache-agent-99bdae16
+                  name: cache-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288
@@ -1297,7 +1297,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-a5d0ab81
+  name: cache-verify-5a3ea8a0
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1385,9 +1385,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-364191e5
+                  name: cache-verify-9b967368
               - configMap:
-                  name: cache-verify-7cdfe6dc
+                  name: cache-verify-1a1d8b14
         - name: password
           secret:
             defaultMode: 288

@@ -547,12 +547,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-1adc2cb5
-      ConfigMap/development-agent-99bdae16
+      ConfigMap/development-agent-8d4b2e7b
+      ConfigMap/development-agent-fa16c9db
       ConfigMap/development-config-e5d625f7
-      ConfigMap/development-verify-364191e5
-      ConfigMap/development-verify-7cdfe6dc
-      Job.batch/development-verify-35442d70
+      ConfigMap/development-verify-9b967368
+      ConfigMap/development-verify-1a1d8b14
+      Job.batch/development-verify-cc5b6d01
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/development
       Secret/development-auth
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-1adc2cb5
+                  name: development-agent-8d4b2e7b
               - configMap:
-                  name: development-agent-99bdae16
+                  name: development-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288
@@ -1167,7 +1167,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-35442d70
+  name: development-verify-cc5b6d01
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1255,9 +1255,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-364191e5
+                  name: development-verify-9b967368
               - configMap:
-                  name: development-verify-7cdfe6dc
+                  name: development-verify-1a1d8b14
         - name: password
           secret:
             defaultMode: 288

@@ -353,6 +353,8 @@ data:
   REDIS_MASTER: observed-master:6379
   REDIS_MASTER_HOST: observed-master
   REDIS_MASTER_NAME: mymaster
+  REDIS_READ: observed-read:6379
+  REDIS_READ_HOST: observed-read
   REDIS_SECRET: observed-auth
   REDIS_SECRET_KEY: password
   REDIS_SENTINELS: observed-0:26379,observed-1:26379,observed-2:26379
@@ -602,13 +604,13 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-1adc2cb5
-      ConfigMap/observed-agent-99bdae16
+      ConfigMap/observed-agent-8d4b2e7b
+      ConfigMap/observed-agent-fa16c9db
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
-      ConfigMap/observed-verify-364191e5
-      ConfigMap/observed-verify-7cdfe6dc
-      Job.batch/observed-verify-b1420103
+      ConfigMap/observed-verify-9b967368
+      ConfigMap/observed-verify-1a1d8b14
+      Job.batch/observed-verify-f17cd7e7
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/observed
       Service/observed-0
@@ -1023,9 +1025,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-1adc2cb5
+                  name: observed-agent-8d4b2e7b
               - configMap:
-                  name: observed-agent-99bdae16
+                  name: observed-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288
@@ -1801,28 +1803,6 @@ spec:
           for: 2m
           labels:
             severity: critical
-        - alert: RedisSentinelWritesRefused
-          annotations:
-            description: The master rejects writes with NOREPLICAS, because too few replicas have acknowledged recently. Bring the replicas back.
-            runbook: |-
-              The master rejects writes with `NOREPLICAS`, because too few replicas are in sync. If replicas are down, see
-              RedisSentinelServerDown and A lost node. Otherwise check their disks, CPU and network.
-            summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} refuses writes: {{ $value }} replicas are in sync, and it needs 1"
-          expr: max by (namespace, topology) (redis_sentinel_agent_replicas_in_sync{topology="observed"}) < 1
-          for: 2m
-          labels:
-            severity: critical
-        - alert: RedisSentinelFenced
-          annotations:
-            description: The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.
-            runbook: |-
-              The master has paused writes because it cannot reach enough replicas or Sentinels. If the other pods can reach each other, they elect a new
-              master within seconds. Repair this node's network. The server then rejoins automatically.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
-          expr: max by (namespace, topology, pod) (redis_sentinel_agent_fenced{topology="observed"}) == 1
-          for: 1m30s
-          labels:
-            severity: critical
         - alert: RedisSentinelFailedOver
           annotations:
             description: A replica was promoted because the master crashed, hung or was isolated. The failover is complete, but you should find its cause. Switchovers and rolling updates do not trigger this alert.
@@ -1841,6 +1821,186 @@ spec:
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
           labels:
             severity: info
+        - alert: RedisSentinelVolumeFull
+          annotations:
+            description: "The volume of a server is full. The server rejects writes with MISCONF, or exits. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='VolumeFull'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: A volume is full, so its server rejects writes or exits. Resize the volume, and the server recovers automatically.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a full volume
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="VolumeFull"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelMemoryFull
+          annotations:
+            description: "The master has reached maxmemory, and rejects writes with OOM. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='MemoryFull'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              The master has reached `maxmemory`, and rejects writes with `OOM`. Reads and deletions still work.
+
+              1. Run `cdkrs diagnose observed` to see which keys use the memory.
+              2. Delete keys with `UNLINK`, or add memory. If losing keys is acceptable, allow eviction with `maxmemoryPolicy`.
+
+              If the reason is `SubscribeRefused`, the server also rejects `SUBSCRIBE`, as Redis 8.8 does. Restarted Sentinels then cannot discover each
+              other, and some clients find no master. In that case, delete keys with `cdkrs cli observed`.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} rejects writes, because its memory is full
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="MemoryFull"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelClientLimitReached
+          annotations:
+            description: "A server has reached maxclients. New clients, replicas and Sentinels cannot connect. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientLimitReached'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A server has reached `maxclients`, so new clients, replicas and Sentinels cannot connect. Open connections keep working.
+
+              1. Run `cdkrs diagnose observed`. It names the pod with the most connections to the master.
+              2. Restart that application, and fix its connection leak or shrink its pool.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} rejects new connections, because it has reached maxclients
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientLimitReached"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelAppendOnlyFails
+          annotations:
+            description: "A server cannot write or rewrite its append-only file (AOF). If writing fails, a master rejects writes with MISCONF. If rewriting fails, the file keeps growing. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='AppendOnlyFails'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A server cannot write or rewrite its append-only file. If appending fails on the master, clients get `MISCONF` errors.
+              Check the `redis` container's log for a full volume, a disk error or a failed fork.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} cannot write or rewrite its append-only file
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="AppendOnlyFails"}) == 1
+          for: 2m
+          labels:
+            severity: critical
+        - alert: RedisSentinelFenced
+          annotations:
+            description: "The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='Fenced'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              The master has paused writes because it cannot reach enough replicas or Sentinels. If the other pods can reach each other, they elect a new
+              master within seconds. Repair this node's network. The server then rejoins automatically.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is an isolated master, and has paused writes
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="Fenced"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelWritesRefused
+          annotations:
+            description: "The master refuses writes, for example because too few replicas are in sync, its disk fails, or a script or CLIENT PAUSE blocks it. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='WritesRefused'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              The master refuses writes. The alert and `cdkrs status observed` give the reason:
+
+              - `NOREPLICAS`: too few replicas are in sync. If replicas are down, see RedisSentinelServerDown and
+                A lost node. Otherwise check their disks, CPU and network.
+              - `MISCONF`: the master cannot write to its volume. See RedisSentinelAppendOnlyFails.
+              - `BUSY` or `NoReply`: a script, a slow command or `CLIENT PAUSE` blocks the master. Run `cdkrs diagnose observed`.
+              - `GatewayDown`: see RedisSentinelGatewayDown.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a master that refuses writes
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="WritesRefused"}) == 1
+          for: 2m
+          labels:
+            severity: critical
+        - alert: RedisSentinelClientsDisconnected
+          annotations:
+            description: "A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientsDisconnected'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A server disconnected or rejected clients in the last 15 minutes, because it reached a limit. The alert names the
+              limit. Fix the client, or raise `memory` to get higher limits. `maxclients` is capped at
+              10,000.
+
+              - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
+              - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
+              - `maxclients`: too many connections were open, so even replicas and Sentinels could not connect. Shrink your connection
+                pools.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has disconnected or rejected clients
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientsDisconnected"}) == 1
+          labels:
+            severity: warning
+        - alert: RedisSentinelMemoryLimitLowered
+          annotations:
+            description: "The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='MemoryLimitLowered'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              This server's memory limit was lowered. An AOF rewrite or a full sync may now get it OOM-killed.
+
+              1. Run `kubectl get verticalpodautoscalers`, and restrict the autoscaler to CPU.
+              2. Delete the affected pods one at a time, replicas first, to restore the limit.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server with a lower memory limit than it was configured for
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="MemoryLimitLowered"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
+        - alert: RedisSentinelSettingNotRestored
+          annotations:
+            description: "A setting that a guarantee depends on was changed, and the agent has not restored it. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='SettingNotRestored'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A guarded setting differs from the topology, so the profile's guarantees do not hold. Usually, an operator
+              has created the file `keep-settings` in the pod. Run `cdkrs status observed` to see the setting, and the command that removes the file.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} runs with a safety-related setting that differs from the topology's
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="SettingNotRestored"}) == 1
+          for: 1m30s
+          labels:
+            severity: warning
+        - alert: RedisSentinelClockSkew
+          annotations:
+            description: "The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClockSkew'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              This node's clock differs from the other nodes' by over a second. If its server becomes master, keys expire too early or
+              too late.
+
+              1. If the server is the master, run `cdkrs switchover observed`.
+              2. Find the node with `kubectl get pod observed-1 -o wide`.
+              3. On the node, check time synchronization with `timedatectl` or `chronyc tracking`.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} runs on a node whose clock is off
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClockSkew"}) == 1
+          for: 10m
+          labels:
+            severity: warning
+        - alert: RedisSentinelMemoryNearLimit
+          annotations:
+            description: "A server uses more than 90 % of maxmemory, and has no keys that it may evict. At the limit it rejects writes with OOM. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='MemoryNearLimit'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A server uses over 90% of `maxmemory`. At 100%, writes fail. Raise `memory`, set TTLs, or
+              allow eviction with `maxmemoryPolicy` if losing keys is acceptable.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} uses more than 90 % of maxmemory
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="MemoryNearLimit"}) == 1
+          for: 10m
+          labels:
+            severity: warning
+        - alert: RedisSentinelClientsNearLimit
+          annotations:
+            description: "A server uses more than 90 % of maxclients. At the limit it rejects new connections. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='ClientsNearLimit'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A server uses over 90% of `maxclients`. At 100%, it rejects new connections. Run `cdkrs diagnose observed` to find the pod with the most
+              connections, and shrink its pool.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} uses more than 90 % of maxclients
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="ClientsNearLimit"}) == 1
+          for: 5m
+          labels:
+            severity: warning
+        - alert: RedisSentinelVolumeFilling
+          annotations:
+            description: "Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='VolumeFilling'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A volume is more than 85% full. Resize it now.
+              An AOF rewrite needs space for a second copy of the data.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has less than 15 % of its volume left
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="VolumeFilling"}) == 1
+          for: 15m
+          labels:
+            severity: warning
+        - alert: RedisSentinelSettingChanged
+          annotations:
+            description: "A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values. Reason: {{ range query (printf \"redis_sentinel_agent_condition{namespace=%q, pod=%q, type='SettingChanged'}\" $labels.namespace $labels.pod) }}{{ .Labels.reason }}{{ end }}"
+            runbook: |-
+              A client changed a setting that the profile's guarantees depend on. The agent restores
+              such settings within 10 seconds. Until then, the guarantees may not hold.
+              A replica that was made writable is also restarted, so that a full sync replaces its data.
+
+              1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
+              2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
+              3. To keep the change, make it in the topology. To prevent such changes, give the applications
+                 ACL users.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
+          expr: max by (namespace, topology, pod) (redis_sentinel_agent_condition{topology="observed", type="SettingChanged"}) == 1
+          labels:
+            severity: warning
         - alert: RedisSentinelReceiving
           annotations:
             description: The topology is the target of a restore or a migration, and accepts no writes yet. That is expected until the restore has finished or the migration is cut over.
@@ -1848,8 +2008,11 @@ spec:
               The topology has been importing data for 15 minutes. Meanwhile, it is read-only and runs no Sentinels. That is normal
               during a large restore, or before a migration's cutover. Run `cdkrs status observed` to see the progress.
 
-              If a topology with `persistence: none` loses all its pods, it imports again unless you have removed `migrateFrom` or
-              `restore`.
+              If an in-place restore was interrupted, run the same `cdkrs restore` command again.
+
+              If a topology with `persistence: none` loses all its pods, it waits for another import unless you have removed `migrateFrom` or
+              `restore`. The mover starts that import by itself, but a restore Job runs only once. With `backup`, restore the newest backup.
+              Otherwise, delete the finished restore Job, and apply the manifests again.
 
               If the migration's source or the backup is permanently lost, make the topology writable with its current data:
 
@@ -1880,7 +2043,7 @@ spec:
               A server has not responded for five minutes, although its agent is running. Check the agent's log:
 
               - `waiting`: see A pod is not ready.
-              - `data-unreadable`: see A damaged append-only file.
+              - `data-unreadable`: see A damaged data file.
               - `error`: see A full volume or A server crashes at startup.
               - No new entries: the server may still be loading. Check the `redis` container's log.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server that does not respond
@@ -1913,77 +2076,6 @@ spec:
               Alternatively, overwrite large values less often.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} writes {{ $value | humanize1024 }}B in 60 s, more than its backlog holds
           expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 16777216
-          for: 15m
-          labels:
-            severity: warning
-        - alert: RedisSentinelClientsDisconnected
-          annotations:
-            description: A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.
-            runbook: |-
-              A server disconnected or rejected clients in the last 15 minutes, because it reached a limit. The alert names the
-              limit. Fix the client, or raise `memory` to get higher limits. `maxclients` is capped at
-              10,000.
-
-              - `client-output-buffer-limit`: a reply was too large, or a client read too slowly. Use `SCAN`, `HSCAN` and shorter pipelines.
-              - `maxmemory-clients`: the clients together used too much memory. Check `tot-mem` in `CLIENT LIST`.
-              - `maxclients`: too many connections were open, so even replicas and Sentinels could not connect. Shrink your connection
-                pools.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has disconnected or rejected clients because of the limit {{ $labels.limit }}
-          expr: sum by (namespace, topology, pod, limit) (increase(redis_sentinel_agent_server_clients_disconnected_total{topology="observed"}[15m])) > 0
-          labels:
-            severity: warning
-        - alert: RedisSentinelSettingChanged
-          annotations:
-            description: A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.
-            runbook: |-
-              A client changed a setting that the profile's guarantees depend on. The agent restores
-              such settings within 10 seconds. Until then, the guarantees may not hold.
-              A replica that was made writable is also restarted, so that a full sync replaces its data.
-
-              1. Run `cdkrs status observed` to see the setting, its value and whether it was restored.
-              2. Find the client. Some libraries and admin tools send `CONFIG SET` when they connect.
-              3. To keep the change, make it in the topology. To prevent such changes, give the applications
-                 ACL users.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} had a safety-related setting changed by a client
-          expr: sum by (namespace, topology, pod) (increase(redis_sentinel_agent_setting_changes_total{topology="observed"}[15m])) > 0
-          labels:
-            severity: warning
-        - alert: RedisSentinelClockSkew
-          annotations:
-            description: The clock of a server differs from those of the others. After a promotion, keys expire too early if the clock of the new master is ahead, and too late if it is behind.
-            runbook: |-
-              This node's clock differs from the other nodes' by over a second. If its server becomes master, keys expire too early or
-              too late.
-
-              1. If the server is the master, run `cdkrs switchover observed`.
-              2. Find the node with `kubectl get pod observed-1 -o wide`.
-              3. On the node, check time synchronization with `timedatectl` or `chronyc tracking`.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} runs on a node whose clock is {{ $value | humanizeDuration }} off
-          expr: max by (namespace, topology, pod) (abs(redis_sentinel_agent_server_clock_ahead_seconds{topology="observed"})) > 1
-          for: 10m
-          labels:
-            severity: warning
-        - alert: RedisSentinelMemoryLimitLowered
-          annotations:
-            description: The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.
-            runbook: |-
-              This server's memory limit was lowered. An AOF rewrite or a full sync may now get it OOM-killed.
-
-              1. Run `kubectl get verticalpodautoscalers`, and restrict the autoscaler to CPU.
-              2. Delete the affected pods one at a time, replicas first, to restore the limit.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has a server with a memory limit of {{ $value | humanize1024 }}B, less than the 512 MiB it was configured for
-          expr: min by (namespace, topology, pod) (redis_sentinel_agent_server_memory_limit_bytes{topology="observed"}) <= 536805376
-          for: 1m30s
-          labels:
-            severity: critical
-        - alert: RedisSentinelVolumeFilling
-          annotations:
-            description: Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data. High usage that lasts only a few minutes does not trigger this alert.
-            runbook: |-
-              A volume is more than 85% full. Resize it now.
-              An AOF rewrite needs space for a second copy of the data.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} has {{ $value | humanizePercentage }} of its volume left
-          expr: min by (namespace, topology, pod) (redis_sentinel_agent_volume_available_bytes{topology="observed"}) / min by (namespace, topology, pod) (redis_sentinel_agent_volume_size_bytes{topology="observed"}) < 0.15
           for: 15m
           labels:
             severity: warning
@@ -2071,33 +2163,11 @@ spec:
             severity: warning
     - name: redis-sentinel.observed.servers
       rules:
-        - alert: RedisSentinelMemoryNearLimit
-          annotations:
-            description: A server uses more than 90 % of maxmemory. At the limit it rejects writes with OOM, because maxmemoryPolicy is noeviction.
-            runbook: |-
-              A server uses over 90% of `maxmemory`. At 100%, writes fail. Raise `memory`, set TTLs, or
-              allow eviction with `maxmemoryPolicy` if losing keys is acceptable.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} uses {{ $value | humanizePercentage }} of maxmemory
-          expr: max by (namespace, topology, pod) (redis_memory_used_bytes{topology="observed", endpoint="redis"}) / (max by (namespace, topology, pod) (redis_memory_max_bytes{topology="observed", endpoint="redis"}) > 0) > 0.9
-          for: 10m
-          labels:
-            severity: warning
-        - alert: RedisSentinelAppendOnlyFails
-          annotations:
-            description: A server cannot write or rewrite its append-only file (AOF). If writing fails, a master rejects writes with MISCONF. If rewriting fails, the file keeps growing.
-            runbook: |-
-              A server cannot write or rewrite its append-only file. If appending fails on the master, clients get `MISCONF` errors.
-              Check the `redis` container's log for a full volume, a disk error or a failed fork.
-            summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} cannot write or rewrite its append-only file
-          expr: min by (namespace, topology, pod) (redis_aof_last_write_status{topology="observed", endpoint="redis"}) == 0 or min by (namespace, topology, pod) (redis_aof_last_bgrewrite_status{topology="observed", endpoint="redis"}) == 0
-          for: 2m
-          labels:
-            severity: critical
         - alert: RedisSentinelExportersMissing
           annotations:
-            description: The exporter of at least one server is down or cannot reach its server. The memory and persistence alerts cannot fire for that server.
+            description: The exporter of at least one server is down or cannot reach its server. The panels for commands have no data for that server.
             runbook: |-
-              A server's metrics are missing, so its memory and persistence alerts cannot fire. If `RedisSentinelServerDown` is
+              A server's exporter reports no metrics, so the dashboard lacks its commands. If `RedisSentinelServerDown` is
               firing, resolve that first. Otherwise check the pod's `exporter` container. A failed exporter does not stop the server, but makes the pod unready.
             summary: "Redis {{ $labels.namespace }}/{{ $labels.topology }} has servers without metrics: fewer than 3 exporters report"
           expr: count by (namespace, topology) (max by (namespace, topology, pod) (redis_up{topology="observed", endpoint="redis"}) == 1) < 3 or absent(redis_up{topology="observed", endpoint="redis"})
@@ -2218,16 +2288,17 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max by (pod) (redis_sentinel_agent_server_role{namespace=\"$namespace\", topology=\"observed\", role=\"master\"}) == 1",
-         "legendFormat": "{{pod}}"
+         "expr": "topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))",
+         "legendFormat": "{{pod}}",
+         "instant": true
         }
        ]
       },
       {
        "id": 3,
        "type": "stat",
-       "title": "Master since",
-       "description": "When the server became master, as observed by its agent.",
+       "title": "Writes",
+       "description": "Whether the master accepts its agent's test write on a new connection.",
        "options": {
         "reduceOptions": {
          "calcs": [
@@ -2235,13 +2306,41 @@ data:
          ]
         },
         "textMode": "value",
-        "colorMode": "value",
+        "colorMode": "background",
         "graphMode": "none"
        },
        "fieldConfig": {
         "defaults": {
-         "unit": "dateTimeFromNow",
-         "noValue": "-"
+         "unit": "short",
+         "noValue": "-",
+         "thresholds": {
+          "mode": "absolute",
+          "steps": [
+           {
+            "value": null,
+            "color": "red"
+           },
+           {
+            "value": 1,
+            "color": "green"
+           }
+          ]
+         },
+         "mappings": [
+          {
+           "type": "value",
+           "options": {
+            "0": {
+             "text": "failing",
+             "index": 0
+            },
+            "1": {
+             "text": "working",
+             "index": 1
+            }
+           }
+          }
+         ]
         },
         "overrides": []
        },
@@ -2262,191 +2361,16 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max(redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}) * 1000"
+         "expr": "max((1 - max by (pod) (redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\", type=~\"MemoryFull|ClientLimitReached|Fenced|WritesRefused\"})) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))) or vector(0)",
+         "instant": true
         }
        ]
       },
       {
        "id": 4,
        "type": "stat",
-       "title": "Servers up, of 3",
-       "options": {
-        "reduceOptions": {
-         "calcs": [
-          "lastNotNull"
-         ]
-        },
-        "textMode": "value",
-        "colorMode": "background",
-        "graphMode": "none"
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "short",
-         "noValue": "-",
-         "thresholds": {
-          "mode": "absolute",
-          "steps": [
-           {
-            "value": null,
-            "color": "red"
-           },
-           {
-            "value": 2,
-            "color": "orange"
-           },
-           {
-            "value": 3,
-            "color": "green"
-           }
-          ]
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 8,
-        "y": 1,
-        "w": 3,
-        "h": 4
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "sum(redis_sentinel_agent_server_up{namespace=\"$namespace\", topology=\"observed\"})"
-        }
-       ]
-      },
-      {
-       "id": 5,
-       "type": "stat",
-       "title": "Replicas in sync, of 2",
-       "options": {
-        "reduceOptions": {
-         "calcs": [
-          "lastNotNull"
-         ]
-        },
-        "textMode": "value",
-        "colorMode": "background",
-        "graphMode": "none"
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "short",
-         "noValue": "-",
-         "thresholds": {
-          "mode": "absolute",
-          "steps": [
-           {
-            "value": null,
-            "color": "red"
-           },
-           {
-            "value": 1,
-            "color": "orange"
-           },
-           {
-            "value": 2,
-            "color": "green"
-           }
-          ]
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 11,
-        "y": 1,
-        "w": 3,
-        "h": 4
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max(redis_sentinel_agent_replicas_in_sync{namespace=\"$namespace\", topology=\"observed\"})"
-        }
-       ]
-      },
-      {
-       "id": 6,
-       "type": "stat",
-       "title": "Sentinels, of 3",
-       "options": {
-        "reduceOptions": {
-         "calcs": [
-          "lastNotNull"
-         ]
-        },
-        "textMode": "value",
-        "colorMode": "background",
-        "graphMode": "none"
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "short",
-         "noValue": "-",
-         "thresholds": {
-          "mode": "absolute",
-          "steps": [
-           {
-            "value": null,
-            "color": "red"
-           },
-           {
-            "value": 2,
-            "color": "orange"
-           },
-           {
-            "value": 3,
-            "color": "green"
-           }
-          ]
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 14,
-        "y": 1,
-        "w": 3,
-        "h": 4
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max(redis_sentinel_agent_sentinels_reachable{namespace=\"$namespace\", topology=\"observed\"})"
-        }
-       ]
-      },
-      {
-       "id": 7,
-       "type": "stat",
-       "title": "Failovers, 24 h",
+       "title": "Memory",
+       "description": "The share of maxmemory that the master uses.",
        "options": {
         "reduceOptions": {
          "calcs": [
@@ -2459,7 +2383,7 @@ data:
        },
        "fieldConfig": {
         "defaults": {
-         "unit": "short",
+         "unit": "percentunit",
          "noValue": "-"
         },
         "overrides": []
@@ -2469,9 +2393,9 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 17,
+        "x": 8,
         "y": 1,
-        "w": 3,
+        "w": 4,
         "h": 4
        },
        "targets": [
@@ -2481,14 +2405,15 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "sum(increase(redis_sentinel_agent_failovers_total{namespace=\"$namespace\", topology=\"observed\"}[1d]))"
+         "expr": "(max by (pod) (redis_sentinel_agent_server_memory_used_bytes{namespace=\"$namespace\", topology=\"observed\"}) / (max by (pod) (redis_sentinel_agent_server_maxmemory_bytes{namespace=\"$namespace\", topology=\"observed\"}) > 0)) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))",
+         "instant": true
         }
        ]
       },
       {
-       "id": 8,
+       "id": 5,
        "type": "stat",
-       "title": "Fenced",
+       "title": "Errors",
        "options": {
         "reduceOptions": {
          "calcs": [
@@ -2496,26 +2421,100 @@ data:
          ]
         },
         "textMode": "value",
-        "colorMode": "background",
+        "colorMode": "value",
         "graphMode": "none"
        },
        "fieldConfig": {
         "defaults": {
-         "unit": "short",
-         "noValue": "-",
-         "thresholds": {
-          "mode": "absolute",
-          "steps": [
-           {
-            "value": null,
-            "color": "green"
-           },
-           {
-            "value": 1,
-            "color": "red"
-           }
-          ]
-         }
+         "unit": "ops",
+         "noValue": "-"
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 12,
+        "y": 1,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "(max by (pod) (rate(redis_sentinel_agent_server_errors_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 6,
+       "type": "stat",
+       "title": "Latency",
+       "description": "The mean execution time of a command on the master, without the network and the wait for replicas.",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "value",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "s",
+         "noValue": "-"
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 16,
+        "y": 1,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "(max by (pod) (rate(redis_sentinel_agent_server_command_seconds_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval])) / (max by (pod) (rate(redis_sentinel_agent_server_commands_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval])) > 0)) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 7,
+       "type": "stat",
+       "title": "Commands",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "value",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops",
+         "noValue": "-"
         },
         "overrides": []
        },
@@ -2536,42 +2535,58 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "sum(redis_sentinel_agent_fenced{namespace=\"$namespace\", topology=\"observed\"})"
+         "expr": "(max by (pod) (rate(redis_sentinel_agent_server_commands_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))) and on (pod) topk(1, max by (pod) (redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}))",
+         "instant": true
         }
        ]
       },
       {
-       "id": 9,
-       "type": "state-timeline",
-       "title": "Roles",
-       "description": "Which server was master, and when.",
-       "options": {
-        "mergeValues": true,
-        "showValue": "auto",
-        "legend": {
-         "displayMode": "list",
-         "placement": "bottom"
+       "id": 8,
+       "type": "table",
+       "title": "Conditions",
+       "description": "The problems that the agents report now. `cdkrs status` shows how to fix them.",
+       "transformations": [
+        {
+         "id": "organize",
+         "options": {
+          "excludeByName": {
+           "Time": true,
+           "__name__": true,
+           "namespace": true,
+           "topology": true,
+           "endpoint": true,
+           "container": true,
+           "job": true,
+           "instance": true,
+           "alertstate": true
+          },
+          "renameByName": {
+           "pod": "pod",
+           "type": "condition",
+           "reason": "reason",
+           "Value": "true"
+          }
+         }
         }
-       },
+       ],
        "fieldConfig": {
         "defaults": {
-         "mappings": [
-          {
-           "type": "value",
-           "options": {
-            "0": {
-             "text": "replica or down",
-             "index": 0
-            },
-            "1": {
-             "text": "master",
-             "index": 1
-            }
-           }
-          }
-         ]
+         "noValue": "nothing"
         },
-        "overrides": []
+        "overrides": [
+         {
+          "matcher": {
+           "id": "byName",
+           "options": "true"
+          },
+          "properties": [
+           {
+            "id": "unit",
+            "value": "short"
+           }
+          ]
+         }
+        ]
        },
        "datasource": {
         "type": "prometheus",
@@ -2590,13 +2605,14 @@ data:
           "type": "prometheus",
           "uid": "$datasource"
          },
-         "expr": "max by (pod) (redis_sentinel_agent_server_role{namespace=\"$namespace\", topology=\"observed\", role=\"master\"})",
-         "legendFormat": "{{pod}}"
+         "expr": "redis_sentinel_agent_condition{namespace=\"$namespace\", topology=\"observed\"} == 1",
+         "instant": true,
+         "format": "table"
         }
        ]
       },
       {
-       "id": 10,
+       "id": 9,
        "type": "table",
        "title": "Alerts",
        "transformations": [
@@ -2667,7 +2683,685 @@ data:
        ]
       },
       {
+       "id": 10,
+       "type": "row",
+       "title": "Workload",
+       "collapsed": false,
+       "panels": [],
+       "gridPos": {
+        "x": 0,
+        "y": 13,
+        "w": 24,
+        "h": 1
+       }
+      },
+      {
        "id": 11,
+       "type": "timeseries",
+       "title": "Commands per second",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 0,
+        "y": 14,
+        "w": 6,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (rate(redis_sentinel_agent_server_commands_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 12,
+       "type": "timeseries",
+       "title": "Mean execution time",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "s",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 6,
+        "y": 14,
+        "w": 6,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (rate(redis_sentinel_agent_server_command_seconds_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval])) / (max by (pod) (rate(redis_sentinel_agent_server_commands_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval])) > 0)",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 13,
+       "type": "timeseries",
+       "title": "Error replies",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 12,
+        "y": 14,
+        "w": 6,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (rate(redis_sentinel_agent_server_errors_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 14,
+       "type": "timeseries",
+       "title": "CPU",
+       "description": "The share of one core that the main thread uses. At 100 %, the server is saturated.",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "percentunit",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 18,
+        "y": 14,
+        "w": 6,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (rate(redis_sentinel_agent_server_cpu_seconds_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 15,
+       "type": "timeseries",
+       "title": "Share of maxmemory used",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "percentunit",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 0,
+        "y": 22,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (redis_sentinel_agent_server_memory_used_bytes{namespace=\"$namespace\", topology=\"observed\"}) / (max by (pod) (redis_sentinel_agent_server_maxmemory_bytes{namespace=\"$namespace\", topology=\"observed\"}) > 0)",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 16,
+       "type": "timeseries",
+       "title": "Evicted keys",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "ops",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 8,
+        "y": 22,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (rate(redis_sentinel_agent_server_evicted_keys_total{namespace=\"$namespace\", topology=\"observed\"}[$__rate_interval]))",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 17,
+       "type": "timeseries",
+       "title": "Clients",
+       "options": {
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        },
+        "tooltip": {
+         "mode": "multi",
+         "sort": "desc"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "none",
+         "min": 0,
+         "custom": {
+          "fillOpacity": 10,
+          "showPoints": "never"
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 16,
+        "y": 22,
+        "w": 8,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (redis_sentinel_agent_server_clients{namespace=\"$namespace\", topology=\"observed\"})",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 18,
+       "type": "row",
+       "title": "Members",
+       "collapsed": false,
+       "panels": [],
+       "gridPos": {
+        "x": 0,
+        "y": 30,
+        "w": 24,
+        "h": 1
+       }
+      },
+      {
+       "id": 19,
+       "type": "stat",
+       "title": "Master since",
+       "description": "When the server became master, as observed by its agent.",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "value",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "dateTimeFromNow",
+         "noValue": "-"
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 0,
+        "y": 31,
+        "w": 8,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max(redis_sentinel_agent_server_master_since_timestamp_seconds{namespace=\"$namespace\", topology=\"observed\"}) * 1000",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 20,
+       "type": "stat",
+       "title": "Servers up, of 3",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "background",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "short",
+         "noValue": "-",
+         "thresholds": {
+          "mode": "absolute",
+          "steps": [
+           {
+            "value": null,
+            "color": "red"
+           },
+           {
+            "value": 2,
+            "color": "orange"
+           },
+           {
+            "value": 3,
+            "color": "green"
+           }
+          ]
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 8,
+        "y": 31,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "sum(redis_sentinel_agent_server_up{namespace=\"$namespace\", topology=\"observed\"})",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 21,
+       "type": "stat",
+       "title": "Replicas in sync, of 2",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "background",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "short",
+         "noValue": "-",
+         "thresholds": {
+          "mode": "absolute",
+          "steps": [
+           {
+            "value": null,
+            "color": "red"
+           },
+           {
+            "value": 1,
+            "color": "orange"
+           },
+           {
+            "value": 2,
+            "color": "green"
+           }
+          ]
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 12,
+        "y": 31,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max(redis_sentinel_agent_replicas_in_sync{namespace=\"$namespace\", topology=\"observed\"})",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 22,
+       "type": "stat",
+       "title": "Sentinels, of 3",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "background",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "short",
+         "noValue": "-",
+         "thresholds": {
+          "mode": "absolute",
+          "steps": [
+           {
+            "value": null,
+            "color": "red"
+           },
+           {
+            "value": 2,
+            "color": "orange"
+           },
+           {
+            "value": 3,
+            "color": "green"
+           }
+          ]
+         }
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 16,
+        "y": 31,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max(redis_sentinel_agent_sentinels_reachable{namespace=\"$namespace\", topology=\"observed\"})",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 23,
+       "type": "stat",
+       "title": "Failovers, 24 h",
+       "options": {
+        "reduceOptions": {
+         "calcs": [
+          "lastNotNull"
+         ]
+        },
+        "textMode": "value",
+        "colorMode": "value",
+        "graphMode": "none"
+       },
+       "fieldConfig": {
+        "defaults": {
+         "unit": "short",
+         "noValue": "-"
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 20,
+        "y": 31,
+        "w": 4,
+        "h": 4
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "sum(increase(redis_sentinel_agent_failovers_total{namespace=\"$namespace\", topology=\"observed\"}[1d]))",
+         "instant": true
+        }
+       ]
+      },
+      {
+       "id": 24,
+       "type": "state-timeline",
+       "title": "Roles",
+       "description": "Which server was master, and when.",
+       "options": {
+        "mergeValues": true,
+        "showValue": "auto",
+        "legend": {
+         "displayMode": "list",
+         "placement": "bottom"
+        }
+       },
+       "fieldConfig": {
+        "defaults": {
+         "mappings": [
+          {
+           "type": "value",
+           "options": {
+            "0": {
+             "text": "replica or down",
+             "index": 0
+            },
+            "1": {
+             "text": "master",
+             "index": 1
+            }
+           }
+          }
+         ]
+        },
+        "overrides": []
+       },
+       "datasource": {
+        "type": "prometheus",
+        "uid": "$datasource"
+       },
+       "gridPos": {
+        "x": 0,
+        "y": 35,
+        "w": 12,
+        "h": 8
+       },
+       "targets": [
+        {
+         "refId": "A",
+         "datasource": {
+          "type": "prometheus",
+          "uid": "$datasource"
+         },
+         "expr": "max by (pod) (redis_sentinel_agent_server_role{namespace=\"$namespace\", topology=\"observed\", role=\"master\"})",
+         "legendFormat": "{{pod}}"
+        }
+       ]
+      },
+      {
+       "id": 25,
        "type": "table",
        "title": "Waiting processes",
        "transformations": [
@@ -2718,9 +3412,9 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 0,
-        "y": 13,
-        "w": 24,
+        "x": 12,
+        "y": 35,
+        "w": 12,
         "h": 8
        },
        "targets": [
@@ -2737,20 +3431,20 @@ data:
        ]
       },
       {
-       "id": 12,
+       "id": 26,
        "type": "row",
        "title": "Replication",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 21,
+        "y": 43,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 13,
+       "id": 27,
        "type": "timeseries",
        "title": "Replication lag in bytes",
        "description": "The bytes of the replication stream that each replica has not acknowledged yet.",
@@ -2781,7 +3475,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 22,
+        "y": 44,
         "w": 8,
         "h": 8
        },
@@ -2798,7 +3492,7 @@ data:
        ]
       },
       {
-       "id": 14,
+       "id": 28,
        "type": "timeseries",
        "title": "Since the last acknowledgement",
        "description": "The resolution is one second, because replicas acknowledge once per second.",
@@ -2829,7 +3523,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 22,
+        "y": 44,
         "w": 8,
         "h": 8
        },
@@ -2846,7 +3540,7 @@ data:
        ]
       },
       {
-       "id": 15,
+       "id": 29,
        "type": "timeseries",
        "title": "Master write throughput",
        "options": {
@@ -2876,7 +3570,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 22,
+        "y": 44,
         "w": 8,
         "h": 8
        },
@@ -2893,20 +3587,20 @@ data:
        ]
       },
       {
-       "id": 16,
+       "id": 30,
        "type": "row",
        "title": "Failover",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 30,
+        "y": 52,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 17,
+       "id": 31,
        "type": "timeseries",
        "title": "Master changes",
        "description": "Each failover or switchover raises the configuration epoch.",
@@ -2937,7 +3631,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 31,
+        "y": 53,
         "w": 6,
         "h": 8
        },
@@ -2954,7 +3648,7 @@ data:
        ]
       },
       {
-       "id": 18,
+       "id": 32,
        "type": "timeseries",
        "title": "Duration of the last failover or switchover",
        "options": {
@@ -2984,7 +3678,7 @@ data:
        },
        "gridPos": {
         "x": 6,
-        "y": 31,
+        "y": 53,
         "w": 6,
         "h": 8
        },
@@ -3010,7 +3704,7 @@ data:
        ]
       },
       {
-       "id": 19,
+       "id": 33,
        "type": "table",
        "title": "Recent failovers",
        "transformations": [
@@ -3061,7 +3755,7 @@ data:
        },
        "gridPos": {
         "x": 12,
-        "y": 31,
+        "y": 53,
         "w": 6,
         "h": 8
        },
@@ -3079,7 +3773,7 @@ data:
        ]
       },
       {
-       "id": 20,
+       "id": 34,
        "type": "timeseries",
        "title": "Unresponsive servers",
        "description": "How often in the last hour a server did not reply for half a second or longer.",
@@ -3110,7 +3804,7 @@ data:
        },
        "gridPos": {
         "x": 18,
-        "y": 31,
+        "y": 53,
         "w": 6,
         "h": 8
        },
@@ -3127,20 +3821,20 @@ data:
        ]
       },
       {
-       "id": 21,
+       "id": 35,
        "type": "row",
        "title": "Agents and volumes",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 39,
+        "y": 61,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 22,
+       "id": 36,
        "type": "timeseries",
        "title": "Agent stall time",
        "options": {
@@ -3170,7 +3864,7 @@ data:
        },
        "gridPos": {
         "x": 0,
-        "y": 40,
+        "y": 62,
         "w": 8,
         "h": 8
        },
@@ -3187,7 +3881,7 @@ data:
        ]
       },
       {
-       "id": 23,
+       "id": 37,
        "type": "timeseries",
        "title": "Agent memory",
        "options": {
@@ -3217,7 +3911,7 @@ data:
        },
        "gridPos": {
         "x": 8,
-        "y": 40,
+        "y": 62,
         "w": 8,
         "h": 8
        },
@@ -3234,7 +3928,7 @@ data:
        ]
       },
       {
-       "id": 24,
+       "id": 38,
        "type": "timeseries",
        "title": "Free volume space",
        "options": {
@@ -3264,7 +3958,7 @@ data:
        },
        "gridPos": {
         "x": 16,
-        "y": 40,
+        "y": 62,
         "w": 8,
         "h": 8
        },
@@ -3281,67 +3975,20 @@ data:
        ]
       },
       {
-       "id": 25,
+       "id": 39,
        "type": "row",
        "title": "Commands",
        "collapsed": false,
        "panels": [],
        "gridPos": {
         "x": 0,
-        "y": 48,
+        "y": 70,
         "w": 24,
         "h": 1
        }
       },
       {
-       "id": 26,
-       "type": "timeseries",
-       "title": "Commands",
-       "options": {
-        "legend": {
-         "displayMode": "list",
-         "placement": "bottom"
-        },
-        "tooltip": {
-         "mode": "multi",
-         "sort": "desc"
-        }
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "ops",
-         "min": 0,
-         "custom": {
-          "fillOpacity": 10,
-          "showPoints": "never"
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 0,
-        "y": 49,
-        "w": 8,
-        "h": 8
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (rate(redis_commands_processed_total{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"}[$__rate_interval]))",
-         "legendFormat": "{{pod}}"
-        }
-       ]
-      },
-      {
-       "id": 27,
+       "id": 40,
        "type": "timeseries",
        "title": "Commands by name",
        "options": {
@@ -3370,8 +4017,8 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 8,
-        "y": 49,
+        "x": 0,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -3388,7 +4035,7 @@ data:
        ]
       },
       {
-       "id": 28,
+       "id": 41,
        "type": "timeseries",
        "title": "Execution time by command",
        "description": "The mean execution time, excluding the network and the wait for replicas.",
@@ -3418,8 +4065,8 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 16,
-        "y": 49,
+        "x": 8,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -3436,7 +4083,7 @@ data:
        ]
       },
       {
-       "id": 29,
+       "id": 42,
        "type": "timeseries",
        "title": "Hit ratio",
        "description": "The share of key lookups that found the key.",
@@ -3466,8 +4113,8 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 0,
-        "y": 57,
+        "x": 16,
+        "y": 71,
         "w": 8,
         "h": 8
        },
@@ -3484,7 +4131,7 @@ data:
        ]
       },
       {
-       "id": 30,
+       "id": 43,
        "type": "timeseries",
        "title": "Latency, p99.9",
        "description": "The p99.9 latency of the slowest command type, measured since the server started.",
@@ -3514,8 +4161,8 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 8,
-        "y": 57,
+        "x": 0,
+        "y": 79,
         "w": 8,
         "h": 8
        },
@@ -3532,7 +4179,7 @@ data:
        ]
       },
       {
-       "id": 31,
+       "id": 44,
        "type": "timeseries",
        "title": "Network",
        "options": {
@@ -3561,8 +4208,8 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 16,
-        "y": 57,
+        "x": 8,
+        "y": 79,
         "w": 8,
         "h": 8
        },
@@ -3588,123 +4235,7 @@ data:
        ]
       },
       {
-       "id": 32,
-       "type": "row",
-       "title": "Clients and memory",
-       "collapsed": false,
-       "panels": [],
-       "gridPos": {
-        "x": 0,
-        "y": 65,
-        "w": 24,
-        "h": 1
-       }
-      },
-      {
-       "id": 33,
-       "type": "timeseries",
-       "title": "Clients",
-       "options": {
-        "legend": {
-         "displayMode": "list",
-         "placement": "bottom"
-        },
-        "tooltip": {
-         "mode": "multi",
-         "sort": "desc"
-        }
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "none",
-         "min": 0,
-         "custom": {
-          "fillOpacity": 10,
-          "showPoints": "never"
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 0,
-        "y": 66,
-        "w": 6,
-        "h": 8
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (redis_connected_clients{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"})",
-         "legendFormat": "{{pod}}"
-        },
-        {
-         "refId": "B",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (redis_blocked_clients{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"})",
-         "legendFormat": "blocked in {{pod}}"
-        }
-       ]
-      },
-      {
-       "id": 34,
-       "type": "timeseries",
-       "title": "Share of maxmemory used",
-       "options": {
-        "legend": {
-         "displayMode": "list",
-         "placement": "bottom"
-        },
-        "tooltip": {
-         "mode": "multi",
-         "sort": "desc"
-        }
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "percentunit",
-         "min": 0,
-         "custom": {
-          "fillOpacity": 10,
-          "showPoints": "never"
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 6,
-        "y": 66,
-        "w": 6,
-        "h": 8
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (redis_memory_used_bytes{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"}) / (max by (pod) (redis_memory_max_bytes{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"}) > 0)",
-         "legendFormat": "{{pod}}"
-        }
-       ]
-      },
-      {
-       "id": 35,
+       "id": 45,
        "type": "timeseries",
        "title": "Resident memory (RSS)",
        "options": {
@@ -3733,9 +4264,9 @@ data:
         "uid": "$datasource"
        },
        "gridPos": {
-        "x": 12,
-        "y": 66,
-        "w": 6,
+        "x": 16,
+        "y": 79,
+        "w": 8,
         "h": 8
        },
        "targets": [
@@ -3747,62 +4278,6 @@ data:
          },
          "expr": "max by (pod) (redis_memory_used_rss_bytes{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"})",
          "legendFormat": "{{pod}}"
-        }
-       ]
-      },
-      {
-       "id": 36,
-       "type": "timeseries",
-       "title": "Expired and evicted keys",
-       "options": {
-        "legend": {
-         "displayMode": "list",
-         "placement": "bottom"
-        },
-        "tooltip": {
-         "mode": "multi",
-         "sort": "desc"
-        }
-       },
-       "fieldConfig": {
-        "defaults": {
-         "unit": "ops",
-         "min": 0,
-         "custom": {
-          "fillOpacity": 10,
-          "showPoints": "never"
-         }
-        },
-        "overrides": []
-       },
-       "datasource": {
-        "type": "prometheus",
-        "uid": "$datasource"
-       },
-       "gridPos": {
-        "x": 18,
-        "y": 66,
-        "w": 6,
-        "h": 8
-       },
-       "targets": [
-        {
-         "refId": "A",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (rate(redis_expired_keys_total{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"}[$__rate_interval]))",
-         "legendFormat": "expired in {{pod}}"
-        },
-        {
-         "refId": "B",
-         "datasource": {
-          "type": "prometheus",
-          "uid": "$datasource"
-         },
-         "expr": "max by (pod) (rate(redis_evicted_keys_total{namespace=\"$namespace\", topology=\"observed\", endpoint=\"redis\"}[$__rate_interval]))",
-         "legendFormat": "evicted in {{pod}}"
         }
        ]
       }
@@ -3896,7 +4371,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-b1420103
+  name: observed-verify-f17cd7e7
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -3988,9 +4463,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-364191e5
+                  name: observed-verify-9b967368
               - configMap:
-                  name: observed-verify-7cdfe6dc
+                  name: observed-verify-1a1d8b14
         - name: password
           secret:
             defaultMode: 288

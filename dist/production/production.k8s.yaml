@@ -560,12 +560,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-1adc2cb5
-      ConfigMap/production-agent-99bdae16
+      ConfigMap/production-agent-8d4b2e7b
+      ConfigMap/production-agent-fa16c9db
       ConfigMap/production-config-4b2d20fc
-      ConfigMap/production-verify-364191e5
-      ConfigMap/production-verify-7cdfe6dc
-      Job.batch/production-verify-ac3c0e7a
+      ConfigMap/production-verify-9b967368
+      ConfigMap/production-verify-1a1d8b14
+      Job.batch/production-verify-9c3d6605
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/production
       Service/production-0
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-1adc2cb5
+                  name: production-agent-8d4b2e7b
               - configMap:
-                  name: production-agent-99bdae16
+                  name: production-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288
@@ -1187,7 +1187,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-ac3c0e7a
+  name: production-verify-9c3d6605
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1275,9 +1275,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-364191e5
+                  name: production-verify-9b967368
               - configMap:
-                  name: production-verify-7cdfe6dc
+                  name: production-verify-1a1d8b14
         - name: password
           secret:
             defaultMode: 288

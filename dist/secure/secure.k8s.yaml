@@ -23,7 +23,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-b79c4504
+  name: secure-config-de597cc3
 data:
   launch.sh: |
     #!/bin/sh
@@ -110,6 +110,7 @@ data:
     user agent &* -@all +ping +info +publish +subscribe +acl|setuser +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels +sentinel|is-master-down-by-addr +sentinel|debug +sentinel|set +sentinel|config +client|setname +client|list
     user sentinel &__sentinel__:hello -@all +ping +info +publish +subscribe +client|setname +sentinel|is-master-down-by-addr
     user exporter -@all +ping +info +client|setname +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|ckquorum
+    user diagnostics -@all +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum +ping +client|setname +client|list +acl|log
     user verification &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
     user shop &* -@all +@connection -@admin -@dangerous +subscribe +psubscribe +unsubscribe +punsubscribe +info +role +sentinel|get-master-addr-by-name +sentinel|master +sentinel|masters +sentinel|replicas +sentinel|slaves +sentinel|sentinels +sentinel|myid +sentinel|ckquorum
   sentinel.conf: |
@@ -140,10 +141,11 @@ data:
     rm -f "$at.asked" "$at.done"
   users.acl: |
     user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
+    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +bgsave +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
+    user diagnostics %R~* -@all +ping +info +role +select +readonly +dbsize +command|info +command|docs +client|setname +client|list +acl|log +slowlog|get +slowlog|len +latency|latest +latency|history +latency|histogram +latency|doctor +memory|usage +memory|stats +memory|doctor +object|encoding +object|freq +object|idletime +scan +type +ttl +pttl +strlen +llen +hlen +scard +zcard +xlen
     user verification ~redis-sentinel:verification:* -@all +ping +info +role +hello +set +get +del +ttl +wait +config|get +client|setname
     user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role
 immutable: true
@@ -580,12 +582,12 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-1adc2cb5
-      ConfigMap/secure-agent-99bdae16
-      ConfigMap/secure-config-b79c4504
-      ConfigMap/secure-verify-364191e5
-      ConfigMap/secure-verify-7cdfe6dc
-      Job.batch/secure-verify-4ce1670c
+      ConfigMap/secure-agent-8d4b2e7b
+      ConfigMap/secure-agent-fa16c9db
+      ConfigMap/secure-config-de597cc3
+      ConfigMap/secure-verify-9b967368
+      ConfigMap/secure-verify-1a1d8b14
+      Job.batch/secure-verify-c0911eb9
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/secure
       Service/secure-0
@@ -1034,11 +1036,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-b79c4504
+                  name: secure-config-de597cc3
               - configMap:
-                  name: secure-agent-1adc2cb5
+                  name: secure-agent-8d4b2e7b
               - configMap:
-                  name: secure-agent-99bdae16
+                  name: secure-agent-fa16c9db
         - name: auth
           secret:
             defaultMode: 288
@@ -1322,7 +1324,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-4ce1670c
+  name: secure-verify-c0911eb9
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 5
@@ -1421,9 +1423,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-364191e5
+                  name: secure-verify-9b967368
               - configMap:
-                  name: secure-verify-7cdfe6dc
+                  name: secure-verify-1a1d8b14
         - name: password
           secret:
             defaultMode: 288

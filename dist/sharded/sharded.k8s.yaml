@@ -1,0 +1,3158 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a
+automountServiceAccountToken: false
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-config-25e7ad82
+data:
+  launch.sh: |
+    #!/bin/sh
+    # launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+    # `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+    # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
+    set -eu
+    umask 077
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    case $1 in
+      redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
+      sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
+    esac
+
+    # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+
+    # Process 1 of a container ignores every signal that it has no handler for.
+    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    [ -p "$at.orders" ] || mkfifo "$at.orders"
+    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
+    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    rm -f "$at.running"
+    printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
+    mv "$at.new" "$at.waiting"
+    await start &
+    reader=$!
+    wait "$reader"
+
+    mv "$at.waiting" "$at.running"
+    "$@" 3<&- &
+    server=$!
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    { await kill && kill -KILL "$server"; } &
+    reader=$!
+    status=0
+    wait "$server" || status=$?
+    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
+      status=0
+      wait "$server" || status=$?
+    done
+    kill "$reader" 2>/dev/null || :
+    printf '%s %s\n' "$token" "$status" >"$at.new"
+    mv "$at.new" "$at.ended"
+    rm -f "$at.running"
+    exit "$status"
+  redis.conf: |
+    protected-mode no
+    tcp-keepalive 60
+    loglevel notice
+    shutdown-timeout 20
+    latency-monitor-threshold 100
+    lazyfree-lazy-expire yes
+    lazyfree-lazy-eviction yes
+    lazyfree-lazy-server-del yes
+    lazyfree-lazy-user-del yes
+    lazyfree-lazy-user-flush yes
+    replica-lazy-flush yes
+    maxmemory 378661765
+    maxmemory-policy allkeys-lru
+    maxmemory-clients 77824000
+    maxclients 10000
+    client-output-buffer-limit normal 38912000 0 0
+    proto-max-bulk-len 31129600
+    client-output-buffer-limit pubsub 33554432 8388608 60
+    client-output-buffer-limit replica 107374182 0 0
+    save ""
+    appendonly no
+    rdb-del-sync-files yes
+    repl-backlog-size 16777216
+    repl-backlog-ttl 0
+    repl-diskless-sync yes
+    repl-diskless-sync-delay 0
+    repl-rdb-channel yes
+    replica-full-sync-buffer-limit 122498843
+    repl-timeout 20
+    replica-serve-stale-data yes
+    min-replicas-to-write 0
+    min-replicas-max-lag 0
+  sentinel.conf: |
+    protected-mode no
+    loglevel notice
+    maxclients 4751
+    sentinel down-after-milliseconds mymaster 1000
+    sentinel failover-timeout mymaster 10000
+    sentinel parallel-syncs mymaster 1
+    sentinel resolve-hostnames no
+    sentinel deny-scripts-reconfig yes
+  switchover.sh: |
+    #!/bin/sh
+    # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+    # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
+    set -eu
+    at=$RUN_DIR/hand-over
+    [ -e "$RUN_DIR/redis.running" ] || exit 0
+    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
+    uptime
+    end=$((seconds + GRACE - 35))
+    rm -f "$at.done"
+    : >"$at.asked"
+    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+      sleep 0.1
+    done
+    rm -f "$at.asked" "$at.done"
+immutable: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-0
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-a-0
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-1
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-a-1
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-2
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-a-2
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-headless
+spec:
+  clusterIP: None
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-sentinel
+spec:
+  ports:
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-client
+data:
+  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-a=true
+  REDIS_MASTER_NAME: mymaster
+  REDIS_SECRET: shard-a-auth
+  REDIS_SECRET_KEY: password
+  REDIS_SENTINELS: shard-a-0:26379,shard-a-1:26379,shard-a-2:26379
+  REDIS_SENTINELS_JSON: '["shard-a-0:26379","shard-a-1:26379","shard-a-2:26379"]'
+  REDIS_SENTINEL_NODES: '[{"host":"shard-a-0","port":26379},{"host":"shard-a-1","port":26379},{"host":"shard-a-2","port":26379}]'
+  REDIS_SENTINEL_PORT: "26379"
+  REDIS_SENTINEL_SECRET: shard-a-auth
+  REDIS_SENTINEL_SECRET_KEY: password
+  REDIS_SENTINEL_SERVICE: shard-a-sentinel:26379
+  REDIS_SERVER_PORT: "6379"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a-sidecar
+data:
+  follow.lua: |
+    -- follow.lua: routes connections to the master, based on the roles that the agents report.
+    --
+    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
+
+    -- The port on which each agent reports its server's role.
+    local PORT = 8380
+    -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
+    local SILENT_S = 11
+    -- The delay before reconnecting to an agent, in milliseconds.
+    local AGAIN_MS = 500
+    -- How long a new connection waits if there is no master, in milliseconds.
+    local WAIT_MS = 1000
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
+    local GREETING = string.rep("\n", 8)
+
+    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+    -- and `unsure` is whether the agent's last report was `unsure`.
+    local said, heard, unsure = {}, {}, {}
+    local master
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local led = { master = {}, read = {} }
+    local function lead(backend, name, wanted)
+      if (led[backend][name] or false) == wanted then return end
+      led[backend][name] = wanted or nil
+      local server = core.backends[backend].servers[name]
+      if wanted then server:set_ready() else server:set_maint() end
+    end
+
+    -- Updates both backends. Reads go to the master if no replica is available.
+    local function settle()
+      local replicas = 0
+      for name in pairs(core.backends.read.servers) do
+        if said[name] == "replica" and heard[name] then replicas = replicas + 1 end
+      end
+      -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
+      for _, wanted in ipairs({ true, false }) do
+        for name in pairs(core.backends.master.servers) do
+          local is_read = replicas == 0 and name == master or said[name] == "replica" and heard[name] == true
+          if (name == master) == wanted then lead("master", name, wanted) end
+          if is_read == wanted then lead("read", name, wanted) end
+        end
+      end
+    end
+
+    local function note(name, word)
+      heard[name] = true
+      if word == "unsure" then
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
+        if unsure[name] and said[name] == "replica" then said[name] = "none" end
+        unsure[name] = true
+        return settle()
+      end
+      unsure[name] = false
+      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
+      if word == "master" and (said[name] ~= "master" or not master) then master = name end
+      if word ~= "master" and name == master then
+        master = nil
+        for other, role in pairs(said) do
+          if other ~= name and role == "master" and heard[other] then master = other end
+        end
+      end
+      said[name] = word
+      settle()
+    end
+
+    local function listen(name, server)
+      -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
+      local host = string.match(server:get_addr() or "", "^(.+):%d+$")
+      if not host then return end
+      local agent = core.tcp()
+      agent:settimeout(SILENT_S)
+      if agent:connect(host, PORT) and agent:send(GREETING) then
+        repeat
+          local word = agent:receive("*l")
+          if word then
+            note(name, word)
+            -- HAProxy times out a connection on which one side never sends anything.
+            agent:send("\n")
+          end
+        until not word
+      end
+      agent:close()
+    end
+
+    core.register_task(function()
+      for name, server in pairs(core.backends.master.servers) do
+        core.register_task(function()
+          while true do
+            listen(name, server)
+            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
+            heard[name] = false
+            settle()
+            core.msleep(AGAIN_MS)
+          end
+        end)
+      end
+    end)
+
+    -- Hold new connections until a server is available, because a refused client backs off for longer each time.
+    core.register_action("await", { "tcp-req" }, function(_, backend)
+      local waited = 0
+      while not next(led[backend]) and waited < WAIT_MS do
+        core.msleep(10)
+        waited = waited + 10
+      end
+    end, 1)
+  sidecar.cfg: |
+    global
+      nbthread 1
+      maxconn "${CLIENTS}"
+      hard-stop-after 1s
+      default-path config
+      lua-load follow.lua
+
+    defaults
+      mode tcp
+      timeout connect 1s
+      timeout client 24d
+      timeout server 24d
+      option clitcpka
+      clitcpka-idle 60s
+      clitcpka-intvl 10s
+      clitcpka-cnt 3
+      option srvtcpka
+      srvtcpka-idle 60s
+      srvtcpka-intvl 10s
+      srvtcpka-cnt 3
+      retries 0
+
+    resolvers cluster
+      parse-resolv-conf
+      timeout resolve 20s
+      hold valid 30s
+      hold nx 24d
+      hold timeout 24d
+      hold refused 24d
+      hold other 24d
+
+    frontend to-master
+      bind "127.0.0.1:${MASTER_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await master
+      default_backend master
+
+    backend master
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-a-0 "shard-a-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-1 "shard-a-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-2 "shard-a-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-3 "shard-a-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-4 "shard-a-4.${NAMESPACE}.svc.cluster.local.:6379"
+
+    frontend to-read
+      bind "127.0.0.1:${READ_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await read
+      default_backend read
+
+    backend read
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      balance leastconn
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-a-0 "shard-a-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-1 "shard-a-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-2 "shard-a-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-3 "shard-a-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-a-4 "shard-a-4.${NAMESPACE}.svc.cluster.local.:6379"
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/shard-a-agent-8d4b2e7b
+      ConfigMap/shard-a-agent-fa16c9db
+      ConfigMap/shard-a-config-25e7ad82
+    redis-sentinel.cdk8s.io/objects: |
+      ServiceAccount/shard-a
+      Service/shard-a-0
+      Service/shard-a-1
+      Service/shard-a-2
+      Service/shard-a-headless
+      Service/shard-a-sentinel
+      ConfigMap/shard-a-client
+      ConfigMap/shard-a-sidecar
+      StatefulSet.apps/shard-a
+      PodDisruptionBudget.policy/shard-a
+      NetworkPolicy.networking.k8s.io/shard-a
+    redis-sentinel.cdk8s.io/summary: |-
+      {
+        "version": 1,
+        "topology": {
+          "name": "shard-a",
+          "clusterDomain": "cluster.local",
+          "labels": {},
+          "annotations": {},
+          "profile": "cache",
+          "servers": 3,
+          "quorum": 2,
+          "spread": {
+            "nodes": "required",
+            "zones": "preferred"
+          },
+          "persistence": "none",
+          "writeSafety": {
+            "minReplicasToWrite": 0
+          },
+          "failover": {
+            "downAfter": "1000ms",
+            "failoverTimeout": "10000ms",
+            "tiltPeriod": "3000ms",
+            "detectNodeLoss": false,
+            "pollPeriods": {
+              "info": "1000ms",
+              "ask": "500ms",
+              "ping": "500ms"
+            }
+          },
+          "images": {
+            "haproxy": "docker.io/library/haproxy:3.2.26"
+          },
+          "pod": {
+            "terminationGracePeriod": "60s"
+          }
+        },
+        "client": {
+          "topology": "shard-a",
+          "masterName": "mymaster",
+          "sentinels": [
+            "shard-a-0:26379",
+            "shard-a-1:26379",
+            "shard-a-2:26379"
+          ],
+          "sentinelService": "shard-a-sentinel:26379",
+          "ports": [
+            6379,
+            26379
+          ],
+          "labels": {
+            "redis-sentinel.cdk8s.io/client-shard-a": "true"
+          },
+          "password": {
+            "name": "shard-a-auth",
+            "key": "password"
+          },
+          "sentinelPassword": {
+            "name": "shard-a-auth",
+            "key": "password"
+          },
+          "waitReplicas": 0
+        },
+        "warnings": []
+      }
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a
+spec:
+  minReadySeconds: 15
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-a
+      app.kubernetes.io/name: redis-sentinel
+  serviceName: shard-a-headless
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: server
+        app.kubernetes.io/instance: shard-a
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        redis-sentinel.cdk8s.io/topology: shard-a
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: server
+                  app.kubernetes.io/instance: shard-a
+                  app.kubernetes.io/name: redis-sentinel
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - redis
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /bin/sh
+                  - /etc/redis-sentinel/config/switchover.sh
+          name: redis
+          ports:
+            - containerPort: 6379
+              name: redis
+            - containerPort: 8379
+              name: agent
+            - containerPort: 8380
+              name: role
+            - containerPort: 8381
+              name: peer
+            - containerPort: 26379
+              name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=redis
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+            requests:
+              cpu: 100m
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - node
+            - --max-old-space-size=48
+            - --max-semi-space-size=1
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/agent.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: TOPOLOGY
+              value: shard-a
+            - name: MASTER_NAME
+              value: mymaster
+            - name: ENGINE
+              value: redis
+            - name: PARTS
+              value: server sentinel
+            - name: REDIS_PORT
+              value: "6379"
+            - name: SENTINEL_PORT
+              value: "26379"
+            - name: AGENT_PORT
+              value: "8379"
+            - name: ROLE_PORT
+              value: "8380"
+            - name: PEER_PORT
+              value: "8381"
+            - name: BIND
+              value: "* -::*"
+            - name: LOCAL
+              value: 127.0.0.1
+            - name: SERVERS
+              value: shard-a-0.$(NAMESPACE).svc.cluster.local. shard-a-1.$(NAMESPACE).svc.cluster.local. shard-a-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: shard-a-0.$(NAMESPACE).svc.cluster.local. shard-a-1.$(NAMESPACE).svc.cluster.local. shard-a-2.$(NAMESPACE).svc.cluster.local.
+            - name: QUORUM
+              value: "2"
+            - name: DOWN_AFTER_MS
+              value: "1000"
+            - name: FAILOVER_TIMEOUT_MS
+              value: "10000"
+            - name: WHEN_EMPTY
+              value: start
+            - name: WHEN_EMPTY_AFTER
+              value: "30"
+            - name: WHEN_ABANDONED_AFTER
+              value: "120"
+            - name: MIN_REPLICAS
+              value: "0"
+            - name: MAX_LAG
+              value: "0"
+            - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
+              value: "no"
+            - name: DETECT_NODE_LOSS
+              value: "no"
+            - name: GRACE
+              value: "60"
+            - name: SENTINEL_DEBUG
+              value: TILT-PERIOD 3000 ELECTION-TIMEOUT 1000 INFO-PERIOD 1000 ASK-PERIOD 500 PING-PERIOD 500
+            - name: PERSISTENT
+              value: "no"
+            - name: MEMORY_MIB
+              value: "512"
+            - name: PASSWORD_FILE
+              value: /etc/redis-sentinel/auth/password
+            - name: CONFIG_DIR
+              value: /etc/redis-sentinel/config
+            - name: DATA_DIR
+              value: /data
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 6
+            httpGet:
+              path: /livez
+              port: 8379
+            periodSeconds: 10
+            timeoutSeconds: 5
+          name: agent
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 32Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/auth
+              name: auth
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - sentinel
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=sentinel
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-a
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: server
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: shard-a-config-25e7ad82
+              - configMap:
+                  name: shard-a-agent-8d4b2e7b
+              - configMap:
+                  name: shard-a-agent-fa16c9db
+        - name: auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+            optional: true
+            secretName: shard-a-auth
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi
+          name: run
+        - emptyDir:
+            sizeLimit: 512Mi
+          name: data
+  updateStrategy:
+    type: RollingUpdate
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-a
+      app.kubernetes.io/name: redis-sentinel
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-a
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-a
+  name: shard-a
+spec:
+  egress:
+    - ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+        - port: 8379
+          protocol: TCP
+        - port: 8381
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+        - port: 5353
+          protocol: UDP
+        - port: 5353
+          protocol: TCP
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-a: "true"
+      ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-a: "true"
+      ports:
+        - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-a
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
+          protocol: TCP
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - server
+          - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-a
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b
+automountServiceAccountToken: false
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-config-25e7ad82
+data:
+  launch.sh: |
+    #!/bin/sh
+    # launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+    # `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+    # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
+    set -eu
+    umask 077
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    case $1 in
+      redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
+      sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
+    esac
+
+    # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+
+    # Process 1 of a container ignores every signal that it has no handler for.
+    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    [ -p "$at.orders" ] || mkfifo "$at.orders"
+    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
+    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    rm -f "$at.running"
+    printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
+    mv "$at.new" "$at.waiting"
+    await start &
+    reader=$!
+    wait "$reader"
+
+    mv "$at.waiting" "$at.running"
+    "$@" 3<&- &
+    server=$!
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    { await kill && kill -KILL "$server"; } &
+    reader=$!
+    status=0
+    wait "$server" || status=$?
+    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
+      status=0
+      wait "$server" || status=$?
+    done
+    kill "$reader" 2>/dev/null || :
+    printf '%s %s\n' "$token" "$status" >"$at.new"
+    mv "$at.new" "$at.ended"
+    rm -f "$at.running"
+    exit "$status"
+  redis.conf: |
+    protected-mode no
+    tcp-keepalive 60
+    loglevel notice
+    shutdown-timeout 20
+    latency-monitor-threshold 100
+    lazyfree-lazy-expire yes
+    lazyfree-lazy-eviction yes
+    lazyfree-lazy-server-del yes
+    lazyfree-lazy-user-del yes
+    lazyfree-lazy-user-flush yes
+    replica-lazy-flush yes
+    maxmemory 378661765
+    maxmemory-policy allkeys-lru
+    maxmemory-clients 77824000
+    maxclients 10000
+    client-output-buffer-limit normal 38912000 0 0
+    proto-max-bulk-len 31129600
+    client-output-buffer-limit pubsub 33554432 8388608 60
+    client-output-buffer-limit replica 107374182 0 0
+    save ""
+    appendonly no
+    rdb-del-sync-files yes
+    repl-backlog-size 16777216
+    repl-backlog-ttl 0
+    repl-diskless-sync yes
+    repl-diskless-sync-delay 0
+    repl-rdb-channel yes
+    replica-full-sync-buffer-limit 122498843
+    repl-timeout 20
+    replica-serve-stale-data yes
+    min-replicas-to-write 0
+    min-replicas-max-lag 0
+  sentinel.conf: |
+    protected-mode no
+    loglevel notice
+    maxclients 4751
+    sentinel down-after-milliseconds mymaster 1000
+    sentinel failover-timeout mymaster 10000
+    sentinel parallel-syncs mymaster 1
+    sentinel resolve-hostnames no
+    sentinel deny-scripts-reconfig yes
+  switchover.sh: |
+    #!/bin/sh
+    # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+    # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
+    set -eu
+    at=$RUN_DIR/hand-over
+    [ -e "$RUN_DIR/redis.running" ] || exit 0
+    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
+    uptime
+    end=$((seconds + GRACE - 35))
+    rm -f "$at.done"
+    : >"$at.asked"
+    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+      sleep 0.1
+    done
+    rm -f "$at.asked" "$at.done"
+immutable: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-0
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-b-0
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-1
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-b-1
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-2
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-b-2
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-headless
+spec:
+  clusterIP: None
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-sentinel
+spec:
+  ports:
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-client
+data:
+  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-b=true
+  REDIS_MASTER_NAME: mymaster
+  REDIS_SECRET: shard-b-auth
+  REDIS_SECRET_KEY: password
+  REDIS_SENTINELS: shard-b-0:26379,shard-b-1:26379,shard-b-2:26379
+  REDIS_SENTINELS_JSON: '["shard-b-0:26379","shard-b-1:26379","shard-b-2:26379"]'
+  REDIS_SENTINEL_NODES: '[{"host":"shard-b-0","port":26379},{"host":"shard-b-1","port":26379},{"host":"shard-b-2","port":26379}]'
+  REDIS_SENTINEL_PORT: "26379"
+  REDIS_SENTINEL_SECRET: shard-b-auth
+  REDIS_SENTINEL_SECRET_KEY: password
+  REDIS_SENTINEL_SERVICE: shard-b-sentinel:26379
+  REDIS_SERVER_PORT: "6379"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b-sidecar
+data:
+  follow.lua: |
+    -- follow.lua: routes connections to the master, based on the roles that the agents report.
+    --
+    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
+
+    -- The port on which each agent reports its server's role.
+    local PORT = 8380
+    -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
+    local SILENT_S = 11
+    -- The delay before reconnecting to an agent, in milliseconds.
+    local AGAIN_MS = 500
+    -- How long a new connection waits if there is no master, in milliseconds.
+    local WAIT_MS = 1000
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
+    local GREETING = string.rep("\n", 8)
+
+    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+    -- and `unsure` is whether the agent's last report was `unsure`.
+    local said, heard, unsure = {}, {}, {}
+    local master
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local led = { master = {}, read = {} }
+    local function lead(backend, name, wanted)
+      if (led[backend][name] or false) == wanted then return end
+      led[backend][name] = wanted or nil
+      local server = core.backends[backend].servers[name]
+      if wanted then server:set_ready() else server:set_maint() end
+    end
+
+    -- Updates both backends. Reads go to the master if no replica is available.
+    local function settle()
+      local replicas = 0
+      for name in pairs(core.backends.read.servers) do
+        if said[name] == "replica" and heard[name] then replicas = replicas + 1 end
+      end
+      -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
+      for _, wanted in ipairs({ true, false }) do
+        for name in pairs(core.backends.master.servers) do
+          local is_read = replicas == 0 and name == master or said[name] == "replica" and heard[name] == true
+          if (name == master) == wanted then lead("master", name, wanted) end
+          if is_read == wanted then lead("read", name, wanted) end
+        end
+      end
+    end
+
+    local function note(name, word)
+      heard[name] = true
+      if word == "unsure" then
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
+        if unsure[name] and said[name] == "replica" then said[name] = "none" end
+        unsure[name] = true
+        return settle()
+      end
+      unsure[name] = false
+      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
+      if word == "master" and (said[name] ~= "master" or not master) then master = name end
+      if word ~= "master" and name == master then
+        master = nil
+        for other, role in pairs(said) do
+          if other ~= name and role == "master" and heard[other] then master = other end
+        end
+      end
+      said[name] = word
+      settle()
+    end
+
+    local function listen(name, server)
+      -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
+      local host = string.match(server:get_addr() or "", "^(.+):%d+$")
+      if not host then return end
+      local agent = core.tcp()
+      agent:settimeout(SILENT_S)
+      if agent:connect(host, PORT) and agent:send(GREETING) then
+        repeat
+          local word = agent:receive("*l")
+          if word then
+            note(name, word)
+            -- HAProxy times out a connection on which one side never sends anything.
+            agent:send("\n")
+          end
+        until not word
+      end
+      agent:close()
+    end
+
+    core.register_task(function()
+      for name, server in pairs(core.backends.master.servers) do
+        core.register_task(function()
+          while true do
+            listen(name, server)
+            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
+            heard[name] = false
+            settle()
+            core.msleep(AGAIN_MS)
+          end
+        end)
+      end
+    end)
+
+    -- Hold new connections until a server is available, because a refused client backs off for longer each time.
+    core.register_action("await", { "tcp-req" }, function(_, backend)
+      local waited = 0
+      while not next(led[backend]) and waited < WAIT_MS do
+        core.msleep(10)
+        waited = waited + 10
+      end
+    end, 1)
+  sidecar.cfg: |
+    global
+      nbthread 1
+      maxconn "${CLIENTS}"
+      hard-stop-after 1s
+      default-path config
+      lua-load follow.lua
+
+    defaults
+      mode tcp
+      timeout connect 1s
+      timeout client 24d
+      timeout server 24d
+      option clitcpka
+      clitcpka-idle 60s
+      clitcpka-intvl 10s
+      clitcpka-cnt 3
+      option srvtcpka
+      srvtcpka-idle 60s
+      srvtcpka-intvl 10s
+      srvtcpka-cnt 3
+      retries 0
+
+    resolvers cluster
+      parse-resolv-conf
+      timeout resolve 20s
+      hold valid 30s
+      hold nx 24d
+      hold timeout 24d
+      hold refused 24d
+      hold other 24d
+
+    frontend to-master
+      bind "127.0.0.1:${MASTER_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await master
+      default_backend master
+
+    backend master
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-b-0 "shard-b-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-1 "shard-b-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-2 "shard-b-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-3 "shard-b-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-4 "shard-b-4.${NAMESPACE}.svc.cluster.local.:6379"
+
+    frontend to-read
+      bind "127.0.0.1:${READ_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await read
+      default_backend read
+
+    backend read
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      balance leastconn
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-b-0 "shard-b-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-1 "shard-b-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-2 "shard-b-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-3 "shard-b-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-b-4 "shard-b-4.${NAMESPACE}.svc.cluster.local.:6379"
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/shard-b-agent-8d4b2e7b
+      ConfigMap/shard-b-agent-fa16c9db
+      ConfigMap/shard-b-config-25e7ad82
+    redis-sentinel.cdk8s.io/objects: |
+      ServiceAccount/shard-b
+      Service/shard-b-0
+      Service/shard-b-1
+      Service/shard-b-2
+      Service/shard-b-headless
+      Service/shard-b-sentinel
+      ConfigMap/shard-b-client
+      ConfigMap/shard-b-sidecar
+      StatefulSet.apps/shard-b
+      PodDisruptionBudget.policy/shard-b
+      NetworkPolicy.networking.k8s.io/shard-b
+    redis-sentinel.cdk8s.io/summary: |-
+      {
+        "version": 1,
+        "topology": {
+          "name": "shard-b",
+          "clusterDomain": "cluster.local",
+          "labels": {},
+          "annotations": {},
+          "profile": "cache",
+          "servers": 3,
+          "quorum": 2,
+          "spread": {
+            "nodes": "required",
+            "zones": "preferred"
+          },
+          "persistence": "none",
+          "writeSafety": {
+            "minReplicasToWrite": 0
+          },
+          "failover": {
+            "downAfter": "1000ms",
+            "failoverTimeout": "10000ms",
+            "tiltPeriod": "3000ms",
+            "detectNodeLoss": false,
+            "pollPeriods": {
+              "info": "1000ms",
+              "ask": "500ms",
+              "ping": "500ms"
+            }
+          },
+          "images": {
+            "haproxy": "docker.io/library/haproxy:3.2.26"
+          },
+          "pod": {
+            "terminationGracePeriod": "60s"
+          }
+        },
+        "client": {
+          "topology": "shard-b",
+          "masterName": "mymaster",
+          "sentinels": [
+            "shard-b-0:26379",
+            "shard-b-1:26379",
+            "shard-b-2:26379"
+          ],
+          "sentinelService": "shard-b-sentinel:26379",
+          "ports": [
+            6379,
+            26379
+          ],
+          "labels": {
+            "redis-sentinel.cdk8s.io/client-shard-b": "true"
+          },
+          "password": {
+            "name": "shard-b-auth",
+            "key": "password"
+          },
+          "sentinelPassword": {
+            "name": "shard-b-auth",
+            "key": "password"
+          },
+          "waitReplicas": 0
+        },
+        "warnings": []
+      }
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b
+spec:
+  minReadySeconds: 15
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-b
+      app.kubernetes.io/name: redis-sentinel
+  serviceName: shard-b-headless
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: server
+        app.kubernetes.io/instance: shard-b
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        redis-sentinel.cdk8s.io/topology: shard-b
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: server
+                  app.kubernetes.io/instance: shard-b
+                  app.kubernetes.io/name: redis-sentinel
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - redis
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /bin/sh
+                  - /etc/redis-sentinel/config/switchover.sh
+          name: redis
+          ports:
+            - containerPort: 6379
+              name: redis
+            - containerPort: 8379
+              name: agent
+            - containerPort: 8380
+              name: role
+            - containerPort: 8381
+              name: peer
+            - containerPort: 26379
+              name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=redis
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+            requests:
+              cpu: 100m
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - node
+            - --max-old-space-size=48
+            - --max-semi-space-size=1
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/agent.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: TOPOLOGY
+              value: shard-b
+            - name: MASTER_NAME
+              value: mymaster
+            - name: ENGINE
+              value: redis
+            - name: PARTS
+              value: server sentinel
+            - name: REDIS_PORT
+              value: "6379"
+            - name: SENTINEL_PORT
+              value: "26379"
+            - name: AGENT_PORT
+              value: "8379"
+            - name: ROLE_PORT
+              value: "8380"
+            - name: PEER_PORT
+              value: "8381"
+            - name: BIND
+              value: "* -::*"
+            - name: LOCAL
+              value: 127.0.0.1
+            - name: SERVERS
+              value: shard-b-0.$(NAMESPACE).svc.cluster.local. shard-b-1.$(NAMESPACE).svc.cluster.local. shard-b-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: shard-b-0.$(NAMESPACE).svc.cluster.local. shard-b-1.$(NAMESPACE).svc.cluster.local. shard-b-2.$(NAMESPACE).svc.cluster.local.
+            - name: QUORUM
+              value: "2"
+            - name: DOWN_AFTER_MS
+              value: "1000"
+            - name: FAILOVER_TIMEOUT_MS
+              value: "10000"
+            - name: WHEN_EMPTY
+              value: start
+            - name: WHEN_EMPTY_AFTER
+              value: "30"
+            - name: WHEN_ABANDONED_AFTER
+              value: "120"
+            - name: MIN_REPLICAS
+              value: "0"
+            - name: MAX_LAG
+              value: "0"
+            - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
+              value: "no"
+            - name: DETECT_NODE_LOSS
+              value: "no"
+            - name: GRACE
+              value: "60"
+            - name: SENTINEL_DEBUG
+              value: TILT-PERIOD 3000 ELECTION-TIMEOUT 1000 INFO-PERIOD 1000 ASK-PERIOD 500 PING-PERIOD 500
+            - name: PERSISTENT
+              value: "no"
+            - name: MEMORY_MIB
+              value: "512"
+            - name: PASSWORD_FILE
+              value: /etc/redis-sentinel/auth/password
+            - name: CONFIG_DIR
+              value: /etc/redis-sentinel/config
+            - name: DATA_DIR
+              value: /data
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 6
+            httpGet:
+              path: /livez
+              port: 8379
+            periodSeconds: 10
+            timeoutSeconds: 5
+          name: agent
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 32Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/auth
+              name: auth
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - sentinel
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=sentinel
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-b
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: server
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: shard-b-config-25e7ad82
+              - configMap:
+                  name: shard-b-agent-8d4b2e7b
+              - configMap:
+                  name: shard-b-agent-fa16c9db
+        - name: auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+            optional: true
+            secretName: shard-b-auth
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi
+          name: run
+        - emptyDir:
+            sizeLimit: 512Mi
+          name: data
+  updateStrategy:
+    type: RollingUpdate
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-b
+      app.kubernetes.io/name: redis-sentinel
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-b
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-b
+  name: shard-b
+spec:
+  egress:
+    - ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+        - port: 8379
+          protocol: TCP
+        - port: 8381
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+        - port: 5353
+          protocol: UDP
+        - port: 5353
+          protocol: TCP
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-b: "true"
+      ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-b: "true"
+      ports:
+        - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-b
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
+          protocol: TCP
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - server
+          - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-b
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c
+automountServiceAccountToken: false
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    argocd.argoproj.io/compare-options: IgnoreExtraneous
+    argocd.argoproj.io/sync-options: Prune=false
+    helm.sh/resource-policy: keep
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-config-25e7ad82
+data:
+  launch.sh: |
+    #!/bin/sh
+    # launch.sh redis | sentinel: starts that process when the agent orders it, and forwards signals to it. The agent writes
+    # `start TOKEN` or `kill TOKEN` to the pipe redis.orders or sentinel.orders. Each run of this script has a new token, so
+    # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
+    set -eu
+    umask 077
+    at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+    case $1 in
+      redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
+      sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
+    esac
+
+    # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
+    await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+
+    # Process 1 of a container ignores every signal that it has no handler for.
+    trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
+    [ -p "$at.orders" ] || mkfifo "$at.orders"
+    exec 3<>"$at.orders" # read-write, so that reads never reach EOF
+    token=$(mktemp -u "$at.XXXXXXXXXX") # the kernel's uuid file is missing in gVisor and constant in Sysbox
+    rm -f "$at.running"
+    printf '%s\n%s\n' "$token" "$("$1" --version)" >"$at.new"
+    mv "$at.new" "$at.waiting"
+    await start &
+    reader=$!
+    wait "$reader"
+
+    mv "$at.waiting" "$at.running"
+    "$@" 3<&- &
+    server=$!
+    # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
+    trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+    { await kill && kill -KILL "$server"; } &
+    reader=$!
+    status=0
+    wait "$server" || status=$?
+    while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
+      status=0
+      wait "$server" || status=$?
+    done
+    kill "$reader" 2>/dev/null || :
+    printf '%s %s\n' "$token" "$status" >"$at.new"
+    mv "$at.new" "$at.ended"
+    rm -f "$at.running"
+    exit "$status"
+  redis.conf: |
+    protected-mode no
+    tcp-keepalive 60
+    loglevel notice
+    shutdown-timeout 20
+    latency-monitor-threshold 100
+    lazyfree-lazy-expire yes
+    lazyfree-lazy-eviction yes
+    lazyfree-lazy-server-del yes
+    lazyfree-lazy-user-del yes
+    lazyfree-lazy-user-flush yes
+    replica-lazy-flush yes
+    maxmemory 378661765
+    maxmemory-policy allkeys-lru
+    maxmemory-clients 77824000
+    maxclients 10000
+    client-output-buffer-limit normal 38912000 0 0
+    proto-max-bulk-len 31129600
+    client-output-buffer-limit pubsub 33554432 8388608 60
+    client-output-buffer-limit replica 107374182 0 0
+    save ""
+    appendonly no
+    rdb-del-sync-files yes
+    repl-backlog-size 16777216
+    repl-backlog-ttl 0
+    repl-diskless-sync yes
+    repl-diskless-sync-delay 0
+    repl-rdb-channel yes
+    replica-full-sync-buffer-limit 122498843
+    repl-timeout 20
+    replica-serve-stale-data yes
+    min-replicas-to-write 0
+    min-replicas-max-lag 0
+  sentinel.conf: |
+    protected-mode no
+    loglevel notice
+    maxclients 4751
+    sentinel down-after-milliseconds mymaster 1000
+    sentinel failover-timeout mymaster 10000
+    sentinel parallel-syncs mymaster 1
+    sentinel resolve-hostnames no
+    sentinel deny-scripts-reconfig yes
+  switchover.sh: |
+    #!/bin/sh
+    # switchover.sh: the server's preStop hook. It asks the agent for a switchover, and waits until that is done. It gives up
+    # 35 s before the grace period ends, so that after SIGTERM the server can wait for its replicas and write to disk.
+    set -eu
+    at=$RUN_DIR/hand-over
+    [ -e "$RUN_DIR/redis.running" ] || exit 0
+    uptime() { read -r seconds _ </proc/uptime && seconds=${seconds%.*}; }
+    uptime
+    end=$((seconds + GRACE - 35))
+    rm -f "$at.done"
+    : >"$at.asked"
+    while uptime && [ "$seconds" -lt "$end" ] && [ ! -e "$at.done" ] && [ -e "$RUN_DIR/redis.running" ]; do
+      sleep 0.1
+    done
+    rm -f "$at.asked" "$at.done"
+immutable: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-0
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-c-0
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-1
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-c-1
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-2
+spec:
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/name: redis-sentinel
+    statefulset.kubernetes.io/pod-name: shard-c-2
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-headless
+spec:
+  clusterIP: None
+  ports:
+    - appProtocol: tcp
+      name: redis
+      port: 6379
+      targetPort: redis
+    - appProtocol: tcp
+      name: role
+      port: 8380
+      targetPort: role
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+    - appProtocol: tcp
+      name: agent
+      port: 8379
+      targetPort: agent
+    - appProtocol: tcp
+      name: peer
+      port: 8381
+      targetPort: peer
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: sentinel
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-sentinel
+spec:
+  ports:
+    - appProtocol: tcp
+      name: sentinel
+      port: 26379
+      targetPort: sentinel
+  selector:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/name: redis-sentinel
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-client
+data:
+  REDIS_CLIENT_LABEL: redis-sentinel.cdk8s.io/client-shard-c=true
+  REDIS_MASTER_NAME: mymaster
+  REDIS_SECRET: shard-c-auth
+  REDIS_SECRET_KEY: password
+  REDIS_SENTINELS: shard-c-0:26379,shard-c-1:26379,shard-c-2:26379
+  REDIS_SENTINELS_JSON: '["shard-c-0:26379","shard-c-1:26379","shard-c-2:26379"]'
+  REDIS_SENTINEL_NODES: '[{"host":"shard-c-0","port":26379},{"host":"shard-c-1","port":26379},{"host":"shard-c-2","port":26379}]'
+  REDIS_SENTINEL_PORT: "26379"
+  REDIS_SENTINEL_SECRET: shard-c-auth
+  REDIS_SENTINEL_SECRET_KEY: password
+  REDIS_SENTINEL_SERVICE: shard-c-sentinel:26379
+  REDIS_SERVER_PORT: "6379"
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c-sidecar
+data:
+  follow.lua: |
+    -- follow.lua: routes connections to the master, based on the roles that the agents report.
+    --
+    -- Each agent reports its server's role (`master`, `replica`, `none`, `unsure`) on connect, on every change, and every
+    -- few seconds. The server that most recently became `master` gets the traffic. Connections to the previous master are
+    -- closed immediately, so that clients reconnect instead of waiting for a dead node.
+
+    -- The port on which each agent reports its server's role.
+    local PORT = 8380
+    -- The read timeout for an agent, in seconds: slightly more than twice the interval of its reports.
+    local SILENT_S = 11
+    -- The delay before reconnecting to an agent, in milliseconds.
+    local AGAIN_MS = 500
+    -- How long a new connection waits if there is no master, in milliseconds.
+    local WAIT_MS = 1000
+    -- The bytes that are sent to an agent after connecting. A service mesh forwards nothing until the client has sent
+    -- enough bytes to rule out TLS and HTTP.
+    local GREETING = string.rep("\n", 8)
+
+    -- Three tables by server name. `said` is the last role other than `unsure`, `heard` is whether the agent is reachable,
+    -- and `unsure` is whether the agent's last report was `unsure`.
+    local said, heard, unsure = {}, {}, {}
+    local master
+
+    -- The enabled servers of each backend. HAProxy logs every update, so only changes are applied.
+    local led = { master = {}, read = {} }
+    local function lead(backend, name, wanted)
+      if (led[backend][name] or false) == wanted then return end
+      led[backend][name] = wanted or nil
+      local server = core.backends[backend].servers[name]
+      if wanted then server:set_ready() else server:set_maint() end
+    end
+
+    -- Updates both backends. Reads go to the master if no replica is available.
+    local function settle()
+      local replicas = 0
+      for name in pairs(core.backends.read.servers) do
+        if said[name] == "replica" and heard[name] then replicas = replicas + 1 end
+      end
+      -- Enable servers before disabling others, so that a disconnected client finds a server when it reconnects.
+      for _, wanted in ipairs({ true, false }) do
+        for name in pairs(core.backends.master.servers) do
+          local is_read = replicas == 0 and name == master or said[name] == "replica" and heard[name] == true
+          if (name == master) == wanted then lead("master", name, wanted) end
+          if is_read == wanted then lead("read", name, wanted) end
+        end
+      end
+    end
+
+    local function note(name, word)
+      heard[name] = true
+      if word == "unsure" then
+        -- Two `unsure` reports in a row mean that the replica hangs, or has had no master for longer than a failover
+        -- takes.
+        if unsure[name] and said[name] == "replica" then said[name] = "none" end
+        unsure[name] = true
+        return settle()
+      end
+      unsure[name] = false
+      -- A repeated `master` report does not replace the current master, because it may come from an isolated old master.
+      if word == "master" and (said[name] ~= "master" or not master) then master = name end
+      if word ~= "master" and name == master then
+        master = nil
+        for other, role in pairs(said) do
+          if other ~= name and role == "master" and heard[other] then master = other end
+        end
+      end
+      said[name] = word
+      settle()
+    end
+
+    local function listen(name, server)
+      -- Strip the port, which follows the last colon. An IPv6 address contains colons too.
+      local host = string.match(server:get_addr() or "", "^(.+):%d+$")
+      if not host then return end
+      local agent = core.tcp()
+      agent:settimeout(SILENT_S)
+      if agent:connect(host, PORT) and agent:send(GREETING) then
+        repeat
+          local word = agent:receive("*l")
+          if word then
+            note(name, word)
+            -- HAProxy times out a connection on which one side never sends anything.
+            agent:send("\n")
+          end
+        until not word
+      end
+      agent:close()
+    end
+
+    core.register_task(function()
+      for name, server in pairs(core.backends.master.servers) do
+        core.register_task(function()
+          while true do
+            listen(name, server)
+            -- While its agent is unreachable, a master keeps its traffic, but a replica is removed from the read backend.
+            heard[name] = false
+            settle()
+            core.msleep(AGAIN_MS)
+          end
+        end)
+      end
+    end)
+
+    -- Hold new connections until a server is available, because a refused client backs off for longer each time.
+    core.register_action("await", { "tcp-req" }, function(_, backend)
+      local waited = 0
+      while not next(led[backend]) and waited < WAIT_MS do
+        core.msleep(10)
+        waited = waited + 10
+      end
+    end, 1)
+  sidecar.cfg: |
+    global
+      nbthread 1
+      maxconn "${CLIENTS}"
+      hard-stop-after 1s
+      default-path config
+      lua-load follow.lua
+
+    defaults
+      mode tcp
+      timeout connect 1s
+      timeout client 24d
+      timeout server 24d
+      option clitcpka
+      clitcpka-idle 60s
+      clitcpka-intvl 10s
+      clitcpka-cnt 3
+      option srvtcpka
+      srvtcpka-idle 60s
+      srvtcpka-intvl 10s
+      srvtcpka-cnt 3
+      retries 0
+
+    resolvers cluster
+      parse-resolv-conf
+      timeout resolve 20s
+      hold valid 30s
+      hold nx 24d
+      hold timeout 24d
+      hold refused 24d
+      hold other 24d
+
+    frontend to-master
+      bind "127.0.0.1:${MASTER_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await master
+      default_backend master
+
+    backend master
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-c-0 "shard-c-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-1 "shard-c-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-2 "shard-c-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-3 "shard-c-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-4 "shard-c-4.${NAMESPACE}.svc.cluster.local.:6379"
+
+    frontend to-read
+      bind "127.0.0.1:${READ_PORT}"
+      tcp-request inspect-delay 2s
+      tcp-request content lua.await read
+      default_backend read
+
+    backend read
+      timeout connect 200ms
+      retries 4
+      option redispatch 1
+      balance leastconn
+      default-server disabled on-marked-down shutdown-sessions tcp-ut 1000ms resolvers cluster init-addr libc,none resolve-prefer ipv4 resolve-opts allow-dup-ip
+      server shard-c-0 "shard-c-0.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-1 "shard-c-1.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-2 "shard-c-2.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-3 "shard-c-3.${NAMESPACE}.svc.cluster.local.:6379"
+      server shard-c-4 "shard-c-4.${NAMESPACE}.svc.cluster.local.:6379"
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    redis-sentinel.cdk8s.io/hashed-objects: |
+      ConfigMap/shard-c-agent-8d4b2e7b
+      ConfigMap/shard-c-agent-fa16c9db
+      ConfigMap/shard-c-config-25e7ad82
+    redis-sentinel.cdk8s.io/objects: |
+      ServiceAccount/shard-c
+      Service/shard-c-0
+      Service/shard-c-1
+      Service/shard-c-2
+      Service/shard-c-headless
+      Service/shard-c-sentinel
+      ConfigMap/shard-c-client
+      ConfigMap/shard-c-sidecar
+      StatefulSet.apps/shard-c
+      PodDisruptionBudget.policy/shard-c
+      NetworkPolicy.networking.k8s.io/shard-c
+    redis-sentinel.cdk8s.io/summary: |-
+      {
+        "version": 1,
+        "topology": {
+          "name": "shard-c",
+          "clusterDomain": "cluster.local",
+          "labels": {},
+          "annotations": {},
+          "profile": "cache",
+          "servers": 3,
+          "quorum": 2,
+          "spread": {
+            "nodes": "required",
+            "zones": "preferred"
+          },
+          "persistence": "none",
+          "writeSafety": {
+            "minReplicasToWrite": 0
+          },
+          "failover": {
+            "downAfter": "1000ms",
+            "failoverTimeout": "10000ms",
+            "tiltPeriod": "3000ms",
+            "detectNodeLoss": false,
+            "pollPeriods": {
+              "info": "1000ms",
+              "ask": "500ms",
+              "ping": "500ms"
+            }
+          },
+          "images": {
+            "haproxy": "docker.io/library/haproxy:3.2.26"
+          },
+          "pod": {
+            "terminationGracePeriod": "60s"
+          }
+        },
+        "client": {
+          "topology": "shard-c",
+          "masterName": "mymaster",
+          "sentinels": [
+            "shard-c-0:26379",
+            "shard-c-1:26379",
+            "shard-c-2:26379"
+          ],
+          "sentinelService": "shard-c-sentinel:26379",
+          "ports": [
+            6379,
+            26379
+          ],
+          "labels": {
+            "redis-sentinel.cdk8s.io/client-shard-c": "true"
+          },
+          "password": {
+            "name": "shard-c-auth",
+            "key": "password"
+          },
+          "sentinelPassword": {
+            "name": "shard-c-auth",
+            "key": "password"
+          },
+          "waitReplicas": 0
+        },
+        "warnings": []
+      }
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c
+spec:
+  minReadySeconds: 15
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-c
+      app.kubernetes.io/name: redis-sentinel
+  serviceName: shard-c-headless
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/component: server
+        app.kubernetes.io/instance: shard-c
+        app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+        app.kubernetes.io/name: redis-sentinel
+        redis-sentinel.cdk8s.io/topology: shard-c
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: server
+                  app.kubernetes.io/instance: shard-c
+                  app.kubernetes.io/name: redis-sentinel
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - redis
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - /bin/sh
+                  - /etc/redis-sentinel/config/switchover.sh
+          name: redis
+          ports:
+            - containerPort: 6379
+              name: redis
+            - containerPort: 8379
+              name: agent
+            - containerPort: 8380
+              name: role
+            - containerPort: 8381
+              name: peer
+            - containerPort: 26379
+              name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=redis
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+            requests:
+              cpu: 100m
+              ephemeral-storage: 662Mi
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      enableServiceLinks: false
+      initContainers:
+        - command:
+            - node
+            - --max-old-space-size=48
+            - --max-semi-space-size=1
+            - --v8-pool-size=1
+            - /etc/redis-sentinel/config/agent.cjs
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: TOPOLOGY
+              value: shard-c
+            - name: MASTER_NAME
+              value: mymaster
+            - name: ENGINE
+              value: redis
+            - name: PARTS
+              value: server sentinel
+            - name: REDIS_PORT
+              value: "6379"
+            - name: SENTINEL_PORT
+              value: "26379"
+            - name: AGENT_PORT
+              value: "8379"
+            - name: ROLE_PORT
+              value: "8380"
+            - name: PEER_PORT
+              value: "8381"
+            - name: BIND
+              value: "* -::*"
+            - name: LOCAL
+              value: 127.0.0.1
+            - name: SERVERS
+              value: shard-c-0.$(NAMESPACE).svc.cluster.local. shard-c-1.$(NAMESPACE).svc.cluster.local. shard-c-2.$(NAMESPACE).svc.cluster.local.
+            - name: SENTINELS
+              value: shard-c-0.$(NAMESPACE).svc.cluster.local. shard-c-1.$(NAMESPACE).svc.cluster.local. shard-c-2.$(NAMESPACE).svc.cluster.local.
+            - name: QUORUM
+              value: "2"
+            - name: DOWN_AFTER_MS
+              value: "1000"
+            - name: FAILOVER_TIMEOUT_MS
+              value: "10000"
+            - name: WHEN_EMPTY
+              value: start
+            - name: WHEN_EMPTY_AFTER
+              value: "30"
+            - name: WHEN_ABANDONED_AFTER
+              value: "120"
+            - name: MIN_REPLICAS
+              value: "0"
+            - name: MAX_LAG
+              value: "0"
+            - name: FENCE
+              value: "no"
+            - name: HOLDS_REPLIES
+              value: "no"
+            - name: SYNCS_WRITES
+              value: "no"
+            - name: DETECT_NODE_LOSS
+              value: "no"
+            - name: GRACE
+              value: "60"
+            - name: SENTINEL_DEBUG
+              value: TILT-PERIOD 3000 ELECTION-TIMEOUT 1000 INFO-PERIOD 1000 ASK-PERIOD 500 PING-PERIOD 500
+            - name: PERSISTENT
+              value: "no"
+            - name: MEMORY_MIB
+              value: "512"
+            - name: PASSWORD_FILE
+              value: /etc/redis-sentinel/auth/password
+            - name: CONFIG_DIR
+              value: /etc/redis-sentinel/config
+            - name: DATA_DIR
+              value: /data
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+          image: docker.io/library/node:24.24.0-slim
+          livenessProbe:
+            failureThreshold: 6
+            httpGet:
+              path: /livez
+              port: 8379
+            periodSeconds: 10
+            timeoutSeconds: 5
+          name: agent
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 32Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /etc/redis-sentinel/auth
+              name: auth
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+        - command:
+            - /bin/sh
+            - /etc/redis-sentinel/config/launch.sh
+            - sentinel
+          env:
+            - name: ENGINE
+              value: redis
+            - name: RUN_DIR
+              value: /run/redis-sentinel
+            - name: DATA_DIR
+              value: /data
+            - name: GRACE
+              value: "60"
+          image: docker.io/library/redis:8.2.10
+          name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readyz?of=sentinel
+              port: 8379
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 50m
+              memory: 64Mi
+          restartPolicy: Always
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - mountPath: /etc/redis-sentinel/config
+              name: config
+              readOnly: true
+            - mountPath: /data
+              name: data
+            - mountPath: /run/redis-sentinel
+              name: run
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: shard-c
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - labelSelector:
+            matchLabels:
+              app.kubernetes.io/component: server
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+          maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+      volumes:
+        - name: config
+          projected:
+            sources:
+              - configMap:
+                  name: shard-c-config-25e7ad82
+              - configMap:
+                  name: shard-c-agent-8d4b2e7b
+              - configMap:
+                  name: shard-c-agent-fa16c9db
+        - name: auth
+          secret:
+            defaultMode: 288
+            items:
+              - key: password
+                path: password
+            optional: true
+            secretName: shard-c-auth
+        - emptyDir:
+            medium: Memory
+            sizeLimit: 16Mi
+          name: run
+        - emptyDir:
+            sizeLimit: 512Mi
+          name: data
+  updateStrategy:
+    type: RollingUpdate
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/component: server
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: server
+      app.kubernetes.io/instance: shard-c
+      app.kubernetes.io/name: redis-sentinel
+  unhealthyPodEvictionPolicy: AlwaysAllow
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  labels:
+    app.kubernetes.io/instance: shard-c
+    app.kubernetes.io/managed-by: cdk8s-redis-sentinel
+    app.kubernetes.io/name: redis-sentinel
+    redis-sentinel.cdk8s.io/topology: shard-c
+  name: shard-c
+spec:
+  egress:
+    - ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+        - port: 8379
+          protocol: TCP
+        - port: 8381
+          protocol: TCP
+      to:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+    - ports:
+        - port: 53
+          protocol: UDP
+        - port: 53
+          protocol: TCP
+        - port: 5353
+          protocol: UDP
+        - port: 5353
+          protocol: TCP
+  ingress:
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-c: "true"
+      ports:
+        - port: 6379
+          protocol: TCP
+        - port: 26379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - verification
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8379
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchLabels:
+              redis-sentinel.cdk8s.io/client-shard-c: "true"
+      ports:
+        - port: 8380
+          protocol: TCP
+    - from:
+        - podSelector:
+            matchExpressions:
+              - key: app.kubernetes.io/component
+                operator: In
+                values:
+                  - server
+                  - sentinel
+            matchLabels:
+              app.kubernetes.io/instance: shard-c
+              app.kubernetes.io/name: redis-sentinel
+      ports:
+        - port: 8381
+          protocol: TCP
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/component
+        operator: In
+        values:
+          - server
+          - sentinel
+    matchLabels:
+      app.kubernetes.io/instance: shard-c
+      app.kubernetes.io/name: redis-sentinel
+  policyTypes:
+    - Ingress
+    - Egress
