@@ -42,6 +42,8 @@ describe('an in-place restore', () => {
     const { id } = await incarnationOf(rehearsal);
     expect(id).not.toBe(options.replace?.id);
     await expect.poll(() => incarnationOf(rehearsal, 'cache-2'), SOON).toMatchObject({ id, phase: 'active' });
+    // The repeated Job may ask any agent.
+    expect(await incarnationOf(rehearsal, 'cache-2')).toMatchObject({ load: { state: 'complete' } });
   });
 
   it.each<[string, RedisSentinelProps]>([

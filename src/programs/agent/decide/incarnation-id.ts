@@ -62,7 +62,8 @@ export function decideIncarnationId(observed: ObservedState, memory: Incarnation
     // A new volume gets the record of which side may accept writes here, even if no mover or bridge is left.
     const master = incarnation.peers.get(info.master)?.record;
     const writer = master?.phase === 'active' ? newestWriter([record, master]) : record.writer;
-    return { ...save({ ...record, id, writer }, 'id-from-master'), memory: EMPTY_MEMORY };
+    // A repeated restore Job recognizes its own data set by the record of the load.
+    return { ...save({ ...record, id, load: master?.load, writer }, 'id-from-master'), memory: EMPTY_MEMORY };
   }
   return idle({ checked: { master: info.master, at: now } }, 'the ID of the data set is current');
 }
