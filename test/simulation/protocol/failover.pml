@@ -12,7 +12,7 @@
  *   BALLOTS          the number of elections, 1 or 2
  *   RIVALS           1 if both ballots have the same epoch
  *   SERVING_EPOCHS   the last epoch that has clients and replicas, 1 or 2. A later epoch ends with its promotion
- *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES   how often each of these may happen
+ *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES   how often each of these may happen
  *
  * Each WITHOUT_ flag removes one rule, and must make an assertion fail. If a configuration without such a flag
  * fails, the test prints the steps that lead to the failure.
@@ -43,7 +43,7 @@
 typedef Position {
   byte epoch;           /* The lower bound: the server has all acknowledged writes of earlier epochs. */
   byte maxEpoch;        /* The upper bound: the server has confirmed no write of a later epoch. */
-  bool wasMaster;
+  bool wasMaster, mayHaveLostWrites;
   byte stream, offset;  /* The replication ID and offset. 0 if the server has not synced since its start. */
   byte mark, bytes      /* The epoch of the file's last mark or 0, and the number of entries after that mark. */
 }
@@ -59,7 +59,7 @@ typedef Pod {
   bool hasDiscardedData;
 
   /* The append-only file. */
-  bool hasFile;
+  bool hasFile, isShortened;
   byte file, fileMark;
 
   /* The agent's record. */
@@ -99,7 +99,7 @@ byte confirmers[6];     /* By entry. A confirmation is never withdrawn, because 
 /* The read whose reply the relay is holding. */
 byte readEpoch, readResult, readConfirmers, acknowledgedBeforeRead;
 
-byte writes, reads, marks, crashes, cutSyncs, lostVolumes;
+byte writes, reads, marks, crashes, cutSyncs, lostVolumes, shortenedFiles;
 bool hasStarted;
 
 /* Temporary values within one action. */
@@ -137,8 +137,8 @@ inline checkOneMasterPerEpoch() { assert(terms[ballotEpoch].master == NONE) }
   (a.stream && a.stream == b.stream -> a.offset >= b.offset : \
   (b.maxEpoch == 0                  -> true : \
   (a.epoch != b.maxEpoch            -> a.epoch > b.maxEpoch : \
-  (a.wasMaster || b.wasMaster       -> a.wasMaster : \
-                                       a.mark == a.epoch && b.mark && isFileAtLeast(a, b)))))
+  (a.wasMaster || b.wasMaster       -> a.wasMaster && !a.mayHaveLostWrites : \
+                                       a.mark == a.epoch && b.mark && !b.mayHaveLostWrites && isFileAtLeast(a, b)))))
 
 #define stillHolds(a, b) \
   (b.stream -> a.stream == b.stream && a.offset >= b.offset : \
@@ -146,6 +146,7 @@ inline checkOneMasterPerEpoch() { assert(terms[ballotEpoch].master == NONE) }
 
 inline copy(to, from) {
   to.epoch = from.epoch; to.maxEpoch = from.maxEpoch; to.wasMaster = from.wasMaster;
+  to.mayHaveLostWrites = from.mayHaveLostWrites;
   to.stream = from.stream; to.offset = from.offset; to.mark = from.mark; to.bytes = from.bytes
 }
 
@@ -167,6 +168,9 @@ inline findPosition() {
   :: my.hasJoined && !here.wasMaster && !hasCaughtUp -> copy(here, my.joinedAt)
   :: !my.hasJoined && !my.replicationId ->  /* storedPosition */
     scanFile();
+    /* Rule 9. */
+    here.mayHaveLostWrites = my.isShortened && !WITHOUT_RECORDED_REPAIR;
+    here.wasMaster = here.wasMaster && (!here.mayHaveLostWrites || here.mark == my.term);
     here.epoch = (!my.hasFile -> 0 : (here.wasMaster -> my.term : max(here.mark, 1)))
   :: else -> here.epoch = my.term; here.stream = my.replicationId; here.offset = my.memory
   fi;
@@ -226,7 +230,7 @@ inline forgetJoin() {
 }
 
 /* The rewritten file has no mark. */
-inline rewriteFile() { my.isOnDisk = true; my.hasFile = true; my.file = my.memory; my.fileMark = 0 }
+inline rewriteFile() { my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileMark = 0 }
 
 active [SERVERS] proctype Master() {
   do
@@ -473,6 +477,14 @@ active [SERVERS] proctype Faults() {
         ballots[i].coordinator = (ballots[i].size && ballots[i].coordinator == me -> NONE : ballots[i].coordinator)
       }
       my.awaited = (WITHOUT_RECOVERY -> 0 : ALL_SERVERS - bitOf(me));
+      restartServer()
+    }
+  :: d_step { shortenedFiles < SHORTENED_FILES && my.file && my.isOnDisk ->
+      printf("server %d stops, and its file loses the last entry\n", me);
+      shortenedFiles++; my.isShortened = true;
+      for (i : 0 .. lastEntry(SERVING_EPOCHS)) { e = (my.file & bitOf(i) -> i : e) }
+      my.file = my.file - bitOf(e);
+      my.fileMark = (my.fileMark && e == markEntry(my.fileMark) -> 0 : my.fileMark);
       restartServer()
     }
   /* Rule 1 forbids this action. */

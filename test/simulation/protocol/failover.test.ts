@@ -29,6 +29,7 @@ const TWO_ELECTIONS = {
   CRASHES: 0,
   CUT_SYNCS: 0,
   LOST_VOLUMES: 0,
+  SHORTENED_FILES: 0,
 };
 type Bounds = typeof TWO_ELECTIONS;
 const ONE_ELECTION = { ...TWO_ELECTIONS, BALLOTS: 1, SERVING_EPOCHS: 1 };
@@ -39,6 +40,7 @@ const CONFIGURATIONS = {
   'two elections and a lost volume': { ...TWO_ELECTIONS, LOST_VOLUMES: 1 },
   'three crashes and an interrupted full sync': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 3, CUT_SYNCS: 1 },
   'a lost volume and a crash': { ...ONE_ELECTION, MARKS: 1, CRASHES: 1, LOST_VOLUMES: 1 },
+  'a shortened file and two crashes': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 2, SHORTENED_FILES: 1 },
   'rival coordinators and a lost volume': { ...ONE_ELECTION, BALLOTS: 2, RIVALS: 1, LOST_VOLUMES: 1 },
   'a read and a crash': { ...ONE_ELECTION, SERVING_EPOCHS: 2, READS: 1, CRASHES: 1 },
   'scaling from three to five servers': { ...ONE_ELECTION, SERVERS: 5, NEW_SIZE: 5 },
@@ -64,6 +66,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [7, 'WITHOUT_ALL_REPORTS', 'rival coordinators and a lost volume'],
   [7, 'WITHOUT_COORDINATOR_PROMISE', 'rival coordinators and a lost volume'],
   [8, 'WITHOUT_JOINT_MAJORITY', 'scaling from three to five servers'],
+  [9, 'WITHOUT_RECORDED_REPAIR', 'a shortened file and two crashes'],
 ];
 
 /** Searches all states. Returns Spin's report, followed by the steps that lead to a violation if there is one. */
