@@ -94,7 +94,11 @@ function findOtherSite(world: World): void {
 
 function chooseSite(world: World, site: Topology): void {
   const command = world.around.random.pick(['follow', 'force-promote'] as const);
-  if (command === 'force-promote') world.forced.add(world.source).add(world.target);
+  if (command === 'force-promote') {
+    // A user who keeps the site's data also moves the applications off an external Redis of an earlier migration.
+    world.forced.add(world.source).add(world.target);
+    for (const external of [world.source, world.target]) external.release();
+  }
   sendToBridge(world, site, command);
 }
 
