@@ -117,9 +117,11 @@ it.runIf(PROMETHEUS)(
     for (const pod of [stalled, away]) rehearsal.thaw(pod);
     master = await rehearsal.healthy();
 
-    // Create a second master while the Sentinels are stopped and cannot demote it.
+    // Create a second master while the Sentinels are stopped. In `strict`, that takes an administrator who changes the ACL.
     const [second = ''] = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of rehearsal.sentinels) rehearsal.killServer(pod, 'SIGSTOP', 'sentinel');
+    await rehearsal.view.redis(second, 'ACL', 'DELUSER', 'agent:local');
+    await rehearsal.view.redis(second, 'ACL', 'SETUSER', 'default', '+replicaof');
     await rehearsal.view.redis(second, 'REPLICAOF', 'NO', 'ONE');
     await prometheus.fire('SeveralMasters');
     for (const pod of [master, second]) rehearsal.killServer(pod);

@@ -73,7 +73,7 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
 });
 
 const COMMANDS =
-  'init, convert, validate, synth, diff, explain, simulate, rehearse, verify, status, cli, switchover, cutover, promote, follow, backup, backups, restore, resize, revoke, prune, client, monitoring, export-programs, verify-programs, completion, help, version';
+  'init, convert, validate, synth, diff, explain, simulate, rehearse, verify, status, diagnose, cli, switchover, cutover, promote, follow, backup, backups, restore, resize, revoke, prune, client, monitoring, export-programs, verify-programs, completion, help, version';
 
 test.each<[string[], RegExp]>([
   [['synht'], new RegExp(`^Unknown command 'synht', did you mean 'synth'\\? Commands: ${COMMANDS}\\.\n`)],
@@ -94,8 +94,11 @@ test.each<[string[], RegExp]>([
   [['synth', '--stdout=yes'], /^--stdout takes no value, got 'yes'\n/],
   [['synth', '--stdout', '-o', 'x'], /^--stdout cannot be combined with --output/],
   [['synth', ''], /^An argument is empty\.\n/],
-  [['rehearse', '--fast'], /^Unknown option '--fast'\. Options of rehearse: --json, -h, --help\.\n/],
-  [['rehearse', 'a.yaml', 'b.yaml'], /^rehearse takes one file, got a\.yaml b\.yaml; usage: rehearse \[FILE\]\n/],
+  [['rehearse', '--fast'], /^Unknown option '--fast'\. Options of rehearse: --keep, --json, -h, --help\.\n/],
+  [
+    ['rehearse', 'a.yaml', 'b.yaml'],
+    /^rehearse takes one file, got a\.yaml b\.yaml; usage: rehearse \[FILE\] \[--keep\]\n/,
+  ],
   [['client'], /^client needs a topology; usage: client FILE/],
   [['client', 'shop'], /^Unknown topology 'shop'\. Pass a file or one of: one\.\n/],
   [

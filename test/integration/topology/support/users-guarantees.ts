@@ -154,6 +154,8 @@ function expectNoPasswordOnDisk(rehearsal: Rehearsal): void {
  * command is not granted, because the ACL must also work on Redis 7.0, which lacks it.
  */
 const EXPECTED = ['default auth AUTH', 'verification command client|setinfo'];
+/** A sealed master rejects a replica that reconnects before its own agent has sealed it (rule 5 of the protocol). */
+const REPLICA_OF_PAST_EPOCH = /^replica:epoch-\d+ auth AUTH$/;
 
 /** Returns the unexpected entries in the ACL logs of all servers and Sentinels. */
 export async function refusedIn(rehearsal: Rehearsal): Promise<string[]> {
@@ -168,7 +170,7 @@ export async function refusedIn(rehearsal: Rehearsal): Promise<string[]> {
       const fields = fieldsOf(entry);
       return ['username', 'reason', 'object'].map((name) => fields.get(name)).join(' ');
     })
-    .filter((line) => !EXPECTED.includes(line));
+    .filter((line) => !EXPECTED.includes(line) && !REPLICA_OF_PAST_EPOCH.test(line));
 }
 
 export async function forget({ view, servers, sentinels }: Rehearsal): Promise<void> {

@@ -77,7 +77,11 @@ export function memberAnswers(phase: Phase): Answers {
     metadata: { name: `cache-${ordinal}`, labels },
     spec: { nodeName: 'node' },
   }));
-  const set = { kind: 'StatefulSet', metadata: { name: 'cache', labels }, spec: { replicas: SERVERS.length } };
+  const set = {
+    kind: 'StatefulSet',
+    metadata: { name: 'cache', labels },
+    spec: { replicas: SERVERS.length, template: { spec: { containers: [] } } },
+  };
   const load = { source: 'restore', state: 'loading', replaces: { id: RUNNING, epoch: 1, keys: 3 } };
   const incarnation = phase === 'active' ? { phase, id: RUNNING } : { phase, id: 'bbbb2222bbbb2222', load };
   const deviation = { servers: { 0: { keys: 3, role: phase === 'active' ? 'master' : 'replica' } } } as const;

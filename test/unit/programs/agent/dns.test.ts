@@ -32,7 +32,7 @@ it('waits until all names resolve, logs those that do not, and saves the address
   });
   expect(await result).toEqual({ servers: ['10.0.0.1', '10.0.0.2'], sentinels: ['10.0.0.1', '10.0.0.3'] });
   expect(said).toHaveLength(2);
-  expect(said[0]).toContain('names do not resolve: b. (check that the Service exists');
+  expect(said[0]).toContain('names do not resolve: b. (check clusterDomain, that the Service exists');
   expect(readFileSync(join(runDir, 'located'), 'utf8')).toBe('10.0.0.1 10.0.0.2\n10.0.0.1 10.0.0.3\n');
 });
 

@@ -90,7 +90,7 @@ export const NAMES: readonly Refusal[] = [
     fault: 'no I/O thread',
     props: { ioThreads: 0 },
     path: ['ioThreads'],
-    message: 'from 1 to 128, got 0',
+    message: "from 1 to 128, got '0'",
   },
   {
     fault: 'a policy of a newer Redis',
