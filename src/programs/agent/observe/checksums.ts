@@ -14,7 +14,7 @@ export const CHECKSUMS_FILE = 'checksums.json';
 /** The shortest interval between two updates. The writes of this last interval are not covered. */
 const UPDATE_INTERVAL_MS = 100;
 /** The longest wait for a change notification, in case one was missed. */
-const IDLE_INTERVAL_MS = 5000;
+const IDLE_INTERVAL_MS = 60_000;
 /** The polling interval if inotify is unavailable. */
 const FALLBACK_INTERVAL_MS = 1000;
 
