@@ -268,6 +268,16 @@ describe('a damaged file', () => {
     expect((await volume.inspect(VERSION, { status: 1, fingerprint })).data.fault).toBeUndefined();
   });
 
+  it('is kept if the start is ordered twice, although a snapshot of an earlier full sync remains', async () => {
+    const { volume, dir, base } = await written();
+    writeFileSync(join(dir, 'dump.rdb'), readFileSync(base));
+    truncateSync(base, 100);
+    const { data } = await volume.inspect(VERSION, undefined);
+    await volume.prepareStart(data);
+    await volume.prepareStart(data);
+    expect(readdirSync(dir).sort()).toEqual(['appendonlydir.damaged', 'dump.rdb']);
+  });
+
   it('is moved aside, replacing an earlier damaged copy, and still counts as unreadable data', async () => {
     const { volume, dataDir, dir, base } = await written();
     mkdirSync(join(dir, 'appendonlydir.damaged'));

@@ -49,6 +49,8 @@ export const FIRST_INCREMENT = 'appendonly.aof.1.incr.aof';
 export class DataDirectory {
   readonly aofDir: string;
   private readonly dir: string;
+  /** The fingerprint of the files at the last inspection. */
+  private inspected?: string;
 
   constructor(
     private readonly dataDir: string,
@@ -79,6 +81,7 @@ export class DataDirectory {
     await this.removeLeftovers();
     const { checked, ...inspection } = await this.check(version, failure, incarnationId);
     const { fault, repair } = inspection.data;
+    this.inspected = inspection.fingerprint;
     if (checked && repair && !fault) await this.removeTornTails(checked, repair);
     return inspection;
   }
@@ -105,8 +108,11 @@ export class DataDirectory {
     const isSalvaged = existsSync(salvaged);
     const found = await newestSource(this.dataDir);
     if (found?.format !== 'append-only') await rm(this.aofDir, { recursive: true, force: true });
-    if (found && (isSalvaged || data.fault !== undefined)) await this.setAside(found, data.there);
-    else if (found?.format === 'snapshot' && !this.snapshots && data.there) await this.convertSnapshot(found.path);
+    // A start can be ordered twice. The fault then describes files that have already been moved aside.
+    const isDamaged = found && data.fault !== undefined && (await fingerprintOf(found)) === this.inspected;
+    const isLoadable = data.there && data.fault === undefined;
+    if (found && (isSalvaged || isDamaged)) await this.setAside(found, data.there);
+    else if (found?.format === 'snapshot' && !this.snapshots && isLoadable) await this.convertSnapshot(found.path);
     if (isSalvaged) {
       await rename(salvaged, this.aofDir);
       await syncDirectory(this.dir);
