@@ -95,8 +95,9 @@ async function checkIncrement(
       scanner.skip(contentEnd - end);
     }
   }
-  const isTailLost = tailStart < checksum.size;
-  const isAltered = !isTailLost && (await crcOf(path, { start: 0, end: checksum.size })) !== checksum.crc;
+  const isUnchanged = size >= checksum.size && (await crcOf(path, { start: 0, end: checksum.size })) === checksum.crc;
+  const isTailLost = !isUnchanged && tailStart < checksum.size;
+  const isAltered = !isUnchanged && !isTailLost;
   if (isAltered && !hasGap && end < size) scanner.skip(size - end);
   return { name, size, readable, end, hasGap, isAltered, lostBytes: isTailLost ? checksum.size - end : 0 };
 }

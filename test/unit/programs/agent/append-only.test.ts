@@ -159,6 +159,11 @@ describe('an incremental file', () => {
     expect(found.files[0]?.end).toBe(START.length);
   });
 
+  it('has only a torn tail if its checksum covers half a command that ends in zeros', async () => {
+    const text = START + command('SET', 'bitmap', '\0'.repeat(40)).slice(0, -10);
+    expect(await check([text], text)).toMatchObject({ position: POSITION, repair: 'torn', fault: undefined });
+  });
+
   it.each([
     ['ends exactly before that command', ''],
     ['ends inside that command', VALUE.slice(0, -5)],
