@@ -77,8 +77,14 @@ export function distrustTornFile(position: Position): Position {
 }
 
 /** Whether `holder` has a readable file that ends no earlier than any other, so that no volume has more data. */
-export function hasLongestFile({ epoch, file }: Position, all: readonly Position[]): boolean {
+export function hasLongestFile(holder: Position, all: readonly Position[]): boolean {
+  const { epoch, file } = holder;
   if (epoch === 0 || !file) return false;
+  // A master that covers `holder` has every write, even if it has encoded those writes in fewer bytes.
+  const isCoveredByMaster = all.some(
+    (other) => other !== holder && other.wasMaster && !other.mayHaveLostWrites && covers(other, holder),
+  );
+  if (isCoveredByMaster) return false;
   return all.every((other) => file.epoch >= other.maxEpoch && other.file && reaches(file, other.file));
 }
 

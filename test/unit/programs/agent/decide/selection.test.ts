@@ -97,6 +97,17 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
       'proves 0',
     ],
     [
+      "does not take a replica's file for longer than that of an intact master",
+      {
+        promised: [
+          { ...SHORT_FILE, wasMaster: true },
+          { ...SHORT_FILE, ...SHORTENED },
+          { ...SHORT_FILE, file: { epoch: 5, offset: 10, bytes: 9 } },
+        ],
+      },
+      strict ? 'proves 0' : 'guesses 2',
+    ],
+    [
       'chooses the longest file if every file was shortened',
       {
         promised: [{ ...SHORT_FILE, wasMaster: true }, SHORT_FILE, LONG_FILE].map((one) => ({ ...one, ...SHORTENED })),
