@@ -50,12 +50,16 @@ export function decideWriter(observed: ReceivingState): Step<undefined> {
   return save(withPromotionOf(observed, record, holder), reason);
 }
 
-function relatedPeers({ incarnation, plan, epochRecord }: ReceivingState, own: IncarnationRecord): IncarnationRecord[] {
+function relatedPeers(observed: ReceivingState, own: IncarnationRecord): IncarnationRecord[] {
+  const { incarnation, plan, epochRecord } = observed;
   const relationOf = ({ writer }: IncarnationRecord) => writer?.pair ?? writer?.migration?.id;
   const relation = relationOf(own);
   const records = [...incarnation.peers.values()].map(({ record }) => record);
   // A master that has started empty has a new ID, which its replicas may not have copied yet.
-  const master = incarnation.peers.get(plan.servers[epochRecord?.term.master ?? -1] ?? '')?.record;
+  const ordinal = epochRecord?.term.master ?? -1;
+  // The last master's pod may have returned with a volume of another topology, which only its report reveals.
+  const isMember = peerReports(observed).some((report) => report.ordinal === ordinal);
+  const master = isMember ? incarnation.peers.get(plan.servers[ordinal] ?? '')?.record : undefined;
   return records.filter(
     (peer) => peer === master || peer.id === own.id || (relation !== undefined && relationOf(peer) === relation),
   );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { IncarnationRecord } from '../../../../../../src/contract/receiving.js';
 import type { WriterRecord, WriterRole } from '../../../../../../src/contract/writer.js';
 import { NOW } from '../../../../../support/agent/observed-state.js';
-import { recordOf } from '../../../../../support/agent/protocol.js';
+import { recordOf, reportOf, termOf } from '../../../../../support/agent/protocol.js';
 import { allOrders, EPOCH, HEAD, ordersAfter, type Scene, SECOND, WAITING, whyAfter } from './scene.js';
 
 const site = (role: WriterRole, version: number, term = 1): WriterRecord => ({
@@ -28,6 +28,10 @@ const ATTACH = { order: 'attach', host: 'bridge', port: 1, source: 'X' } as cons
 const migration = { direction: 'to', external: 'new', id: 'A', startTerm: 0 } as const;
 const MOVED_OUT = record('receiving', { version: 2, role: 'demoted', term: 1, migration });
 const RUNNING = { sentinel: { state: 'running', since: 0 } } as const;
+const masterOf = (lineage: string) => {
+  const report = reportOf(0, recordOf(EPOCH, 0), { term: termOf(EPOCH, 0, { lineage }), isLeading: false });
+  return { agents: new Map([[0, { report, receivedAt: NOW }]]) };
+};
 const orders = (...scenes: Scene[]) => ordersAfter(...scenes.map((scene) => ({ isSite: true, ...scene }))).join(', ');
 
 test.each<[string, Scene, string]>([
@@ -69,7 +73,7 @@ test.each<[string, Scene, string]>([
 test.each<[string, Scene, string | undefined]>([
   [
     'a replica copies a demotion from its master, whose data set ID it lacks',
-    { ordinal: 1, record: { phase: 'active', id: 'old' }, peers: [DEMOTED] },
+    { ordinal: 1, record: { phase: 'active', id: 'old' }, peers: [DEMOTED], observed: masterOf('lineage') },
     'save receiving old',
   ],
   ['an active member copies a demotion', { record: ACTIVE, peers: [DEMOTED, ACTIVE] }, 'save receiving A'],
@@ -150,4 +154,9 @@ test('a server of an active site does not start from a file that lacks standbyOf
   expect(whyAfter(running).start).toContain("'standbyOf: none'");
   expect(allOrders({ ...running, isFormerSite: true })).toContain('start-server');
   expect(allOrders({ ...running, record: { phase: 'active', id: 'A' } })).toContain('start-server');
+});
+
+test("a replica does not copy a demotion from its master's pod if that pod has a volume of another topology", () => {
+  const scene = { ordinal: 1, record: { phase: 'active', id: 'old' }, peers: [DEMOTED] } as const;
+  expect(orders({ ...scene, observed: masterOf('other') })).not.toContain('save receiving');
 });
