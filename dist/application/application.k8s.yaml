@@ -528,8 +528,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/application-agent-8d4b2e7b
-      ConfigMap/application-agent-fa16c9db
+      ConfigMap/application-agent-e76d46ee
+      ConfigMap/application-agent-351a1211
       ConfigMap/application-config-f39c7913
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/application
@@ -897,9 +897,9 @@ spec:
               - configMap:
                   name: application-config-f39c7913
               - configMap:
-                  name: application-agent-8d4b2e7b
+                  name: application-agent-e76d46ee
               - configMap:
-                  name: application-agent-fa16c9db
+                  name: application-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

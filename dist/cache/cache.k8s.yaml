@@ -660,8 +660,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/cache-agent-8d4b2e7b
-      ConfigMap/cache-agent-fa16c9db
+      ConfigMap/cache-agent-e76d46ee
+      ConfigMap/cache-agent-351a1211
       ConfigMap/cache-auth-77870add
       ConfigMap/cache-config-e0d9868b
       ConfigMap/cache-verify-9b967368
@@ -1036,9 +1036,9 @@ spec:
               - configMap:
                   name: cache-config-e0d9868b
               - configMap:
-                  name: cache-agent-8d4b2e7b
+                  name: cache-agent-e76d46ee
               - configMap:
-                  name: cache-agent-fa16c9db
+                  name: cache-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

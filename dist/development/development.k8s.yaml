@@ -547,8 +547,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/development-agent-8d4b2e7b
-      ConfigMap/development-agent-fa16c9db
+      ConfigMap/development-agent-e76d46ee
+      ConfigMap/development-agent-351a1211
       ConfigMap/development-config-e5d625f7
       ConfigMap/development-verify-9b967368
       ConfigMap/development-verify-1a1d8b14
@@ -923,9 +923,9 @@ spec:
               - configMap:
                   name: development-config-e5d625f7
               - configMap:
-                  name: development-agent-8d4b2e7b
+                  name: development-agent-e76d46ee
               - configMap:
-                  name: development-agent-fa16c9db
+                  name: development-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

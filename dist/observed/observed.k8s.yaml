@@ -604,8 +604,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/observed-agent-8d4b2e7b
-      ConfigMap/observed-agent-fa16c9db
+      ConfigMap/observed-agent-e76d46ee
+      ConfigMap/observed-agent-351a1211
       ConfigMap/observed-config-57df761e
       ConfigMap/observed-proxy-4ea5e458
       ConfigMap/observed-verify-9b967368
@@ -1025,9 +1025,9 @@ spec:
               - configMap:
                   name: observed-config-57df761e
               - configMap:
-                  name: observed-agent-8d4b2e7b
+                  name: observed-agent-e76d46ee
               - configMap:
-                  name: observed-agent-fa16c9db
+                  name: observed-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

@@ -560,8 +560,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/production-agent-8d4b2e7b
-      ConfigMap/production-agent-fa16c9db
+      ConfigMap/production-agent-e76d46ee
+      ConfigMap/production-agent-351a1211
       ConfigMap/production-config-4b2d20fc
       ConfigMap/production-verify-9b967368
       ConfigMap/production-verify-1a1d8b14
@@ -933,9 +933,9 @@ spec:
               - configMap:
                   name: production-config-4b2d20fc
               - configMap:
-                  name: production-agent-8d4b2e7b
+                  name: production-agent-e76d46ee
               - configMap:
-                  name: production-agent-fa16c9db
+                  name: production-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

@@ -582,8 +582,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/secure-agent-8d4b2e7b
-      ConfigMap/secure-agent-fa16c9db
+      ConfigMap/secure-agent-e76d46ee
+      ConfigMap/secure-agent-351a1211
       ConfigMap/secure-config-de597cc3
       ConfigMap/secure-verify-9b967368
       ConfigMap/secure-verify-1a1d8b14
@@ -1038,9 +1038,9 @@ spec:
               - configMap:
                   name: secure-config-de597cc3
               - configMap:
-                  name: secure-agent-8d4b2e7b
+                  name: secure-agent-e76d46ee
               - configMap:
-                  name: secure-agent-fa16c9db
+                  name: secure-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288

@@ -527,8 +527,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-a-agent-8d4b2e7b
-      ConfigMap/shard-a-agent-fa16c9db
+      ConfigMap/shard-a-agent-e76d46ee
+      ConfigMap/shard-a-agent-351a1211
       ConfigMap/shard-a-config-25e7ad82
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-a
@@ -893,9 +893,9 @@ spec:
               - configMap:
                   name: shard-a-config-25e7ad82
               - configMap:
-                  name: shard-a-agent-8d4b2e7b
+                  name: shard-a-agent-e76d46ee
               - configMap:
-                  name: shard-a-agent-fa16c9db
+                  name: shard-a-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288
@@ -1580,8 +1580,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-b-agent-8d4b2e7b
-      ConfigMap/shard-b-agent-fa16c9db
+      ConfigMap/shard-b-agent-e76d46ee
+      ConfigMap/shard-b-agent-351a1211
       ConfigMap/shard-b-config-25e7ad82
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-b
@@ -1946,9 +1946,9 @@ spec:
               - configMap:
                   name: shard-b-config-25e7ad82
               - configMap:
-                  name: shard-b-agent-8d4b2e7b
+                  name: shard-b-agent-e76d46ee
               - configMap:
-                  name: shard-b-agent-fa16c9db
+                  name: shard-b-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288
@@ -2633,8 +2633,8 @@ kind: StatefulSet
 metadata:
   annotations:
     redis-sentinel.cdk8s.io/hashed-objects: |
-      ConfigMap/shard-c-agent-8d4b2e7b
-      ConfigMap/shard-c-agent-fa16c9db
+      ConfigMap/shard-c-agent-e76d46ee
+      ConfigMap/shard-c-agent-351a1211
       ConfigMap/shard-c-config-25e7ad82
     redis-sentinel.cdk8s.io/objects: |
       ServiceAccount/shard-c
@@ -2999,9 +2999,9 @@ spec:
               - configMap:
                   name: shard-c-config-25e7ad82
               - configMap:
-                  name: shard-c-agent-8d4b2e7b
+                  name: shard-c-agent-e76d46ee
               - configMap:
-                  name: shard-c-agent-fa16c9db
+                  name: shard-c-agent-351a1211
         - name: auth
           secret:
             defaultMode: 288
