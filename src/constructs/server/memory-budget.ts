@@ -7,7 +7,7 @@ const MIB = 2 ** 20;
 /**
  * The default `maxmemory` is `memory * MAXMEMORY_SHARE - MAXMEMORY_RESERVE`. The reserve is a fixed size, because even
  * a small server needs memory for the process itself and for copy-on-write during a fork. After changing either
- * constant, run `npm run bench:memory`.
+ * constant, run `node bench/run.mjs bench/memory`.
  */
 const MAXMEMORY_SHARE = 0.76;
 const MAXMEMORY_RESERVE = 28 * MIB;

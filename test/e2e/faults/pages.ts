@@ -167,7 +167,7 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
   return [
     `# Measurements: ${profile}`,
     '',
-    '`npm run docs` generates this page from the [record](../../bench/records/report.json).',
+    '`npm run docs` generates this page from `bench/records/report.json`.',
     '[Measurements](../measurements.md) explains the method, the columns and the missed goals.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,

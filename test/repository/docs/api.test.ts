@@ -11,7 +11,7 @@ it('the API reference is current, and every type that it mentions is exported an
     encoding: 'utf8',
   });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout === page, 'docs/api.md is not current. Run: npm run docs:api').toBe(true);
+  expect(stdout === page, 'docs/api.md is not current. Run: npm run docs').toBe(true);
 });
 
 it('every optional prop documents its default', () => {

@@ -14,10 +14,16 @@ const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-published-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 let archive: Uint8Array;
+let unpackedBytes: number;
 beforeAll(() => {
   const words = ['pack', '--ignore-scripts', '--json', '--pack-destination', folder];
-  const [{ filename }] = JSON.parse(execFileSync('npm', words, { cwd: root, encoding: 'utf8' }));
+  const [{ filename, unpackedSize }] = JSON.parse(execFileSync('npm', words, { cwd: root, encoding: 'utf8' }));
   archive = new Uint8Array(readFileSync(join(folder, filename)));
+  unpackedBytes = unpackedSize;
+});
+
+it('the package has at most 7 MB when unpacked', () => {
+  expect(unpackedBytes).toBeLessThanOrEqual(7_000_000);
 });
 
 it('publint reports no problems in the package', async () => {

@@ -15,7 +15,7 @@ const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
 /**
- * An agent's default resources. The memory request covers the peak that `npm run bench:memory` measures. The limit is
+ * An agent's default resources. The memory request covers the peak that `node bench/run.mjs bench/memory` measures. The limit is
  * higher, because cached pages of the Node.js executable also count towards it.
  */
 const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
