@@ -24,7 +24,7 @@ import type { DurableMemory, Memory } from './decide/memory.js';
 import type { AgentReport, ObservedState } from './decide/observed-state.js';
 import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
-import { FILE_CHECK_INTERVAL_MS, Periodic } from './drive/periodic.js';
+import { Periodic } from './drive/periodic.js';
 import { type AgentEvent, event } from './events.js';
 import { readText } from './files.js';
 import type { IncarnationEndpoint } from './http/incarnation.js';
@@ -51,6 +51,8 @@ const PROXY_CHECK_MAX_AGE_MS = 2000;
 /** The maximum age of a reply that the agent still relies on. The pod's server is polled once per second. */
 const MAX_OBSERVATION_AGE_MS = 5000;
 
+/** How often the pod's memory volume is checked although inotify reports its changes, in case an event is lost. */
+const FILE_CHECK_INTERVAL_MS = 10_000;
 /**
  * How often the pod's memory volume is polled if inotify is unavailable. Polling can delay the detection of a crash by
  * this long.
@@ -118,7 +120,13 @@ export class Agent implements DriverHost {
     this.transport = new SocketTransport(context);
     const { servers, sentinels } = this.transport;
     const facts = new VolumeFacts(settings.dataDir);
-    this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.isLocalConnected);
+    this.lifecycle = new Lifecycle(
+      context,
+      facts,
+      waiting,
+      () => this.driver.peers.isLocalConnected,
+      () => this.filesChanged(),
+    );
     const { redis, sentinel, volume } = this.lifecycle;
     const now = clock.now();
     if (this.fileCheck.startIfDue(now)) this.lifecycle.poll(now);
@@ -290,13 +298,15 @@ export class Agent implements DriverHost {
       this.fileCheck = new Periodic(FILE_POLL_MS);
     };
     try {
-      watch(settings.runDir, { persistent: false }, () => {
-        this.fileCheck.makeDue();
-        this.changed();
-      }).on('error', poll);
+      watch(settings.runDir, { persistent: false }, () => this.filesChanged()).on('error', poll);
     } catch (error) {
       poll(error as Error);
     }
+  }
+
+  private filesChanged(): void {
+    this.fileCheck.makeDue();
+    this.changed();
   }
 
   changed(): void {

@@ -48,10 +48,11 @@ export class Lifecycle {
     private readonly facts: VolumeFacts,
     private readonly waiting: WaitTracker,
     private readonly isServerConnected: () => boolean,
+    /** Requests a call of `poll()`. */
+    changed = () => context.changed(),
   ) {
     const { settings, clock } = context;
     const { runDir } = settings;
-    const changed = () => context.changed();
     this.volume = new DataDirectory(settings.dataDir, settings.persistent, settings.snapshots, context.log);
     this.redis = new EngineContainer(runDir, 'redis', clock.now(), (run) => this.prepareServer(run), changed);
     this.sentinel = new EngineContainer(runDir, 'sentinel', clock.now(), () => this.prepareSentinel(), changed);

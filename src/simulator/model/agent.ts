@@ -7,6 +7,7 @@ import type {
   ObservedState,
   PodConfig,
 } from '../../programs/agent/decide/observed-state.js';
+import { HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
 import {
   Driver,
   type DriverHost,
@@ -16,7 +17,7 @@ import {
 import { PasswordDriver } from '../../programs/agent/drive/password.js';
 import type { PeerConnectionEvents } from '../../programs/agent/drive/peer-connection.js';
 import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
-import { FILE_CHECK_INTERVAL_MS, nextDue } from '../../programs/agent/drive/periodic.js';
+import { nextDue } from '../../programs/agent/drive/periodic.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
 import type { ConfirmationResult, ConnectionPurpose, Transport } from '../../programs/agent/drive/transport.js';
@@ -280,7 +281,7 @@ export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
     // The periodic tasks are due once per second. To speed up the simulation, they have no timer of their own, and run
     // whenever the agent next observes its pod.
     for (const step of this.steps) step.tick(now);
-    return nextDue(now, FILE_CHECK_INTERVAL_MS);
+    return nextDue(now, HEARTBEAT_MS);
   }
 
   execute(order: HostOrder): void {

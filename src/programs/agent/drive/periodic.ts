@@ -16,9 +16,6 @@ const MAX_EARLY_FRACTION = 1 / 4;
  */
 export const MAX_SLEEP_WHILE_PENDING_MS = 250;
 
-/** The fallback interval for checking the pod's in-memory volume. The kernel normally reports changes at once. */
-export const FILE_CHECK_INTERVAL_MS = 1000;
-
 /** Returns the time at which a task that last ran at `doneAt` is due. That is at most one period later. */
 export function nextDue(doneAt: number, period: number): number {
   const latest = doneAt + period;

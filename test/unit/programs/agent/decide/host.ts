@@ -8,7 +8,7 @@ import {
   type HostOrder,
   type MutableObservedState,
 } from '../../../../../src/programs/agent/drive/driver.js';
-import { FILE_CHECK_INTERVAL_MS, nextDue } from '../../../../../src/programs/agent/drive/periodic.js';
+import { nextDue } from '../../../../../src/programs/agent/drive/periodic.js';
 import type { AgentEvent } from '../../../../../src/programs/agent/events.js';
 import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
 import type { Query } from './connection.js';
@@ -83,7 +83,7 @@ export class WorldHost implements DriverHost {
 
   observe(observed: MutableObservedState, now: number): number {
     Object.assign(observed, this.files());
-    return nextDue(now, FILE_CHECK_INTERVAL_MS);
+    return nextDue(now, HEARTBEAT_MS);
   }
 
   execute(order: HostOrder): void {
