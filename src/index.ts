@@ -2,14 +2,15 @@
 // a type that is missing here.
 
 export type { BindableContainer, BindableWorkload, BindOptions } from './constructs/access/bindable.js';
+export type { ExternalAccessOptions } from './constructs/access/external-services.js';
 export type { ServiceOptions } from './constructs/access/services.js';
 export type { SidecarOptions } from './constructs/access/sidecar.js';
+export type { FailoverOptions, PollPeriods } from './constructs/agent/failover-options.js';
 export {
   Auth,
   type AuthOptions,
   type ExternalSecretOptions,
   type GeneratedSecretOptions,
-  type NamedSecret,
   type SecretAuthOptions,
   type SecretKeyOptions,
   type SecretStoreReference,
@@ -34,6 +35,14 @@ export type {
   NetworkPort,
   ServiceType,
 } from './constructs/kube/objects.js';
+export {
+  type AppendOnlyOptions,
+  type ClaimOptions,
+  Persistence,
+  type PersistenceOptions,
+  type SnapshotOptions,
+  type VolumeOptions,
+} from './constructs/kube/persistence.js';
 export type { ContainerSpec, PodSpec, Volume } from './constructs/kube/pod.js';
 export type {
   AffinityOptions,
@@ -42,13 +51,15 @@ export type {
   PodUser,
   Toleration,
 } from './constructs/kube/pod-options.js';
-export type { NamedResource, NameOrResource } from './constructs/kube/reference.js';
+export type { NamedResource, NamedSecret, NameOrResource } from './constructs/kube/reference.js';
 export { Spread, type SpreadOptions } from './constructs/kube/spread.js';
 export type { TlsKeys } from './constructs/kube/tls-volume.js';
 export type { AlertRuleOptions } from './constructs/metrics/alert-rules.js';
 export type { DashboardOptions } from './constructs/metrics/dashboard-config.js';
 export type { MonitorKind, MonitorOptions } from './constructs/metrics/monitors.js';
 export { SharedMonitoring, type SharedMonitoringProps } from './constructs/metrics/shared-monitoring.js';
+export type { OtherSite, OtherSiteTls } from './constructs/mover/bridge.js';
+export type { CertificateKeys, CertificateReference, PasswordReference } from './constructs/mover/external-redis.js';
 export {
   ExternalRedis,
   type ExternalRedisOptions,
@@ -64,8 +75,10 @@ export {
   type OpenNetworkOptions,
 } from './constructs/network/network.js';
 export type { PeerSelector, PeerSelectorConfig } from './constructs/network/peer.js';
+export type { Violation } from './constructs/schema/violation.js';
 export type { RedisModule } from './constructs/server/managed-directives.js';
 export { Maxmemory } from './constructs/server/maxmemory.js';
+export { Profile } from './constructs/server/profile.js';
 export type { DirectiveValue, MaxmemoryPolicy, RedisDirectives } from './constructs/server/redis-config.js';
 export {
   type CertManagerOptions,
@@ -76,21 +89,9 @@ export {
   type TlsSecretOptions,
   type TlsTransition,
 } from './constructs/tls/tls.js';
-export {
-  type AppendOnlyOptions,
-  type ClaimOptions,
-  Persistence,
-  type PersistenceOptions,
-  type SnapshotOptions,
-  type VolumeOptions,
-} from './constructs/topology/persistence.js';
-export { Profile } from './constructs/topology/profile.js';
 export type { AccessOptions, ProxyServiceOptions, SentinelServiceOptions } from './constructs/topology/props/access.js';
 export type { BackupOptions, RestoreOptions } from './constructs/topology/props/backup.js';
 export type { ImageOptions } from './constructs/topology/props/engine.js';
-export type { CertificateKeys, CertificateReference, PasswordReference } from './constructs/topology/props/external.js';
-export type { ExternalAccessOptions } from './constructs/topology/props/external-access.js';
-export type { FailoverOptions, PollPeriods } from './constructs/topology/props/failover.js';
 export type { ExporterOptions, MetricsOptions } from './constructs/topology/props/metrics.js';
 export type {
   ContainerResourceOptions,
@@ -99,12 +100,10 @@ export type {
   ResourceOptions,
 } from './constructs/topology/props/resources.js';
 export type { WriteSafetyOptions } from './constructs/topology/props/safety.js';
-export type { OtherSite, OtherSiteTls } from './constructs/topology/props/standby.js';
 export type { RedisSentinelProps } from './constructs/topology/props.js';
 export { RedisSentinel } from './constructs/topology/redis-sentinel.js';
 export { Sentinels, type SeparateSentinelsOptions } from './constructs/topology/sentinels.js';
 export { TopologyValidationError } from './constructs/topology/validation-error.js';
-export type { Violation } from './constructs/topology/violation.js';
 export { Drill, type DrillOptions } from './constructs/verification/drill.js';
 export type { VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineOptions } from './contract/engine/engine.js';

@@ -2,7 +2,7 @@ import { linkSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
-import { Persistence } from '../../src/constructs/topology/persistence.js';
+import { Persistence } from '../../src/constructs/kube/persistence.js';
 import type { Program } from '../../test/integration/mover/support/plain-server.js';
 import { runBackupProgram } from '../../test/integration/restore/program.js';
 import { restoreByHand, timed, withReceivingTopology } from './restore.js';

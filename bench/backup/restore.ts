@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Size } from 'cdk8s';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
-import type { Persistence } from '../../src/constructs/topology/persistence.js';
+import type { Persistence } from '../../src/constructs/kube/persistence.js';
 import { Engine } from '../../src/contract/engine/engine.js';
 import { queryInfo } from '../../src/programs/replication/query.js';
 import { PlainServer, type Program } from '../../test/integration/mover/support/plain-server.js';

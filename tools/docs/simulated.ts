@@ -1,4 +1,4 @@
-import { Profile } from '../../src/constructs/topology/profile.js';
+import { Profile } from '../../src/constructs/server/profile.js';
 import { Topology } from '../../src/constructs/topology/topology.js';
 import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
 import { time } from '../../src/simulator/scenarios/figures.js';

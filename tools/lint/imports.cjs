@@ -33,8 +33,35 @@ const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
   to: { path: '^(src|test|tools|bench)/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` },
 }));
 
+/** Returns rules that let each of the subfolders of `parent` import only the subfolders before it. */
+function orderRules(parent, subfolders) {
+  return subfolders.slice(0, -1).map((folder, index) => ({
+    name: `${parent.split('/').at(-1)}-order`,
+    comment: `In src/${parent}, each folder may import only earlier ones: ${subfolders.join(', ')}.`,
+    from: { path: `^src/${parent}/${folder}(/|\\.ts$)` },
+    to: { path: `^src/${parent}/(${subfolders.slice(index + 1).join('|')})(/.*)?\\.ts$` },
+  }));
+}
+
 const rules = [
   ...layerRules,
+  ...orderRules('constructs', [
+    'schema',
+    'kube',
+    'network',
+    'tls',
+    'auth',
+    'metrics',
+    'agent',
+    'gateway',
+    'sentinel',
+    'server',
+    'access',
+    'mover',
+    'backup',
+    'verification',
+    'topology',
+  ]),
   {
     name: 'decide-is-pure',
     comment: 'A decision may use only pure modules, directly or indirectly. Pass it data, and return an order.',

@@ -1,6 +1,6 @@
-import type { ClientFacts } from '../../constructs/access/client-facts.js';
 import { Sidecar } from '../../constructs/access/sidecar.js';
 import { metadata } from '../../constructs/kube/objects.js';
+import { clientFacts } from '../../constructs/topology/client-settings.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { encode } from '../shared/yaml.js';
 
@@ -11,7 +11,7 @@ const OWN_CERTIFICATE = 'application-tls';
  * Formats the proxy sidecar as values for an application's Helm chart. A second YAML document holds the sidecar's
  * ConfigMap, for applications that run outside the topology's namespace.
  */
-export function sidecarText(settings: TopologySettings, client?: ClientFacts): string {
+export function sidecarText(settings: TopologySettings, client = clientFacts(settings)): string {
   const sidecar = new Sidecar(settings, client);
   const { facts, data, configMapName } = sidecar;
   const options = facts.tls?.clients === 'required' ? { certificate: { name: OWN_CERTIFICATE } } : {};

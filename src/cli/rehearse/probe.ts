@@ -1,6 +1,5 @@
 import { get } from 'node:http';
 import type { Container as ContainerSpec, Probe } from 'kubernetes-types/core/v1.js';
-import type { LocalContainer } from './container.js';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
@@ -26,7 +25,7 @@ export function planProbe(
   return { timeoutMs, url: `http://${context.address}:${numberOf(port, container)}${path}` };
 }
 
-export async function runProbe(probe: ProbePlan, container: LocalContainer): Promise<boolean> {
+export async function runProbe(probe: ProbePlan, container: ProbedContainer): Promise<boolean> {
   if ('command' in probe) return (await container.execute(probe.command, probe.timeoutMs)).code === 0;
   return runHttpProbe(probe.url, probe.timeoutMs);
 }
@@ -48,4 +47,8 @@ function numberOf(port: string | number, { name, ports = [] }: ContainerSpec): n
   const found = ports.find((each) => each.name === port);
   if (found) return found.containerPort;
   throw new Error(`a probe of container '${name}' refers to port '${port}', which the container does not have`);
+}
+
+interface ProbedContainer {
+  execute(command: string[], timeoutMs: number): Promise<{ readonly code: number | null }>;
 }

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
-import { type ClientFacts, clientFacts } from '../../constructs/access/client-facts.js';
+import type { ClientFacts } from '../../constructs/access/client-facts.js';
+import { clientFacts } from '../../constructs/topology/client-settings.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { loadTopology, parseTopology, standaloneText } from '../../topology-file/load.js';
 import { fileOfTopology, isName } from './charts.js';

@@ -1,11 +1,10 @@
 import { Construct } from 'constructs';
 import { externalPorts } from '../../contract/external-ports.js';
-import { type Component, POD_NAME_LABEL, selector } from '../../contract/labels.js';
+import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { EXTERNAL_FRONT_PORT, GATEWAY_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addObject, metadata, type PartProps, type ServiceType } from '../kube/objects.js';
 import type { Listener } from '../network/exposure.js';
-import type { ExternalAccessOptions } from '../topology/props/external-access.js';
 
 export const EXTERNAL_LISTENERS: readonly Listener[] = [
   { port: EXTERNAL_FRONT_PORT, audience: ['clients'] },
@@ -73,4 +72,30 @@ function portsOf(pod: string, { external, servers, sentinels, holdsReplies }: Ex
     ...(sentinels.includes(pod) ? [{ name: 'sentinel', port: sentinel, targetPort: EXTERNAL_FRONT_PORT }] : []),
     ...(servers.includes(pod) ? serverPorts : []),
   ];
+}
+
+/** The address at which clients outside the cluster reach the Sentinels and the servers. */
+export interface ExternalAccessOptions {
+  /**
+   * The DNS name or IPv4 address that external clients connect to. It must route to the nodes or to the load balancer.
+   * With TLS, the certificate must include this host, which `tls.certManager` adds automatically.
+   */
+  readonly host: string;
+  /**
+   * The first external port. Each pod takes three consecutive ports: one for its Sentinel, one for its server, and one
+   * that the `durable` profile uses for reads from a replica.
+   */
+  readonly firstPort: number;
+  /**
+   * The type of the external Services. Each pod has its own Service. `LoadBalancer` Services must share one IP address,
+   * which most load balancers support with an annotation. Use `ClusterIP` behind a TCP gateway.
+   * @default NodePort
+   */
+  readonly type?: ServiceType;
+  /** Additional annotations for the external Services. @default - none */
+  readonly annotations?: Labels;
+  /** The load balancer implementation of `LoadBalancer` Services. @default - the cluster's default */
+  readonly loadBalancerClass?: string;
+  /** The CIDR ranges from which the load balancer accepts connections. @default - all addresses */
+  readonly loadBalancerSourceRanges?: readonly string[];
 }

@@ -3,7 +3,6 @@ import { selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
-import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
@@ -14,7 +13,8 @@ import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { SpreadOptions } from '../kube/spread.js';
 import type { EgressTarget, Listener } from '../network/exposure.js';
 import { amountOf } from '../schema/quantities.js';
-import type { ServerPorts } from '../topology/ports.js';
+import { bytes } from '../schema/units.js';
+import type { ServerPorts } from '../server/ports.js';
 import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
 import drain from './scripts/drain.sh';
 

@@ -1,6 +1,6 @@
 import { AGENT_PORT, MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
 import { INCARNATION_PATH } from '../../contract/receiving.js';
-import type { ServerPorts } from '../topology/ports.js';
+import type { ServerPorts } from '../server/ports.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 
 export interface ProxyConfigProps {

@@ -11,7 +11,7 @@ import {
   SENTINEL_PORT,
 } from '../../contract/ports.js';
 import { addObject, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
-import type { Profile } from '../topology/profile.js';
+import type { Profile } from '../server/profile.js';
 import type { ProxyRole } from './proxy-config.js';
 
 /**

@@ -1,5 +1,5 @@
 import { TLS_FILES } from '../kube/tls-volume.js';
-import type { ServerPorts } from '../topology/ports.js';
+import type { ServerPorts } from '../server/ports.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 import type { ProxyRole } from './proxy-config.js';
 

@@ -2,7 +2,6 @@ import { type Duration, Size } from 'cdk8s';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
-import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
@@ -11,14 +10,21 @@ import { HAPROXY_USER } from '../kube/pod-template.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import { resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
+import { bytes } from '../schema/units.js';
+import { serverPortsOf } from '../server/ports.js';
+import type { Profile } from '../server/profile.js';
 import type { TlsClients } from '../tls/tls.js';
-import { serverPortsOf } from '../topology/ports.js';
-import { type ClientFacts, type ClientSettings, clientFacts } from './client-facts.js';
+import type { ClientFacts } from './client-facts.js';
 import follow from './scripts/follow.lua';
 import { SIDECAR_TLS_DIRS, type SidecarVariables, sidecarConfig } from './sidecar-config.js';
 
 /** The settings of a topology that its proxy sidecar depends on. */
-export interface SidecarSettings extends ClientSettings {
+export interface SidecarSettings {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly clusterDomain: string;
+  readonly servers: number;
+  readonly profile?: Profile;
   /** The time without a reply after which a server is considered down. */
   readonly downAfter: Duration;
   readonly images: { readonly haproxy: string };
@@ -77,7 +83,7 @@ export class Sidecar {
 
   constructor(
     private readonly settings: SidecarSettings,
-    readonly facts: ClientFacts = clientFacts(settings),
+    readonly facts: ClientFacts,
   ) {
     const { name, servers, clusterDomain, downAfter } = settings;
     const names = new Names(name);

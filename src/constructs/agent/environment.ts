@@ -23,7 +23,7 @@ import {
 import { variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
 import type { Tls } from '../tls/tls.js';
-import type { FailoverSettings } from '../topology/props/failover.js';
+import type { FailoverSettings } from './failover-options.js';
 
 /** The settings that the agents receive as environment variables. They are the same for all agents of a topology. */
 export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' | 'pollPeriods'> {

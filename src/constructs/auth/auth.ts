@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import { type NameOrResource, nameOf } from '../kube/reference.js';
+import { type NamedSecret, type NameOrResource, nameOf } from '../kube/reference.js';
 import type { ApplicationUser, DefaultUser } from './users.js';
 
 /**
@@ -32,14 +32,6 @@ export class SentinelAuth {
 
   // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
-}
-
-/** A key in a Secret. */
-export interface NamedSecret {
-  /** The name of the Secret. */
-  readonly name: string;
-  /** The key within the Secret. */
-  readonly key: string;
 }
 
 /** Options for reading a password from a Secret. */

@@ -1,4 +1,4 @@
-import { sentinelMaxClients } from '../sentinel/sentinel-config.js';
+import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;

@@ -11,7 +11,7 @@ import type { MemberSetProps } from '../agent/engine-container.js';
 import { hosts, type PodProcesses } from '../agent/environment.js';
 import { container, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import { bytes } from '../topology/units.js';
+import { bytes } from '../schema/units.js';
 import { frontConnectionLimits, relayBufferBytes } from './connection-limits.js';
 
 export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;

@@ -1,13 +1,13 @@
 import type { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, type Labels, selector } from '../../contract/labels.js';
-import type { NamedSecret } from '../auth/auth.js';
 import { configMapsVolume } from '../kube/program.js';
-import type { ClaimOptions, PersistenceOptions } from '../topology/persistence.js';
 import { VOLUMES } from './container.js';
 import { addObject, metadata, type PartProps, type VolumeClaim } from './objects.js';
+import type { ClaimOptions, PersistenceOptions } from './persistence.js';
 import type { ContainerSpec, Volume } from './pod.js';
 import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';
+import type { NamedSecret } from './reference.js';
 import type { SpreadOptions } from './spread.js';
 import { type TlsSecret, tlsVolume } from './tls-volume.js';
 

@@ -12,3 +12,11 @@ export function nameOf(reference: NameOrResource | undefined): string | undefine
 export function nameOf(reference: NameOrResource | undefined): string | undefined {
   return typeof reference === 'string' ? reference : reference?.name;
 }
+
+/** A key in a Secret. */
+export interface NamedSecret {
+  /** The name of the Secret. */
+  readonly name: string;
+  /** The key within the Secret. */
+  readonly key: string;
+}

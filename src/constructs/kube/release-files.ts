@@ -7,8 +7,8 @@ import mover from 'program:programs/mover/main.ts';
 import verify from 'program:programs/verify/main.ts';
 import { checksums, INSTALL_PROGRAM, sha256 } from '../../contract/release.js';
 import drain from '../access/scripts/drain.sh';
-import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../agent/files.js';
 import serveRclone from '../backup/scripts/serve-rclone.sh';
+import { AGENT_PROGRAM, AGENT_SCRIPTS } from './agent-files.js';
 
 /** Every program and script that a topology's pods run, by file name. */
 export const RELEASE_FILES: Readonly<Record<string, string>> = {

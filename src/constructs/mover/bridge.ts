@@ -3,10 +3,10 @@ import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { BRIDGE_PROGRAM } from '../../contract/paths.js';
 import { BRIDGE_PORT, BRIDGE_STATUS_PORT } from '../../contract/ports.js';
-import { addService } from '../access/services.js';
+import { addService, type ServiceOptions } from '../access/services.js';
+import type { NetworkPeer } from '../kube/objects.js';
 import type { Listener } from '../network/exposure.js';
-import type { OtherSite } from '../topology/props/standby.js';
-import { ExternalRedis } from './external-redis.js';
+import { type CertificateReference, ExternalRedis, type PasswordReference } from './external-redis.js';
 import { addFeederDeployment, type FeederProps } from './feeder-deployment.js';
 
 /** The ports of the bridge, the pod that connects the two sites of an active-standby pair. */
@@ -56,4 +56,30 @@ export class BridgeDeployment extends Construct {
     const port = { name: 'site', port: BRIDGE_PORT, targetPort: 'site', appProtocol: 'tcp' };
     addService(new Construct(this, 'Service'), { ...props, name, service }, port, 'bridge', 'bridge');
   }
+}
+
+/** The certificates for connecting to the other site. */
+export interface OtherSiteTls extends CertificateReference {
+  /** The name that the other site's certificate must contain. @default - `<name>-bridge`, the name of the Service */
+  readonly serverName?: string;
+}
+
+/** The connection to the other site: the second topology of an active-standby pair, usually in another cluster. */
+export interface OtherSite {
+  /** The address of the other site's Service `<name>-bridge`, as `host` or `host:port`. The default port is 8390. */
+  readonly server: string;
+  /** The Secret that holds the password of the other site's topology. @default - this topology's password */
+  readonly password?: PasswordReference;
+  /** Connects to the other site with TLS. Set it if the other site has `tls`. @default - no encryption */
+  readonly tls?: OtherSiteTls;
+  /**
+   * Settings of this site's Service `<name>-bridge`, which the other site connects to.
+   * @default - a ClusterIP Service
+   */
+  readonly service?: ServiceOptions;
+  /**
+   * The NetworkPolicy peers that may connect to this site's Service `<name>-bridge`.
+   * @default - any address may connect, but must have the password
+   */
+  readonly from?: readonly NetworkPeer[];
 }

@@ -1,4 +1,5 @@
-import type { NamedSecret, SecretKeyOptions } from '../auth/auth.js';
+import type { SecretKeyOptions } from '../auth/auth.js';
+import type { NamedSecret } from '../kube/reference.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import type { TlsKeys, TlsSecretKeys } from '../kube/tls-volume.js';
 
@@ -83,4 +84,28 @@ export class ExternalRedis {
 
   // This private member keeps other objects from matching the type, whose internal members are not published.
   declare private readonly brand: never;
+}
+
+/** A password in a Secret. */
+export interface PasswordReference extends SecretKeyOptions {
+  /** The name of the Secret, in the topology's namespace. */
+  readonly name: string;
+}
+
+/** A Secret with TLS certificates. */
+export interface CertificateReference {
+  /** The name of the Secret that holds the certificates. */
+  readonly name: string;
+  /** The keys in the Secret that hold the TLS files. @default { ca: 'ca.crt' } */
+  readonly keys?: CertificateKeys;
+}
+
+/** The names of the TLS files in a Secret. */
+export interface CertificateKeys {
+  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
+  readonly ca?: string;
+  /** The key in the Secret that holds the client certificate. @default - no client certificate */
+  readonly certificate?: string;
+  /** The key in the Secret that holds the client certificate's private key. @default - no client certificate */
+  readonly key?: string;
 }

@@ -1,13 +1,5 @@
-import type { FailoverSettings } from '../topology/props/failover.js';
-import { sentinelClientCapacity } from './sentinel-memory.js';
-
-/** Sentinel's default for `maxclients`. More clients would need a higher limit of open files. */
-const MAX_CLIENTS = 10_000;
-
-/** Returns Sentinel's `maxclients` for a memory limit in bytes. */
-export function sentinelMaxClients(memoryLimit: number): number {
-  return Math.min(MAX_CLIENTS, sentinelClientCapacity(memoryLimit));
-}
+import type { FailoverSettings } from '../agent/failover-options.js';
+import { sentinelMaxClients } from '../agent/sentinel-memory.js';
 
 export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' | 'failoverTimeout' | 'parallelSyncs'> {
   readonly masterName: string;

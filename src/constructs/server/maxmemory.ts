@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import { bytes } from '../kube/bytes.js';
+import { bytes } from '../schema/units.js';
 
 /**
  * The Redis `maxmemory` limit. It covers the data, the replication backlog and the client buffers.

@@ -2,10 +2,10 @@ import { Names } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
 import { VERIFICATION_USER } from '../auth/users.js';
+import { milliseconds } from '../schema/units.js';
+import { sentinelPortOf } from '../server/ports.js';
 import type { AclProps } from './acl.js';
-import { sentinelPortOf } from './ports.js';
 import type { TopologySettings } from './settings.js';
-import { milliseconds } from './units.js';
 
 /** Returns the names of the server pods. Each is also the name of the pod's own Service. */
 export function serverPods({ name, servers }: TopologySettings): string[] {

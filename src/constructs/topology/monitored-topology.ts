@@ -1,9 +1,9 @@
 import { Schedule } from '../kube/schedule.js';
 import type { MonitoredTopology } from '../metrics/monitored-topology.js';
+import { bytes, seconds } from '../schema/units.js';
 import { memoryBudget } from '../server/memory-budget.js';
 import { hasGateway } from './members.js';
 import type { TopologySettings } from './settings.js';
-import { bytes, seconds } from './units.js';
 
 /** The scrape interval in seconds that the alerts assume if none is set. It is Prometheus' default. */
 const DEFAULT_INTERVAL = 60;

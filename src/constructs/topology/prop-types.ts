@@ -1,20 +1,20 @@
 import { Engine } from '../../contract/engine/engine.js';
 import { Auth } from '../auth/auth.js';
+import { Persistence } from '../kube/persistence.js';
 import { ExternalRedis } from '../mover/external-redis.js';
 import { Network } from '../network/network.js';
 import { entriesOf, reportUnknown } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { ReadContext } from '../schema/read-context.js';
 import { describeValue, isMapping, type PropClass, type ValueKind } from '../schema/value-kind.js';
+import type { Violation } from '../schema/violation.js';
 import { Maxmemory } from '../server/maxmemory.js';
+import { Profile } from '../server/profile.js';
 import { Tls } from '../tls/tls.js';
 import { Drill } from '../verification/drill.js';
 import { topologyKeys } from './keys.js';
-import { Persistence } from './persistence.js';
-import { Profile } from './profile.js';
 import type { RedisSentinelProps } from './props.js';
 import { Sentinels } from './sentinels.js';
-import type { Violation } from './violation.js';
 
 const EXTERNAL_REDIS = classOf(ExternalRedis, "ExternalRedis.server('redis-master:6379')");
 

@@ -4,13 +4,14 @@ import type { Labels } from '../../contract/labels.js';
 import type { BindableContainer, BindableWorkload, BindOptions } from '../access/bindable.js';
 import { ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
-import { type ClientFacts, clientFacts } from '../access/client-facts.js';
+import type { ClientFacts } from '../access/client-facts.js';
 import { Sidecar } from '../access/sidecar.js';
 import { SidecarConfigMap } from '../access/sidecar-config-map.js';
-import type { NamedSecret } from '../auth/auth.js';
+import type { NamedSecret } from '../kube/reference.js';
 import { type PeerSelector, type PeerSelectorConfig, peerSelectorConfig } from '../network/peer.js';
 import { podsOf } from '../network/topology-network-policy.js';
 import type { VerificationOptions } from '../verification/verification-options.js';
+import { clientFacts } from './client-settings.js';
 import { defaultName } from './default-name.js';
 import { addInventory } from './inventory.js';
 import { movePrograms } from './move-programs.js';
@@ -141,7 +142,7 @@ export class RedisSentinel extends Construct {
 
     this.sentinelService = addMemberServices(context);
     new ClientConfig(this, 'ClientConfig', { ...context.part, facts });
-    const sidecar = new Sidecar(settings);
+    const sidecar = new Sidecar(settings, facts);
     new SidecarConfigMap(this, 'SidecarConfig', { ...context.part, sidecar });
     this.clients = new ClientAccess(facts, sidecar, context.part, settings.network);
     this.masterService = addProxyService(context, 'master');

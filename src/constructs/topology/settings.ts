@@ -1,9 +1,9 @@
+import type { FailoverSettings } from '../agent/failover-options.js';
 import type { AccessSettings } from './props/access.js';
 import type { AuthSettings } from './props/auth.js';
 import type { BackupSettings } from './props/backup.js';
 import type { EngineSettings } from './props/engine.js';
 import type { ExternalSettings } from './props/external.js';
-import type { FailoverSettings } from './props/failover.js';
 import type { MemberSettings } from './props/members.js';
 import type { MetricsSettings } from './props/metrics.js';
 import type { NamingSettings } from './props/naming.js';

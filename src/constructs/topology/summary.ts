@@ -1,10 +1,11 @@
 import type { Duration } from 'cdk8s';
 import { Names } from '../../contract/names.js';
-import { type ClientFacts, clientFacts } from '../access/client-facts.js';
+import type { ClientFacts } from '../access/client-facts.js';
 import { nameOf } from '../kube/reference.js';
+import { milliseconds } from '../schema/units.js';
+import { clientFacts } from './client-settings.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';
-import { milliseconds } from './units.js';
 import { topologyWarnings } from './warnings.js';
 
 /**

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
-import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../agent/files.js';
 import { GATEWAY_PROGRAM } from '../gateway/gateway-container.js';
+import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../kube/agent-files.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { addProgram, scriptsFor } from '../kube/program.js';

@@ -1,3 +1,4 @@
+import type { Violation } from '../schema/violation.js';
 import { accessRules, resolveAccess } from './props/access.js';
 import { authRules, resolveAuth } from './props/auth.js';
 import { resolveBackup } from './props/backup.js';
@@ -22,7 +23,6 @@ import { tlsRules } from './props/tls.js';
 import { resolveVerification, verificationRules } from './props/verification.js';
 import type { NamedProps } from './props.js';
 import type { TopologySettings } from './settings.js';
-import type { Violation } from './violation.js';
 
 /** The result of resolving props: either the settings or the validation errors. */
 export type Resolution =

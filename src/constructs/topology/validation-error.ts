@@ -1,4 +1,4 @@
-import type { Violation } from './violation.js';
+import type { Violation } from '../schema/violation.js';
 
 /**
  * The error that is thrown if a topology's props are invalid. It lists all violations, not only the first.

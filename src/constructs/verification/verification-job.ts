@@ -31,7 +31,6 @@ import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
-import type { TopologySettings } from '../topology/settings.js';
 import type { Drill } from './drill.js';
 import { type VerificationOptions, verificationViolations } from './verification-options.js';
 
@@ -50,10 +49,13 @@ const RESOURCES: ContainerResources = {
 const START_ALLOWANCE = Duration.minutes(2);
 
 /** The settings that the Job expects to find in the running topology. */
-type ExpectedSettings = Pick<
-  TopologySettings,
-  'masterName' | 'servers' | 'sentinels' | 'quorum' | 'minReplicasToWrite'
->;
+interface ExpectedSettings {
+  readonly masterName: string;
+  readonly servers: number;
+  readonly sentinels: number;
+  readonly quorum: number;
+  readonly minReplicasToWrite: number;
+}
 
 export interface VerificationJobProps extends PartProps, VerificationOptions, ExpectedSettings {
   /**

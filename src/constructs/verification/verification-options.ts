@@ -1,7 +1,7 @@
 import type { Duration } from 'cdk8s';
 import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
-import { seconds } from '../topology/units.js';
-import type { Violation } from '../topology/violation.js';
+import { seconds } from '../schema/units.js';
+import type { Violation } from '../schema/violation.js';
 import type { Drill } from './drill.js';
 
 /** Options for the verification Job. */

@@ -3,7 +3,7 @@ import { checkServerIdentity, type PeerCertificate, type TLSSocket } from 'node:
 import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
 import { dial } from '../../redis/endpoint.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { NoReply, noReplyMessage } from './connection.js';
 import { checkEach, Unhealthy } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';

@@ -1,5 +1,5 @@
 // Checks of basic commands, sent through the Sentinels as an application would send them.
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { Unhealthy } from './finding.js';
 
 const PURPOSE = 'contract';

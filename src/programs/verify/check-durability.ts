@@ -7,7 +7,7 @@ import { formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { BACKUP_USER } from '../../redis/internal-users.js';
 import { queryFullView } from '../../redis/sentinel.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { CheckConnection, type CommandTarget, failure, withConnection } from './connection.js';
 import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';

@@ -1,7 +1,7 @@
 // Checks of authentication on every server and Sentinel.
 import { randomBytes } from 'node:crypto';
 import { type Address, formatAddress } from '../../redis/address.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { CheckConnection, withConnection } from './connection.js';
 import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';

@@ -2,7 +2,7 @@
 
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { CheckConnection, withConnection } from './connection.js';
 import { checkEach, Unhealthy } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';

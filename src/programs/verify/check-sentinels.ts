@@ -1,7 +1,7 @@
 // Checks of the Sentinels' view of the master and of each other.
 
 import { formatAddress } from '../../redis/address.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
 import { downFlags, mastersOf, type SentinelReplies, type Survey } from './survey.js';
 

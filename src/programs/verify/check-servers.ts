@@ -2,7 +2,7 @@
 
 import { formatAddress } from '../../redis/address.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { Unhealthy, Unknown } from './finding.js';
 import { downFlags, mastersOf, type Survey } from './survey.js';
 

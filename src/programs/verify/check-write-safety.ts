@@ -1,5 +1,5 @@
 import { formatAddress } from '../../redis/address.js';
-import type { CheckContext } from './checks.js';
+import type { CheckContext } from './check.js';
 import { CheckConnection, withConnection } from './connection.js';
 import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';

@@ -1,3 +1,4 @@
+import type { Check } from './check.js';
 import { certificates } from './check-certificates.js';
 import { delThenGet, getMissing, ping, setThenGet } from './check-contract.js';
 import { heldReplies, noBypass, relayAddresses } from './check-durability.js';
@@ -6,29 +7,7 @@ import { readOnlyReplicas, replicatedWrite } from './check-replication.js';
 import { quorum, sentinelMesh, sentinelsAgree } from './check-sentinels.js';
 import { serverRoles } from './check-servers.js';
 import { writeSafety } from './check-write-safety.js';
-import type { CommandTarget } from './connection.js';
 import type { ProgramSettings } from './job-settings.js';
-import type { TestKeys } from './keys.js';
-import type { Survey } from './survey.js';
-
-export interface CheckContext {
-  readonly settings: ProgramSettings;
-  /** A connection to the master through the Sentinels, shared by all checks. */
-  readonly client: CommandTarget;
-  readonly keys: TestKeys;
-  /** The state of all Sentinels and servers. It is collected on first use and then shared. */
-  readonly survey: () => Promise<Survey>;
-}
-
-/**
- * A health check. `run` resolves with a description of the result if the check passes. It throws `Unhealthy` or a
- * `ReplyError` if the check fails. Any other error makes the result unknown.
- */
-export interface Check {
-  /** The check's name in the report. */
-  readonly name: string;
-  readonly run: (context: CheckContext) => Promise<string>;
-}
 
 const ALWAYS: readonly Check[] = [
   { name: 'ping', run: ping },

@@ -2,8 +2,9 @@ import type { CheckReport, DrillMeasurements } from '../../contract/verification
 import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
+import type { Check, CheckContext } from './check.js';
 import { clientServices } from './check-services.js';
-import { type Check, type CheckContext, checksFor } from './checks.js';
+import { checksFor } from './checks.js';
 import { isReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';

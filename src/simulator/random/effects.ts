@@ -3,8 +3,8 @@ import { COMMANDS, type Impairment, REPLICATION, REPORTS } from '../model/networ
 import { detailsOf, type Random } from '../model/random.js';
 import type { SimulatedServer } from '../model/server.js';
 import { SimulatedWriter } from '../model/writer.js';
-import { FAULTS_END, type Fault, type FaultKind, type SecretChange } from './faults.js';
-import type { FaultSchedule } from './schedule.js';
+import { FAULTS_END, type Fault } from './faults.js';
+import type { FaultEffect, FaultEffects, FaultSchedule } from './schedule.js';
 
 /** The mean pause of a virtual machine during a live migration, in milliseconds. */
 const NODE_PAUSE_MS = 1000;
@@ -19,10 +19,8 @@ const ROLLOUT_DEADLINE = FAULTS_END + 20_000;
 const REPAIR_MS = 3000;
 const PARTS = ['agent', 'server', 'sentinel'] as const;
 
-type FaultEffect = (schedule: FaultSchedule, host: number, fault: Fault) => void;
-
 /** The effect of each kind of fault on the pod `host`. */
-export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, FaultEffect>> = {
+export const FAULT_EFFECTS: FaultEffects = {
   'kill-server': killServer,
   'kill-server-twice'(schedule, host, { kind, chance }) {
     killServer(schedule, host);

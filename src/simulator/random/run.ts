@@ -4,6 +4,7 @@ import type { SimulatedPod } from '../model/pod.js';
 import { findOutdatedCredentials, findStaleVotes } from '../model/secrets.js';
 import { drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
 import { type Differences, type Note, World } from '../model/world.js';
+import { FAULT_EFFECTS } from './effects.js';
 import { drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
 import { findHealthProblem } from './health.js';
 import { FaultSchedule } from './schedule.js';
@@ -66,7 +67,7 @@ export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const setting = options.setting ?? drawSetting(seed, options);
   const faults = options.faults ?? drawFaults(setting, options.kinds);
   const world = new World(setting, options.differences, options.listener);
-  const schedule = new FaultSchedule(world, faults);
+  const schedule = new FaultSchedule(world, faults, FAULT_EFFECTS);
   world.begin();
   const faultsEnd = setting.isDense ? (faults.at(-1)?.at ?? 0) : FAULTS_END;
   let recovery = recover(world, schedule, faultsEnd);

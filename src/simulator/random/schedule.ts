@@ -2,8 +2,7 @@ import { FaultInjector, type ProcessKind } from '../model/fault-injector.js';
 import { detailsOf } from '../model/random.js';
 import { findOutdatedCredentials, MAX_MOUNT_DELAY_MS } from '../model/secrets.js';
 import type { World } from '../model/world.js';
-import { FAULT_EFFECTS } from './effects.js';
-import { type Fault, type FaultKind, isChange } from './faults.js';
+import { type Fault, type FaultKind, isChange, type SecretChange } from './faults.js';
 import { Victims } from './victims.js';
 
 /**
@@ -24,7 +23,11 @@ export class FaultSchedule extends FaultInjector {
   /** The actions that end the faults without a duration. */
   private readonly permanentFaultEnds: (() => void)[] = [];
 
-  constructor(world: World, faults: readonly Fault[]) {
+  constructor(
+    world: World,
+    faults: readonly Fault[],
+    private readonly effects: FaultEffects,
+  ) {
     super(world, false);
     this.victims = new Victims(world);
     for (const fault of faults) {
@@ -102,7 +105,7 @@ export class FaultSchedule extends FaultInjector {
     if (host === undefined) return;
     const duration = lasts === Number.POSITIVE_INFINITY ? 'permanently' : `for ${lasts} ms`;
     this.record(kind, `${kind} ${duration}: ${this.pod(host).name}`);
-    FAULT_EFFECTS[kind](this, host, fault);
+    this.effects[kind](this, host, fault);
   }
 
   /**
@@ -132,3 +135,7 @@ export class FaultSchedule extends FaultInjector {
     this.world.note(() => ['FAULT', description]);
   }
 }
+
+export type FaultEffect = (schedule: FaultSchedule, host: number, fault: Fault) => void;
+
+export type FaultEffects = Readonly<Record<Exclude<FaultKind, SecretChange>, FaultEffect>>;

@@ -1,5 +1,6 @@
 import { drawSetting, type SettingOptions } from '../model/setting.js';
 import { type Note, World } from '../model/world.js';
+import { FAULT_EFFECTS } from '../random/effects.js';
 import { drawFaults } from '../random/faults.js';
 import { findHealthProblem } from '../random/health.js';
 import { FaultSchedule } from '../random/schedule.js';
@@ -67,7 +68,7 @@ export class ScenarioRun {
   static ofSchedule({ seed, acts, listener, ...options }: ScheduleProps): ScenarioRun {
     const setting = drawSetting(seed, options);
     const world = new World(setting, {}, listener);
-    new FaultSchedule(world, drawFaults(setting));
+    new FaultSchedule(world, drawFaults(setting), FAULT_EFFECTS);
     return new ScenarioRun(
       world,
       placementOf(setting.servers, setting.separateSentinels),

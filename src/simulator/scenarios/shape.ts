@@ -1,6 +1,6 @@
+import { milliseconds } from '../../constructs/schema/units.js';
 import { policyOf } from '../../constructs/topology/members.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { milliseconds } from '../../constructs/topology/units.js';
 import type { Policy } from '../../contract/policy.js';
 import type { ProfileName } from '../model/setting.js';
 import { type ClusterSize, type Placement, placementOf } from './placement.js';

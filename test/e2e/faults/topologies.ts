@@ -1,8 +1,8 @@
 import { App, Chart, Size } from 'cdk8s';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
 import { Spread } from '../../../src/constructs/kube/spread.js';
 import { Network } from '../../../src/constructs/network/network.js';
-import { Persistence } from '../../../src/constructs/topology/persistence.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine, type EngineKind } from '../../../src/contract/engine/engine.js';

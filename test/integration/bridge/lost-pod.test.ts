@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { headOf } from '../../support/feeder-client.js';
 import { keyCounts } from '../topology/support/receiving.js';
 import { SOON, startSites } from './sites.js';

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { loadProgram } from '../../e2e/cluster/support/client-pod.js';
 import { evaluateFault } from '../../support/load/evaluate.js';
 import { type FaultEntry, parseHistory } from '../../support/load/history.js';

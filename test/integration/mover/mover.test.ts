@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { query } from '../../../src/programs/replication/query.js';
 import { differences } from '../../support/compare-servers.js';

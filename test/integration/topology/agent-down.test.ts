@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { restarts, timesLogged, untilLogged } from './support/agent.js';
 import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -4,7 +4,7 @@ import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Maxmemory } from '../../../src/constructs/server/maxmemory.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Outcome } from '../../../src/redis/outcome.js';
 import { restarts, timesLogged } from './support/agent.js';

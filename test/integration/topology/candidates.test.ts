@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { untilLogged } from './support/agent.js';
 import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';

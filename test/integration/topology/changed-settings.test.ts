@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import type { AgentStatus } from '../../../src/contract/agent-status.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { epochOf } from './support/master-terms.js';

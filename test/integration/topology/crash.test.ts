@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Persistence } from '../../../src/constructs/topology/persistence.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';

@@ -1,6 +1,6 @@
 // @module-tag long
 import { it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { checkDamagesOf, DATA_FILES, OTHER_FILES } from './support/damage-matrix.js';
 
 it.each([...DATA_FILES, ...OTHER_FILES])(

@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';

@@ -2,8 +2,8 @@
 import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Persistence } from '../../../src/constructs/topology/persistence.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { promote, runSubcommand, timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';

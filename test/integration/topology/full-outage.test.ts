@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { keysInKeptFiles } from '../restore/job-options.js';
 import { promote, untilLogged } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { timesLogged } from './support/agent.js';
 import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';

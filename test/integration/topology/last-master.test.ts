@@ -1,7 +1,7 @@
 // @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { crashAll, moved, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { untilLogged } from './support/agent.js';
 import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';

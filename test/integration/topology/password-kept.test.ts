@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { acknowledged } from './support/master-terms.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../../../src/contract/ports.js';
 import { PlainClient } from './support/plain-client.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';

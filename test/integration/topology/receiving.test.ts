@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { incarnationOf, sendOrder, untilPhase } from '../../support/feeder-client.js';
 import { httpGet } from './support/agent.js';
 import { attachOrder, keyCounts, LOADED_KEYS, load, receivingRehearsal, startFeeder } from './support/receiving.js';

@@ -3,7 +3,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { causesOf } from '../../../src/cli/diagnose/causes.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import type { PodEvidence } from '../../../src/contract/evidence.js';
 import { restarts, timesLogged } from './support/agent.js';
 import { inAgent } from './support/in-agent.js';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { isAtLeast, versionIn } from '../../../src/contract/versions/version.js';
 import { sentinelPeers } from '../../../src/redis/sentinel.js';

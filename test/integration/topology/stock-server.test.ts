@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { type EngineServer, hasEngine, startServer, temporary } from '../../support/agent/engine.js';
 import { ALL, fill, KEYS, rewrite } from './support/data.js';

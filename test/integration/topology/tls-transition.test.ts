@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Tls } from '../../../src/index.js';
 import { ask } from '../../../src/redis/connection.js';
 import { isList } from '../../../src/redis/outcome.js';

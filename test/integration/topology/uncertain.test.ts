@@ -1,7 +1,7 @@
 // @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { promote, untilLogged } from './support/agent.js';
 import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';

@@ -1,7 +1,7 @@
 // @module-tag long
 
 import { expect, it } from 'vitest';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { timesLogged, untilLogged } from './support/agent.js';

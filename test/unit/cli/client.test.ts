@@ -4,7 +4,7 @@ import { Deployment } from 'cdk8s-plus-27';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { clientText } from '../../../src/cli/client/run.js';
-import { clientFacts } from '../../../src/constructs/access/client-facts.js';
+import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Auth, RedisSentinel, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { HOME, run } from './command.js';

@@ -7,7 +7,7 @@ import { isServerSet } from '../../../src/cli/diff/objects.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { summarized } from '../../../src/cli/shared/topology-input.js';
-import { clientFacts } from '../../../src/constructs/access/client-facts.js';
+import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import { Auth, Profile, RedisSentinel } from '../../../src/index.js';
 import { shapeOf } from '../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../src/topology-file/load.js';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { clientFacts } from '../../../src/constructs/access/client-facts.js';
 import { clientVariables } from '../../../src/constructs/access/client-variables.js';
+import { clientFacts } from '../../../src/constructs/topology/client-settings.js';
 import { Auth, SentinelAuth, Sentinels } from '../../../src/index.js';
 import { synth } from './synth.js';
 

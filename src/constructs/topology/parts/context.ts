@@ -2,13 +2,13 @@ import type { Construct } from 'constructs';
 import { clientLabels } from '../../../contract/labels.js';
 import { Names } from '../../../contract/names.js';
 import { SENTINEL_PORT } from '../../../contract/ports.js';
-import { clientFacts } from '../../access/client-facts.js';
 import type { ProxyRole } from '../../access/proxy-config.js';
 import type { PartProps } from '../../kube/objects.js';
 import type { Secrets } from '../../kube/pod-set.js';
 import type { TlsSecret } from '../../kube/tls-volume.js';
+import { sentinelPortOf } from '../../server/ports.js';
+import { clientFacts } from '../client-settings.js';
 import { serverPods } from '../members.js';
-import { sentinelPortOf } from '../ports.js';
 import type { TopologySettings } from '../settings.js';
 
 /** The input of every function that adds a part of a topology. */

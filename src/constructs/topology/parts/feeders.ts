@@ -6,9 +6,9 @@ import { BRIDGE_LISTENERS, BridgeDeployment } from '../../mover/bridge.js';
 import type { FeederProps } from '../../mover/feeder-deployment.js';
 import { MOVER_LISTENERS, MoverDeployment } from '../../mover/mover.js';
 import type { Listener } from '../../network/exposure.js';
+import { bytes } from '../../schema/units.js';
 import { dataMemory } from '../../server/memory-budget.js';
 import type { TopologySettings } from '../settings.js';
-import { bytes } from '../units.js';
 import { connectionProps, type Mounts, serverHosts, type TopologyContext } from './context.js';
 import { addPolicy } from './network-policies.js';
 

@@ -9,9 +9,9 @@ import {
   PROXY_TARGET,
   type ScrapeTarget,
 } from '../../metrics/scrape-targets.js';
+import { sentinelPortOf } from '../../server/ports.js';
 import { hasGateway } from '../members.js';
 import { monitoredTopologyOf } from '../monitored-topology.js';
-import { sentinelPortOf } from '../ports.js';
 import type { TopologyContext } from './context.js';
 
 export function addMonitoring(context: TopologyContext): void {

@@ -1,11 +1,11 @@
 import { BACKUP_USER } from '../../../redis/internal-users.js';
 import { listedUsers, Password } from '../../auth/password.js';
 import { addBackupPassword } from '../../backup/backup-password.js';
+import { bytes } from '../../schema/units.js';
 import { Certificate } from '../../tls/certificate.js';
 import { aclPropsOf, hasBackupUser, hasGateway } from '../members.js';
 import { tlsAddresses, tlsNames } from '../tls-names.js';
 import { TopologyConfig } from '../topology-config.js';
-import { bytes } from '../units.js';
 import type { Mounts, TopologyContext } from './context.js';
 
 export function addMounts({ scope, settings, part }: TopologyContext): Mounts {

@@ -6,8 +6,8 @@ import { AGENT_LISTENERS } from '../../agent/agent-container.js';
 import { EXPORTER_LISTENERS } from '../../metrics/exporter-container.js';
 import type { EgressTarget, Listener } from '../../network/exposure.js';
 import { TopologyNetworkPolicy } from '../../network/topology-network-policy.js';
+import { engineListeners } from '../../server/ports.js';
 import { hasBackupUser } from '../members.js';
-import { engineListeners } from '../ports.js';
 import type { TopologySettings } from '../settings.js';
 import type { TopologyContext } from './context.js';
 

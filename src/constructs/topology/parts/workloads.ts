@@ -2,9 +2,9 @@ import type { Construct } from 'constructs';
 import { Proxies } from '../../access/proxies.js';
 import { addObject, metadata } from '../../kube/objects.js';
 import { SentinelSet } from '../../sentinel/sentinel-set.js';
+import { serverPortsOf } from '../../server/ports.js';
 import { ServerSet } from '../../server/server-set.js';
 import { agentFacts, mayReceive, serverPods } from '../members.js';
-import { serverPortsOf } from '../ports.js';
 import type { Mounts, TopologyContext } from './context.js';
 
 export function addServiceAccount({ scope, settings, names, part }: TopologyContext): void {

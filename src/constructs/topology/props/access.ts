@@ -1,11 +1,12 @@
 import { isIP } from 'node:net';
 import type { Labels } from '../../../contract/labels.js';
+import type { ExternalAccessOptions } from '../../access/external-services.js';
 import type { ServiceOptions } from '../../access/services.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
-import { QUALIFIED_NAME, type Violation, violation } from '../violation.js';
-import { type ExternalAccessOptions, externalAccessRules, NODE_PORTS } from './external-access.js';
+import { QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
+import { externalAccessRules, NODE_PORTS } from './external-access.js';
 import type { MemberSettings } from './members.js';
 import { annotationRules } from './naming.js';
 import type { NetworkSettings } from './network.js';

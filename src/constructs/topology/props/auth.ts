@@ -9,10 +9,10 @@ import {
 import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { seconds } from '../../schema/units.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, count, flag, text } from '../../schema/values.js';
-import { seconds } from '../units.js';
-import { objectNameRules, type Violation, violation } from '../violation.js';
+import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import { imageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';

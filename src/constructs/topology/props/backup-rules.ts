@@ -1,7 +1,7 @@
 import { isUtcSecond } from '../../../contract/backups/selection.js';
 import type { BackupLocation, ResolvedBackup, ResolvedRestore } from '../../backup/resolved.js';
 import { Schedule } from '../../kube/schedule.js';
-import { isDnsSubdomain, type Violation, violation } from '../violation.js';
+import { isDnsSubdomain, type Violation, violation } from '../../schema/violation.js';
 import type { BackupSettings } from './backup.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule, kubernetesRules } from './kubernetes.js';

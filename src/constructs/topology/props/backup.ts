@@ -10,9 +10,9 @@ import type { NetworkEgressRule } from '../../kube/objects.js';
 import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { bytes, milliseconds } from '../../schema/units.js';
 import { required } from '../../schema/value-kind.js';
 import { count, flag, listOf, text, textsByName } from '../../schema/values.js';
-import { bytes, milliseconds } from '../units.js';
 import { egressRule } from './kubernetes.js';
 
 /** The settings that pods need to access the bucket or PVC with the backups. */

@@ -3,7 +3,7 @@ import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images
 import { EXPORTER_IMAGE, fromRegistry, HAPROXY_IMAGE, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { text } from '../../schema/values.js';
-import { type Violation, violation } from '../violation.js';
+import { type Violation, violation } from '../../schema/violation.js';
 
 /** Replacements for the default images, each with a tag or a digest. */
 export interface ImageOptions {

@@ -1,36 +1,9 @@
 import { isIP } from 'node:net';
 import { EXTERNAL_PORTS_PER_POD } from '../../../contract/external-ports.js';
-import type { Labels } from '../../../contract/labels.js';
-import type { ServiceType } from '../../kube/objects.js';
-import { isDnsSubdomain, type Violation } from '../violation.js';
+import type { ExternalAccessOptions } from '../../access/external-services.js';
+import { isDnsSubdomain, type Violation } from '../../schema/violation.js';
 import type { MemberSettings } from './members.js';
 import type { NetworkSettings } from './network.js';
-
-/** The address at which clients outside the cluster reach the Sentinels and the servers. */
-export interface ExternalAccessOptions {
-  /**
-   * The DNS name or IPv4 address that external clients connect to. It must route to the nodes or to the load balancer.
-   * With TLS, the certificate must include this host, which `tls.certManager` adds automatically.
-   */
-  readonly host: string;
-  /**
-   * The first external port. Each pod takes three consecutive ports: one for its Sentinel, one for its server, and one
-   * that the `durable` profile uses for reads from a replica.
-   */
-  readonly firstPort: number;
-  /**
-   * The type of the external Services. Each pod has its own Service. `LoadBalancer` Services must share one IP address,
-   * which most load balancers support with an annotation. Use `ClusterIP` behind a TCP gateway.
-   * @default NodePort
-   */
-  readonly type?: ServiceType;
-  /** Additional annotations for the external Services. @default - none */
-  readonly annotations?: Labels;
-  /** The load balancer implementation of `LoadBalancer` Services. @default - the cluster's default */
-  readonly loadBalancerClass?: string;
-  /** The CIDR ranges from which the load balancer accepts connections. @default - all addresses */
-  readonly loadBalancerSourceRanges?: readonly string[];
-}
 
 /** Kubernetes' default `--service-node-port-range`. */
 export const NODE_PORTS = { min: 30_000, max: 32_767 } as const;

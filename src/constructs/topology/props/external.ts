@@ -1,9 +1,15 @@
-import type { SecretKeyOptions } from '../../auth/auth.js';
-import { ExternalRedis, type ExternalRedisOptions, type ExternalSentinelOptions } from '../../mover/external-redis.js';
+import {
+  type CertificateKeys,
+  type CertificateReference,
+  ExternalRedis,
+  type ExternalRedisOptions,
+  type ExternalSentinelOptions,
+  type PasswordReference,
+} from '../../mover/external-redis.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { flag, listOf, text } from '../../schema/values.js';
-import { type Violation, violation } from '../violation.js';
+import { type Violation, violation } from '../../schema/violation.js';
 import { secretRules } from './secret.js';
 
 /** The props that migrate data into or out of a topology. */
@@ -28,30 +34,6 @@ export interface ExternalSettings {
   readonly migrateFrom?: ExternalRedis;
   /** The target of a migration out of this topology, if there is one. */
   readonly migrateTo?: ExternalRedis;
-}
-
-/** A password in a Secret. */
-export interface PasswordReference extends SecretKeyOptions {
-  /** The name of the Secret, in the topology's namespace. */
-  readonly name: string;
-}
-
-/** A Secret with TLS certificates. */
-export interface CertificateReference {
-  /** The name of the Secret that holds the certificates. */
-  readonly name: string;
-  /** The keys in the Secret that hold the TLS files. @default { ca: 'ca.crt' } */
-  readonly keys?: CertificateKeys;
-}
-
-/** The names of the TLS files in a Secret. */
-export interface CertificateKeys {
-  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
-  readonly ca?: string;
-  /** The key in the Secret that holds the client certificate. @default - no client certificate */
-  readonly certificate?: string;
-  /** The key in the Secret that holds the client certificate's private key. @default - no client certificate */
-  readonly key?: string;
 }
 
 interface SentinelFields extends Pick<ExternalSentinelOptions, 'masterName'> {

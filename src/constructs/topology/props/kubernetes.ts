@@ -22,7 +22,7 @@ import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { ReadContext } from '../../schema/read-context.js';
 import { describeValue, required, type ValueKind } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
-import type { Violation } from '../violation.js';
+import type { Violation } from '../../schema/violation.js';
 
 const MAX_PORT = 65535;
 const SET_OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const;

@@ -2,8 +2,8 @@ import { alternatives, type EntriesOf, either, mapping } from '../../schema/mapp
 import { size } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
 import { count, flag, text } from '../../schema/values.js';
+import type { Violation } from '../../schema/violation.js';
 import { Sentinels, type SeparateSentinelsOptions } from '../sentinels.js';
-import type { Violation } from '../violation.js';
 import type { ProfileSettings } from './profile.js';
 
 /** The props for the number of servers and Sentinels. */

@@ -3,9 +3,9 @@ import type { DashboardOptions } from '../../metrics/dashboard-config.js';
 import type { MonitorOptions, ResolvedMonitor } from '../../metrics/monitors.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { seconds } from '../../schema/units.js';
 import { choice, flag, text, textsByName } from '../../schema/values.js';
-import { seconds } from '../units.js';
-import { type Violation, violation } from '../violation.js';
+import { type Violation, violation } from '../../schema/violation.js';
 import { annotationRules, labelRules, type NamingSettings } from './naming.js';
 
 /** Options for the redis_exporter containers. */

@@ -2,7 +2,14 @@ import { OWN_LABELS } from '../../../contract/labels.js';
 import { MAX_TOPOLOGY_NAME_LENGTH } from '../../../contract/names.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { text, textsByName } from '../../schema/values.js';
-import { DNS_SUBDOMAIN, isDnsLabel, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../violation.js';
+import {
+  DNS_SUBDOMAIN,
+  isDnsLabel,
+  LABEL_VALUE,
+  QUALIFIED_NAME,
+  type Violation,
+  violation,
+} from '../../schema/violation.js';
 
 /** The props for names, labels and annotations. */
 export interface NamingProps {

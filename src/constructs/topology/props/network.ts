@@ -7,7 +7,7 @@ import {
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { mapped, type ValueKind } from '../../schema/value-kind.js';
 import { choice, listOf, text } from '../../schema/values.js';
-import { isDnsLabel, type Violation, violation } from '../violation.js';
+import { isDnsLabel, type Violation, violation } from '../../schema/violation.js';
 import { extraEgressRule, extraIngressRule, kubernetesRules, networkPeer } from './kubernetes.js';
 
 /** The props for the NetworkPolicy. */

@@ -1,24 +1,23 @@
 import { Size } from 'cdk8s';
 import type { ClaimRetention } from '../../kube/objects.js';
-import type { Storage } from '../../kube/pod-set.js';
-import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { size } from '../../schema/quantities.js';
-import { mapped } from '../../schema/value-kind.js';
-import { choice, listOf, text, textsByName } from '../../schema/values.js';
 import {
   type AppendOnlyOptions,
   type ClaimOptions,
   Persistence,
   type PersistenceOptions,
   type SnapshotOptions,
-} from '../persistence.js';
-import type { Recovery } from '../profile.js';
-import { bytes } from '../units.js';
-import { isDnsSubdomain, type Violation, violation } from '../violation.js';
+} from '../../kube/persistence.js';
+import type { Storage } from '../../kube/pod-set.js';
+import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
+import { size } from '../../schema/quantities.js';
+import { bytes } from '../../schema/units.js';
+import { mapped } from '../../schema/value-kind.js';
+import { choice, listOf, text, textsByName } from '../../schema/values.js';
+import { atLeast, isDnsSubdomain, type Violation, violation } from '../../schema/violation.js';
+import type { Recovery } from '../../server/profile.js';
 import type { MemberProps } from './members.js';
 import { annotationRules, labelRules } from './naming.js';
 import type { ProfileSettings } from './profile.js';
-import { atLeast } from './resource-rules.js';
 import type { ResourceSettings } from './resources.js';
 
 /** The props for persistence. */

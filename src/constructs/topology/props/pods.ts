@@ -4,9 +4,9 @@ import { nameOf } from '../../kube/reference.js';
 import { Spread, type SpreadOptions } from '../../kube/spread.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { seconds } from '../../schema/units.js';
 import { choice, count, listOf, named, text, textsByName } from '../../schema/values.js';
-import { seconds } from '../units.js';
-import { isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../violation.js';
+import { isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../../schema/violation.js';
 import { kubernetesRules, nodeAffinity } from './kubernetes.js';
 import { annotationRules, labelRules } from './naming.js';
 

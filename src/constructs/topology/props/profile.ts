@@ -1,6 +1,6 @@
 import type { EntriesOf } from '../../schema/mappings.js';
 import { named } from '../../schema/values.js';
-import { Profile } from '../profile.js';
+import { Profile } from '../../server/profile.js';
 
 /** The prop that selects a profile. */
 export interface ProfileProps {

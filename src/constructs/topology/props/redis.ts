@@ -1,8 +1,10 @@
 import { supportedSince, supports } from '../../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
+import { bytes } from '../../schema/units.js';
 import { describeValue, isMapping, type ValueKind } from '../../schema/value-kind.js';
 import { choice, count, listOf } from '../../schema/values.js';
+import { type Violation, violation } from '../../schema/violation.js';
 import {
   MODULES,
   MODULES_SINCE,
@@ -25,8 +27,6 @@ import {
   type MaxmemoryPolicy,
   type RedisDirectives,
 } from '../../server/redis-config.js';
-import { bytes } from '../units.js';
-import { type Violation, violation } from '../violation.js';
 import { type BacklogProps, backlogBytes, backlogKeys, backlogRules } from './backlog.js';
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';

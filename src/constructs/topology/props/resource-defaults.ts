@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import type { ContainerResources } from '../../kube/resources.js';
-import { bytes } from '../units.js';
+import { bytes } from '../../schema/units.js';
 import type { BacklogProps } from './backlog.js';
 import { memoryOfDataSize } from './data-size.js';
 import type { ContainerResourceOptions, CpuAmount, ResourceProps, ResourceSettings } from './resources.js';

@@ -1,12 +1,11 @@
-import type { Size } from 'cdk8s';
 import { proxyMaxClients } from '../../access/proxies.js';
+import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../agent/sentinel-memory.js';
 import { MIN_GATEWAY_MEMORY } from '../../gateway/connection-limits.js';
 import type { ContainerResources } from '../../kube/resources.js';
 import { sizeText } from '../../schema/quantities.js';
-import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../sentinel/sentinel-memory.js';
+import { bytes } from '../../schema/units.js';
+import { atLeast, type Violation } from '../../schema/violation.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
-import { bytes } from '../units.js';
-import type { Violation } from '../violation.js';
 import { millicores } from './resource-defaults.js';
 import type { ContainerResourceOptions, ResourceOptions, ResourceProps, ResourceSettings } from './resources.js';
 
@@ -132,13 +131,5 @@ function requestAboveLimit(path: string[], request: string, limit: string): Viol
   return {
     path,
     message: `'requests' must not exceed 'limits', got ${request} and ${limit}. Increase the limit, or reduce the request.`,
-  };
-}
-
-export function* atLeast(path: string[], configured: Size, min: number, why: string): Generator<Violation> {
-  if (bytes(configured) >= min) return;
-  yield {
-    path,
-    message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${configured.asString()}. Increase it. ${why}`,
   };
 }

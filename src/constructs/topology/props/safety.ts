@@ -1,11 +1,11 @@
 import { Duration } from 'cdk8s';
+import type { FailoverSettings } from '../../agent/failover-options.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { milliseconds, seconds } from '../../schema/units.js';
 import { count } from '../../schema/values.js';
-import { Profile } from '../profile.js';
-import { milliseconds, seconds } from '../units.js';
-import type { Violation } from '../violation.js';
-import type { FailoverSettings } from './failover.js';
+import type { Violation } from '../../schema/violation.js';
+import { Profile } from '../../server/profile.js';
 import { type MemberSettings, majorityOfReplicas } from './members.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';

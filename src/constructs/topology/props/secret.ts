@@ -1,4 +1,4 @@
-import { objectNameRules, propName, type Violation, violation } from '../violation.js';
+import { objectNameRules, propName, type Violation, violation } from '../../schema/violation.js';
 
 export function* secretRules(
   { name, key }: { name?: string; key: string },

@@ -1,41 +1,18 @@
 import type { ServiceOptions } from '../../access/services.js';
-import type { NetworkPeer } from '../../kube/objects.js';
+import type { OtherSite, OtherSiteTls } from '../../mover/bridge.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { text } from '../../schema/values.js';
-import type { TopologySettings } from '../settings.js';
-import { type Violation, violation } from '../violation.js';
+import { type Violation, violation } from '../../schema/violation.js';
 import { serviceKeys, serviceRules } from './access.js';
-import { ADDRESS, type CertificateReference, type PasswordReference, passwordKey, tlsEntries } from './external.js';
+import type { AuthSettings } from './auth.js';
+import type { BackupSettings } from './backup.js';
+import type { ExternalSettings } from './external.js';
+import { ADDRESS, passwordKey, tlsEntries } from './external.js';
 import { kubernetesRules } from './kubernetes.js';
 import { peers } from './network.js';
+import type { PersistenceSettings } from './persistence.js';
 import { secretNameRules, secretRules } from './secret.js';
-
-/** The certificates for connecting to the other site. */
-export interface OtherSiteTls extends CertificateReference {
-  /** The name that the other site's certificate must contain. @default - `<name>-bridge`, the name of the Service */
-  readonly serverName?: string;
-}
-
-/** The connection to the other site: the second topology of an active-standby pair, usually in another cluster. */
-export interface OtherSite {
-  /** The address of the other site's Service `<name>-bridge`, as `host` or `host:port`. The default port is 8390. */
-  readonly server: string;
-  /** The Secret that holds the password of the other site's topology. @default - this topology's password */
-  readonly password?: PasswordReference;
-  /** Connects to the other site with TLS. Set it if the other site has `tls`. @default - no encryption */
-  readonly tls?: OtherSiteTls;
-  /**
-   * Settings of this site's Service `<name>-bridge`, which the other site connects to.
-   * @default - a ClusterIP Service
-   */
-  readonly service?: ServiceOptions;
-  /**
-   * The NetworkPolicy peers that may connect to this site's Service `<name>-bridge`.
-   * @default - any address may connect, but must have the password
-   */
-  readonly from?: readonly NetworkPeer[];
-}
 
 /** The props for disaster recovery in a second cluster. */
 export interface StandbyProps {
@@ -54,6 +31,8 @@ export interface StandbySettings {
   /** Whether the topology has left an active-standby pair (`standbyOf: none`). */
   readonly isFormerSite: boolean;
 }
+
+type CheckedSettings = StandbySettings & ExternalSettings & BackupSettings & PersistenceSettings & AuthSettings;
 
 export function resolveStandby({ standbyOf }: StandbyProps): StandbySettings {
   return standbyOf === 'none' ? { isFormerSite: true } : { standbyOf, isFormerSite: false };
@@ -74,7 +53,7 @@ export const standbyKeys: EntriesOf<StandbyProps> = {
   standbyOf: { ...either<OtherSite | 'none'>({ none: 'none' }, otherSite), example: otherSite.example },
 };
 
-export function* standbyRules(settings: TopologySettings): Generator<Violation> {
+export function* standbyRules(settings: CheckedSettings): Generator<Violation> {
   const { standbyOf } = settings;
   if (!standbyOf) return;
   const { server, password, tls, service, from = [] } = standbyOf;
@@ -89,7 +68,7 @@ export function* standbyRules(settings: TopologySettings): Generator<Violation> 
   for (const message of conflicts(settings)) yield { path: ['standbyOf'], message };
 }
 
-function* conflicts(settings: TopologySettings): Generator<string> {
+function* conflicts(settings: CheckedSettings): Generator<string> {
   for (const key of ['migrateFrom', 'migrateTo', 'restore'] as const) {
     if (settings[key] === undefined) continue;
     yield `'standbyOf' must not be combined with '${key}'. Finish that operation first, and then replace '${key}' with 'standbyOf'. Both control which servers accept writes.`;

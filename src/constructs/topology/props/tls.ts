@@ -1,8 +1,10 @@
 import type { TlsKeys } from '../../kube/tls-volume.js';
 import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
+import { seconds } from '../../schema/units.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, text } from '../../schema/values.js';
+import { objectNameRules, type Violation, violation } from '../../schema/violation.js';
 import {
   type CertManagerOptions,
   TLS_CLIENTS,
@@ -11,8 +13,6 @@ import {
   type TlsOptions,
   type TlsSecretOptions,
 } from '../../tls/tls.js';
-import { seconds } from '../units.js';
-import { objectNameRules, type Violation, violation } from '../violation.js';
 import type { NamingSettings } from './naming.js';
 import { secretKeyRules, secretNameRules } from './secret.js';
 

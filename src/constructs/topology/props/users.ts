@@ -7,7 +7,7 @@ import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, listOf, text } from '../../schema/values.js';
-import { type Violation, violation } from '../violation.js';
+import { type Violation, violation } from '../../schema/violation.js';
 import { secretRules } from './secret.js';
 
 export const userKeys: EntriesOf<Pick<AuthOptions, 'users' | 'defaultUser'>> = {

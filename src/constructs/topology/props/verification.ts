@@ -2,9 +2,9 @@ import { NODE_IMAGE } from '../../kube/images.js';
 import { alternatives, type EntriesOf, either, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { count, text } from '../../schema/values.js';
+import type { Violation } from '../../schema/violation.js';
 import { Drill, type DrillOptions } from '../../verification/drill.js';
 import { type VerificationOptions, verificationViolations } from '../../verification/verification-options.js';
-import type { Violation } from '../violation.js';
 import { imageRules } from './engine.js';
 
 /** The props for the verification Job. */

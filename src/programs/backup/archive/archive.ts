@@ -1,14 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
+import type { ArchiveStatus } from '../../../contract/backup.js';
 import type { ReplicationPosition } from '../../../redis/info.js';
 import { SourceLink } from '../../replication/source-link.js';
-import type { Logger } from '../../runtime/log.js';
 import { Backoff } from '../../runtime/retry.js';
 import { folderOf } from '../catalog.js';
-import type { BackupSource } from '../source.js';
 import type { Store } from '../store.js';
 import { archiveIn, segmentsIn } from './contents.js';
 import { timeText } from './coverage.js';
+import type { ArchiverOptions } from './options.js';
 import { Recorder } from './recorder.js';
 import type { Segment } from './segments.js';
 import { findStartPoint } from './start-point.js';
@@ -27,21 +26,6 @@ const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;
 const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
 const MAX_UPLOAD_DELAY_SECONDS = 30;
-
-export interface ArchiverOptions {
-  readonly topology: string;
-  readonly namespace: string;
-  readonly incarnation: string;
-  readonly source: BackupSource;
-  /** The bucket folder named after the topology. It has one subfolder for each namespace and data set ID. */
-  readonly root: Store;
-  readonly log: Logger<BackupEvent>;
-  /**
-   * How many bytes of compressed writes to keep in memory while the bucket is unavailable.
-   * @default - 64 MiB
-   */
-  readonly maxQueuedBytes?: number;
-}
 
 /**
  * Uploads a topology's writes to the bucket every few seconds, for point-in-time recovery. After a restart, the

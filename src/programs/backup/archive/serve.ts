@@ -6,7 +6,8 @@ import { jsonReply, metricsReply, probeReply, sendRequest, serveHttp } from '../
 import { flag, gauge, renderMetrics } from '../../runtime/metrics.js';
 import { retry } from '../../runtime/retry.js';
 import { textOf } from '../store.js';
-import { Archiver, type ArchiverOptions } from './archive.js';
+import { Archiver } from './archive.js';
+import type { ArchiverOptions } from './options.js';
 
 /** How long the last uploads may take after SIGTERM. This is shorter than the pod's grace period. */
 const SHUTDOWN_TIMEOUT_MS = 8000;

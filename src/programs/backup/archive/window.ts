@@ -2,9 +2,9 @@ import type { Backup } from '../../../contract/backups/catalog.js';
 import { folderOf, readIncarnation } from '../catalog.js';
 import { replicaDumps } from '../dump.js';
 import { takeBackup } from '../take.js';
-import type { ArchiverOptions } from './archive.js';
 import { archiveIn, segmentsIn } from './contents.js';
 import { windowStart } from './coverage.js';
+import type { ArchiverOptions } from './options.js';
 import type { Segment } from './segments.js';
 
 /**

@@ -10,24 +10,9 @@ import type { Chunks } from '../../replication/rdb/header.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
 import { CommandTranslator } from '../../replication/translate-command.js';
 import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/verify-copy.js';
-import type { Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
-import { Replay } from './replay.js';
+import { type Folder, type LoadableLog, Replay } from './replay.js';
 import { withSharedFork } from './shared-fork.js';
-
-interface Folder {
-  read(name: string): Promise<AsyncIterable<Buffer>>;
-}
-
-/** The archived writes to replay after a dump. */
-export interface LoadableLog {
-  readonly archive: { within(name: string): Folder };
-  readonly parts: readonly Segment[];
-  /** The dump's replication offset. */
-  readonly after: number;
-  /** The time up to which writes are replayed, inclusive, in seconds since 1970. */
-  readonly until: number;
-}
 
 /** A read-only view of a backup in the bucket, with the fields that are needed to load it into a server. */
 export interface Loadable {

@@ -8,7 +8,6 @@ import type { CommandTranslator } from '../../replication/translate-command.js';
 import { TIMESTAMP_PREFIX } from '../archive/open-segment.js';
 import { dayOf, nameOf, type Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
-import type { LoadableLog } from './load.js';
 
 export interface ReplayOptions {
   /** The commands that the target server supports. */
@@ -135,4 +134,18 @@ export class Replay {
       `The segment ${nameOf(segment)} contains FUNCTION ${subcommand}, which runs code. If your applications load functions, set restore.allowFunctions. Otherwise restore to an earlier time.`,
     );
   }
+}
+
+export interface Folder {
+  read(name: string): Promise<AsyncIterable<Buffer>>;
+}
+
+/** The archived writes to replay after a dump. */
+export interface LoadableLog {
+  readonly archive: { within(name: string): Folder };
+  readonly parts: readonly Segment[];
+  /** The dump's replication offset. */
+  readonly after: number;
+  /** The time up to which writes are replayed, inclusive, in seconds since 1970. */
+  readonly until: number;
 }

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Sidecar } from '../../../../src/constructs/access/sidecar.js';
+import { clientFacts } from '../../../../src/constructs/topology/client-settings.js';
 import { loadTopology } from '../../../../src/topology-file/load.js';
 import { root } from '../../../repository/docs/support/pages.js';
 import type { Counting } from '../counting.js';
@@ -15,7 +16,8 @@ const RUN = readFileSync(join(import.meta.dirname, 'proxied.sh'), 'utf8');
  */
 export function proxied(counting: Counting, topology: string): Counting | undefined {
   if (spawnSync('haproxy', ['-v']).status !== 0) return undefined;
-  const { data } = new Sidecar(loadTopology(join(root, 'test/e2e/cluster/fixtures', `${topology}.yaml`)).settings);
+  const { settings } = loadTopology(join(root, 'test/e2e/cluster/fixtures', `${topology}.yaml`));
+  const { data } = new Sidecar(settings, clientFacts(settings));
   return {
     ...counting,
     files: { ...counting.files, ...data, 'proxied.sh': RUN },

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
-import type { Profile } from '../../../../src/constructs/topology/profile.js';
+import type { Profile } from '../../../../src/constructs/server/profile.js';
 import { fill } from './data.js';
 import { healthyRehearsal } from './rehearsed.js';
 

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../../src/constructs/topology/profile.js';
+import { Profile } from '../../../../src/constructs/server/profile.js';
 import type { Engine } from '../../../../src/contract/engine/engine.js';
 import { derivedPassword } from '../../../../src/redis/internal-users.js';
 import { isList } from '../../../../src/redis/outcome.js';

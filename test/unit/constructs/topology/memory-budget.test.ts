@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../../../src/constructs/sentinel/sentinel-memory.js';
+import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../../../src/constructs/agent/sentinel-memory.js';
 import {
   clientLimits,
   largestBacklog,

@@ -7,7 +7,7 @@ import {
   SENTINEL_PORT,
 } from '../../contract/ports.js';
 import type { Listener } from '../network/exposure.js';
-import type { ProfileProps, ProfileSettings } from './props/profile.js';
+import type { Profile } from './profile.js';
 
 /**
  * The ports of a server's Service: one for connections to the master, and one for reads. The two ports are the same,
@@ -22,13 +22,13 @@ export interface ServerPorts {
  * Returns the `master` and `read` ports on which clients reach a server. In the durable profile, they are ports of the
  * gateway sidecar. Otherwise, both are the Redis port.
  */
-export function serverPortsOf({ profile }: ProfileProps): ServerPorts {
+export function serverPortsOf({ profile }: { readonly profile?: Profile }): ServerPorts {
   if (profile?.values.holdsReplies) return { master: RELAY_MASTER_PORT, read: RELAY_READ_PORT };
   return { master: REDIS_PORT, read: REDIS_PORT };
 }
 
 /** Returns the port on which Sentinel itself listens. Clients always use `SENTINEL_PORT`. */
-export function sentinelPortOf({ profile }: ProfileSettings): number {
+export function sentinelPortOf({ profile }: { readonly profile: Profile }): number {
   return profile.values.holdsReplies ? MEMBER_SENTINEL_PORT : SENTINEL_PORT;
 }
 
@@ -59,7 +59,7 @@ const THROUGH_GATEWAY: readonly Listener[] = [
 ];
 
 /** Returns the ports of the servers and Sentinels, and the pods that may connect to each. */
-export function engineListeners({ profile }: ProfileSettings): readonly Listener[] {
+export function engineListeners({ profile }: { readonly profile: Profile }): readonly Listener[] {
   if (profile.values.holdsReplies) return THROUGH_GATEWAY;
   return profile.values.fence ? [...DIRECT, ...LEAVING_DURABLE] : DIRECT;
 }

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import type { MaxmemoryPolicy } from '../server/redis-config.js';
+import type { MaxmemoryPolicy } from './redis-config.js';
 
 /** The policy for recovering when a master has lost its data, or does not return after a full outage. */
 export interface Recovery {

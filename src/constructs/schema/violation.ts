@@ -1,3 +1,7 @@
+import type { Size } from 'cdk8s';
+import { sizeText } from './quantities.js';
+import { bytes } from './units.js';
+
 /** A validation error in the props of a topology. */
 export interface Violation {
   /**
@@ -50,4 +54,12 @@ export function* objectNameRules(
     name,
     'Use lower-case letters, digits, hyphens and dots.',
   );
+}
+
+export function* atLeast(path: string[], configured: Size, min: number, why: string): Generator<Violation> {
+  if (bytes(configured) >= min) return;
+  yield {
+    path,
+    message: `'${path.join('.')}' must be at least ${sizeText(min)}, got ${configured.asString()}. Increase it. ${why}`,
+  };
 }

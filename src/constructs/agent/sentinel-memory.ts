@@ -19,3 +19,11 @@ export function sentinelClientCapacity(memory: number): number {
  * that much, because all clients may connect to it during an outage.
  */
 export const MIN_SENTINEL_MEMORY = 64 * MIB;
+
+/** Sentinel's default for `maxclients`. More clients would need a higher limit of open files. */
+const MAX_CLIENTS = 10_000;
+
+/** Returns Sentinel's `maxclients` for a memory limit in bytes. */
+export function sentinelMaxClients(memoryLimit: number): number {
+  return Math.min(MAX_CLIENTS, sentinelClientCapacity(memoryLimit));
+}

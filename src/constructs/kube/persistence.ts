@@ -1,5 +1,5 @@
 import type { Size } from 'cdk8s';
-import type { ClaimRetention } from '../kube/objects.js';
+import type { ClaimRetention } from './objects.js';
 
 /** Options for the append-only file (AOF). */
 export interface AppendOnlyOptions {

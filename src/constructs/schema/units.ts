@@ -1,8 +1,6 @@
-import type { Duration } from 'cdk8s';
-import { DURATION } from '../schema/quantities.js';
-import { assertInstance } from '../schema/value-kind.js';
-
-export { bytes } from '../kube/bytes.js';
+import { type Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
+import { DURATION, SIZE } from './quantities.js';
+import { assertInstance } from './value-kind.js';
 
 /** Converts a duration to milliseconds, without throwing on a fraction. */
 export function milliseconds(duration: Duration): number {
@@ -13,4 +11,10 @@ export function milliseconds(duration: Duration): number {
 /** Converts a duration to seconds, without throwing on a fraction. */
 export function seconds(duration: Duration): number {
   return milliseconds(duration) / 1000;
+}
+
+/** Converts a size to whole bytes, rounded down. */
+export function bytes(size: Size): number {
+  assertInstance(SIZE, size);
+  return Math.floor(size.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024);
 }
