@@ -40,6 +40,18 @@ it('status is unhealthy while the master refuses writes or clients, and gives th
   client.close();
 }, 180_000);
 
+it('if a full master refuses SUBSCRIBE, as Redis 8.8 does, status reports that clients may find no master', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ memory: Size.mebibytes(128) });
+  await recovers(rehearsal);
+  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'maxmemory', '1');
+  const { endpoints } = rehearsal;
+  const password = endpoints.passwordOf(master, 'server');
+  const client = Connection.open({ host: endpoints.addressOf(master), port: endpoints.redisPort, password });
+  const isRefused = (await client.send(['SUBSCRIBE', 'news'])).kind !== 'reply';
+  client.close();
+  await reports(rehearsal, 'MemoryFull', isRefused ? /refuses SUBSCRIBE.*find no master/ : /maxmemoryPolicy is \w+\.$/);
+});
+
 it("the agent's test write changes no data", async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await recovers(rehearsal);
