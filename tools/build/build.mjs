@@ -88,7 +88,9 @@ await Promise.all([
   declarations,
 ]);
 // Users do not have cdk8s-plus-27 installed. Our k8s.d.ts only re-exports its types, so copy its declarations there.
-write('lib/constructs/kube/k8s.d.ts', readFileSync(join(root, 'node_modules', K8S_MODULE.replace(/js$/, 'd.ts'))));
+// Their docstrings repeat the Kubernetes API reference, and would be a tenth of the package.
+const k8sTypes = readFileSync(join(root, 'node_modules', K8S_MODULE.replace(/js$/, 'd.ts')), 'utf8');
+write('lib/constructs/kube/k8s.d.ts', k8sTypes.replace(/^ *\/\*\*$.*?^ *\*\/\n/gms, ''));
 write('main.js', "#!/usr/bin/env node\nrequire('./cli.js');\n", 0o755);
 const heading = 'The files in this directory contain code from the following third-party packages.';
 write('THIRD-PARTY-NOTICES.txt', `${[heading, ...[...notices].sort()].join('\n\n')}\n`);
