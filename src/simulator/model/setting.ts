@@ -224,11 +224,11 @@ export interface Addresses {
 }
 
 export function addressesOf({ servers, separateSentinels }: Setting): Addresses {
-  const serverAddresses = Array.from({ length: servers }, (_, place) => `cache-${place}`);
+  const serverAddresses = Array.from({ length: servers }, (_, place) => `redis-${place}`);
   if (separateSentinels === 0) return { servers: serverAddresses, sentinels: serverAddresses };
   return {
     servers: serverAddresses,
-    sentinels: Array.from({ length: separateSentinels }, (_, at) => `cache-sentinel-${at}`),
+    sentinels: Array.from({ length: separateSentinels }, (_, at) => `sentinel-${at}`),
   };
 }
 

@@ -32,7 +32,7 @@ export const STORIES: readonly Story[] = [
   ]),
   story(
     'default',
-    'A partition with the default profile: writes are lost',
+    'A partition in default: writes are lost',
     { profile: 'default', acts: [{ at: 9000, act: CUT_OFF }] },
     [
       {
@@ -55,7 +55,7 @@ export const STORIES: readonly Story[] = [
   ),
   story(
     'strict',
-    'A partition with the strict profile: the master is fenced',
+    'A partition in strict: the master is fenced',
     { profile: 'strict', acts: [{ at: 9000, act: CUT_OFF }] },
     [
       { at: 8500, text: 'The same partition, with the strict profile.' },
@@ -72,6 +72,20 @@ export const STORIES: readonly Story[] = [
         text: 'A replica is promoted. At no point did two servers accept writes at once, and no write that WAIT confirmed is lost.',
       },
       { at: 39_000, text: 'The partition heals, and the old master becomes a replica.' },
+    ],
+  ),
+  story(
+    'durable',
+    'A partition in durable: nothing is lost',
+    { profile: 'durable', acts: [{ at: 9000, act: CUT_OFF }] },
+    [
+      { at: 8500, text: 'The same partition, with the durable profile. The clients do not use WAIT.' },
+      {
+        at: 9000,
+        text: 'The master sends a reply only after a replica has the write on disk. The isolated master therefore acknowledges nothing more.',
+      },
+      { at: 10_500, text: 'The other agents promote a replica. That replica has every acknowledged write.' },
+      { at: 39_000, text: 'The partition heals, and the old master becomes a replica. No acknowledged write is lost.' },
     ],
   ),
   story('switchover', 'A pod is deleted: nothing is lost', { acts: [{ at: 9000, act: 'pod-of-the-master-deleted' }] }, [

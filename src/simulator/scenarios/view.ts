@@ -87,8 +87,8 @@ function podOf(pod: SimulatedPod): PodView {
     ...(server && { server: serverOf(server, pod) }),
     ...(sentinel && { sentinel: sentinelOf(sentinel, pod) }),
     agent: {
-      name: `agent ${pod.name}`,
-      text: agent === undefined ? 'is down' : agent.stopped ? 'hangs' : 'watches',
+      name: `agent-${pod.name}`,
+      text: agent === undefined ? 'is down' : agent.stopped ? 'hangs' : 'runs',
       health: agent === undefined || agent.stopped ? 'broken' : 'well',
     },
   };
@@ -111,12 +111,12 @@ function diskText({ disk }: SimulatedServer): string {
 function masterOf(server: SimulatedServer): ServerView {
   const online = server.feed.slots.filter((slot) => slot.state === 'online').length;
   const view = (state: string, health: Health): ServerView => {
-    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in sync${diskText(server)}`;
+    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} online${diskText(server)}`;
     return { name: server.name, role: 'master', inSync: true, text, health };
   };
   if (server.stopped) return view('hangs', 'broken');
   if (server.loading) return view('loading data', 'busy');
-  return server.isPaused ? view('writes are paused', 'busy') : view(`offset ${server.offset}`, 'well');
+  return server.isPaused ? view('writes are paused', 'busy') : view('runs', 'well');
 }
 
 function replicaOf(server: SimulatedServer): ServerView {
@@ -129,7 +129,7 @@ function replicaOf(server: SimulatedServer): ServerView {
     connecting: `connecting to ${master}`,
     copying: `waiting for a full sync from ${master}`,
     loading: `loading a full sync from ${master}`,
-    up: `replicating from ${master}, offset ${server.offset}`,
+    up: `in sync with ${master}`,
   }[link.state];
   const inSync = link.state === 'up' && !isStopped;
   return {

@@ -10,7 +10,7 @@ import {
 } from '../scenarios/url-state.js';
 import { viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
-import { h, row, section, setText } from './dom.js';
+import { collapsed, h, row, section, setText } from './dom.js';
 import { EventLog } from './event-log.js';
 import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
@@ -204,24 +204,10 @@ export class App {
         ),
         this.status,
       ),
-      h(
-        'div',
-        { class: 'columns' },
-        h(
-          'div',
-          {},
-          section('topology', 'The topology', this.description, this.boardContainer),
-          this.writes.chart,
-          this.eventLog.root,
-        ),
-        h(
-          'div',
-          {},
-          this.writes.ledger,
-          this.faultButtons.root,
-          section('reasons', "The agent's current decisions", this.reasons),
-        ),
-      ),
+      section('topology', 'The topology', this.description, this.boardContainer),
+      h('div', { class: 'columns' }, h('div', {}, this.writes.ledger, this.writes.chart), this.faultButtons.root),
+      this.eventLog.root,
+      collapsed("The selected agent's decisions", this.reasons),
       this.settings.root,
     );
   }
@@ -239,7 +225,7 @@ export class App {
     const view = viewOf(session.scenario);
     setText(this.clock, `${(session.now / 1000).toFixed(3)} s`);
     this.eventLog.show(session);
-    this.board.show(view, this.selected, this.eventLog.entries);
+    this.board.show(view, this.selected);
     if (now - this.slowAt < SLOW_FRAME_MS) return;
     this.slowAt = now;
     this.showRange();

@@ -2,6 +2,9 @@ import { zoneName } from '../scenarios/placement.js';
 import type { NodeView, PartView, PodView, ServerView, View } from '../scenarios/view.js';
 import { h, setAttribute, setText } from './dom.js';
 
+/** The height of the band above the zones, in pixels. It equals the top padding of `.zones`. */
+const ARC_HEIGHT = 56;
+
 interface PartElements {
   readonly row: HTMLElement;
   readonly text: HTMLElement;
@@ -13,7 +16,6 @@ interface PodElements {
   readonly server?: PartElements;
   readonly sentinel?: PartElements;
   readonly agent: PartElements;
-  readonly last: HTMLElement;
 }
 
 /**
@@ -42,7 +44,7 @@ export class Board {
       const nodes = view.nodes.filter((node) => node.zone === zone).map((node) => this.node(node));
       this.root.append(box(`zone-${zone}`, `Zone ${zoneName(zone)}`, ...nodes));
     }
-    this.root.append(box('clients', 'Clients', this.clients));
+    this.root.append(this.clients);
     new ResizeObserver(() => {
       this.drawn = '';
     }).observe(this.root);
@@ -51,7 +53,7 @@ export class Board {
   private node({ node, pods }: NodeView): HTMLElement {
     const state = h('span');
     this.nodes.set(node, state);
-    return h('div', { class: 'node' }, h('h4', {}, `Node ${node + 1}, `, state), ...pods.map((pod) => this.pod(pod)));
+    return h('div', {}, h('h4', {}, `Node ${node + 1}, `, state), ...pods.map((pod) => this.pod(pod)));
   }
 
   private pod(pod: PodView): HTMLElement {
@@ -65,22 +67,20 @@ export class Board {
       server: pod.server && part(pod.server),
       sentinel: pod.sentinel && part(pod.sentinel),
       agent: part(pod.agent),
-      last: h('div', { class: 'quiet' }),
-      root: h('div', { class: 'pod' }),
+      root: h('div'),
     };
-    const { server, sentinel, agent, last, root } = elements;
-    root.append(button, ...[server, sentinel, agent].flatMap((each) => (each ? [each.row] : [])), last);
+    const { server, sentinel, agent, root } = elements;
+    root.append(button, ...[server, sentinel, agent].flatMap((each) => (each ? [each.row] : [])));
     this.pods.set(pod.host, elements);
     return root;
   }
 
-  /** Updates the diagram. `reasons` holds each agent's latest log message. */
-  show(view: View, selected: number, reasons: ReadonlyMap<string, string>): void {
+  show(view: View, selected: number): void {
     for (const { node, text, health, pods } of view.nodes) {
       const state = this.nodes.get(node) as HTMLElement;
       setText(state, text);
       setAttribute(state, 'class', health);
-      for (const pod of pods) this.showPod(pod, pod.host === selected, reasons);
+      for (const pod of pods) this.showPod(pod, pod.host === selected);
     }
     if (this.clients.childElementCount !== view.clients.length) {
       this.clients.replaceChildren(...view.clients.map(() => h('li')));
@@ -93,9 +93,8 @@ export class Board {
     this.link(view);
   }
 
-  private showPod(pod: PodView, isSelected: boolean, reasons: ReadonlyMap<string, string>): void {
-    const { root, button, server, sentinel, agent, last } = this.pods.get(pod.host) as PodElements;
-    setAttribute(root, 'class', isSelected ? 'pod selected' : 'pod');
+  private showPod(pod: PodView, isSelected: boolean): void {
+    const { button, server, sentinel, agent } = this.pods.get(pod.host) as PodElements;
     setAttribute(button, 'aria-pressed', String(isSelected));
     setText(button, `${pod.name} ${pod.text}`);
     const show = (elements: PartElements | undefined, part: PartView | undefined, role = '') => {
@@ -107,8 +106,6 @@ export class Board {
     show(server, pod.server, pod.server?.role);
     show(sentinel, pod.sentinel);
     show(agent, pod.agent);
-    const words = reasons.get(`agent-${pod.name.slice('pod '.length)}`);
-    setText(last, words === undefined ? 'no events yet' : `last: ${words}`);
   }
 
   /**
@@ -126,18 +123,18 @@ export class Board {
     if (key === this.drawn) return;
     this.drawn = key;
     const origin = this.root.getBoundingClientRect();
-    const place = (host: number) => {
-      const row = this.pods.get(host)?.root.getBoundingClientRect();
-      return row
-        ? { x: row.left - origin.left + row.width / 2, y: row.top - origin.top + row.height / 2 }
-        : { x: 0, y: 0 };
+    // The lines are arcs above the zones, so that no text hides them.
+    const centerOf = (host: number) => {
+      const pod = this.pods.get(host)?.root.getBoundingClientRect() ?? origin;
+      return pod.left - origin.left + pod.width / 2;
     };
     this.links.replaceChildren(
       ...following.map(({ host, server }) => {
         const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
-        const [from, to] = [place(host), place(server.follows)];
-        path.setAttribute('d', `M${from.x} ${from.y}L${to.x} ${to.y}`);
-        path.setAttribute('class', server.inSync ? 'step' : '');
+        const [from, to] = [centerOf(host), centerOf(server.follows)];
+        const top = ARC_HEIGHT * (1 - (1.8 * Math.abs(from - to)) / origin.width);
+        path.setAttribute('d', `M${from} ${ARC_HEIGHT}C${from} ${top} ${to} ${top} ${to} ${ARC_HEIGHT}`);
+        path.setAttribute('class', server.inSync ? 'in-sync' : '');
         return path;
       }),
     );

@@ -33,6 +33,10 @@ export function section(id: string, title: string, ...children: readonly Node[])
   return h('section', { 'aria-labelledby': id }, h('h2', { id }, title), ...children);
 }
 
+export function collapsed(title: string, ...children: readonly Node[]): HTMLElement {
+  return h('details', {}, h('summary', {}, title), ...children);
+}
+
 export function row(...children: readonly Child[]): HTMLElement {
   return h('div', { class: 'row' }, ...children);
 }

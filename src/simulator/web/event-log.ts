@@ -1,22 +1,19 @@
 import type { InteractiveSession } from '../scenarios/session.js';
-import { h, section } from './dom.js';
+import { collapsed, h } from './dom.js';
 
 const MAX_ENTRIES = 200;
 
 export class EventLog {
-  /** Each agent's latest log message. */
-  readonly entries = new Map<string, string>();
   private readonly list = h('ol', {
     class: 'events',
     tabindex: 0,
     'aria-label': 'Events, newest first',
   });
-  readonly root = section('events', 'Events', this.list);
+  readonly root = collapsed('Events', this.list);
   private shown = 0;
 
   clear(): void {
     this.shown = 0;
-    this.entries.clear();
     this.list.replaceChildren();
   }
 
@@ -24,11 +21,6 @@ export class EventLog {
     if (notes.length === this.shown) return;
     const fresh = notes.slice(this.shown);
     this.shown = notes.length;
-    for (const {
-      note: [who, what],
-    } of fresh) {
-      if (who.startsWith('agent-')) this.entries.set(who, what);
-    }
     const items = fresh.slice(-MAX_ENTRIES).map(({ at, note: [who, what] }) => {
       const isFault = who === 'FAULT' || who === 'VIOLATION';
       return h('li', { class: isFault ? 'fault' : '' }, `${(at / 1000).toFixed(3)} ${who}: ${what}`);

@@ -48,7 +48,7 @@ export class FaultButtons {
               : `${this.isCut() ? 'heal' : 'cut'}:${this.selected()}:${this.other.value}`,
         }),
       ),
-      h('h3', {}, 'Everything'),
+      h('h3', {}, 'All pods'),
       row(
         this.button({ key: 'x', text: () => 'Stop everything', act: () => 'all-pods-deleted-at-once' }),
         this.button({ key: 'r', text: () => 'Rolling restart', act: () => 'rolling-restart' }),
@@ -57,7 +57,7 @@ export class FaultButtons {
       row(
         h('label', { for: 'fault' }, 'Fault'),
         this.fault,
-        this.button({ key: 'Enter', text: () => 'Strike', act: () => this.fault.value }),
+        this.button({ key: 'Enter', text: () => 'Inject', act: () => this.fault.value }),
       ),
       this.does,
     );

@@ -45,7 +45,7 @@ function forceFailoverThatSentinelSees(topology: SimulatedTopology): void {
   sentinel.failoverAsked();
   for (const end = topology.now + 5000; chosen.role !== 'master' && topology.now < end; ) topology.run(0.1);
   for (const replica of sentinel.replicas) if (replica.promoted) processInfo(sentinel, replica, chosen);
-  expect(topology.logged('+promoted-slave cache-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
+  expect(topology.logged('+promoted-slave redis-1', 'sentinel-2'), topology.lines.join('\n')).toBe(1);
 }
 
 describe.each(['durable', 'strict'] as const)('%s', (profile) => {
@@ -186,7 +186,7 @@ describe.each(['durable', 'strict'] as const)('%s', (profile) => {
 });
 
 describe.each(['durable', 'default'] as const)('%s', (profile) => {
-  const steps = ['switchover-started', 'election-started epoch=2', 'candidate-chosen to=cache-1', 'elected epoch=2'];
+  const steps = ['switchover-started', 'election-started epoch=2', 'candidate-chosen to=redis-1', 'elected epoch=2'];
 
   it.each(steps.flatMap((step) => [0, 1].map((ordinal) => [ordinal, step] as const)))(
     'recovers if the agent of server %i dies after "%s" in a switchover',
@@ -293,7 +293,7 @@ it('does not take the promise of a new master, whose later reports are delayed, 
     topology.world.checks.plannedSwitchover(0);
     topology.pod(0).run.switchover = { id: 'request', epoch: 1, to: 1, madeAt: topology.now };
     const deadline = topology.now + 2000;
-    while (topology.logged('candidate-chosen to=cache-1') === 0 && topology.now < deadline) topology.run(0.05);
+    while (topology.logged('candidate-chosen to=redis-1') === 0 && topology.now < deadline) topology.run(0.05);
     topology.world.network.stall(1, 0, REPORTS, 800);
     topology.run(5000);
     expect([topology.master?.ordinal, topology.logged('server-exited')]).toEqual([1, 0]);

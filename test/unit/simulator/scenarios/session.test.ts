@@ -76,8 +76,8 @@ describe('the view', () => {
 
   it('describes the master, the replicas and the Sentinels in text', () => {
     const [first, second] = partsAt(8900);
-    expect(first?.server?.text).toMatch(/^master, offset \d+, 2 replicas in sync$/);
-    expect(second?.server?.text).toMatch(/^replica, replicating from redis-0, offset \d+$/);
+    expect(first?.server?.text).toBe('master, runs, 2 replicas online');
+    expect(second?.server?.text).toBe('replica, in sync with redis-0');
     expect(second?.sentinel?.text).toBe('reports redis-0 in epoch 1');
   });
 
@@ -112,6 +112,12 @@ describe('the stories', () => {
     );
     expect(strict).toBeLessThan(byDefault as number);
     expect(switchover).toBe(0);
+  });
+
+  it('are accurate: a partition loses nothing in durable, and writes resume within 1.5 s', () => {
+    const { losses, gap } = lossOf('durable');
+    expect(losses?.acknowledged).toBe(0);
+    expect(gap).toBeLessThan(1500);
   });
 
   it('are accurate: with two zones, writes stop until the lost zone is back', () => {
