@@ -195,8 +195,8 @@ class SimulatedRelaySession {
       if (!this.isClosed) this.toClient(received);
       if (--this.held === 0 && this.serverEnded) this.close();
     });
-    const { random, isQuiet } = this.gateway.server.world;
-    if (!isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
+    const { random, isQuiet, stallsGateways } = this.gateway.server.world;
+    if (stallsGateways && !isQuiet && random.chance(STALL_SHARE)) this.gateway.occupy(random.between(0, MAX_STALL_MS));
   }
 }
 

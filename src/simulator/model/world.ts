@@ -93,6 +93,8 @@ export class World {
   readonly relayConfirmations: number;
   /** Whether no fault is active. If so, clients write less often to speed up the simulation. */
   isQuiet = true;
+  /** Whether the gateways stall at random while a fault is active. */
+  stallsGateways = true;
   /** The time at which a server or Sentinel container last started. */
   lastContainerAt = 0;
   /**

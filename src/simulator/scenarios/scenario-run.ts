@@ -56,6 +56,8 @@ export class ScenarioRun {
 
   static of({ shape, seed, load, acts, fullRateAt, listener }: ScenarioRunProps): ScenarioRun {
     const world = new World(settingOf(shape, seed, load), {}, listener);
+    // A scenario shows the effect of only the faults that the user chose.
+    world.stallsGateways = false;
     return new ScenarioRun(
       world,
       shape.places,
