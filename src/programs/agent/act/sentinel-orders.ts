@@ -1,3 +1,4 @@
+import { RELAY_MASTER_PORT } from '../../../contract/ports.js';
 import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
@@ -74,15 +75,20 @@ export class SentinelOrders {
       // A Sentinel votes only if the request names the master that it monitors.
       const view = this.seen.get(address)?.view;
       const master = view?.monitored ?? view?.master ?? plan.me;
-      const port = this.sentinels.reportedBy(address).port || settings.redisPort;
-      const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
-      const vote: OutcomeCallback = (outcome) => {
-        const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
-        const seen = this.seen.get(address);
-        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
-        changed();
+      const ask = (port: number) => {
+        const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
+        const vote: OutcomeCallback = (outcome) => {
+          const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
+          // In a rolling update to `durable`, an old pod reaches the new Sentinels through their gateways, which report the
+          // relay's port instead of the monitored one.
+          if (leader === '*' && port === RELAY_MASTER_PORT) return ask(settings.redisPort);
+          const seen = this.seen.get(address);
+          if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
+          changed();
+        };
+        this.send(address, command, vote, ANNOUNCE_TIMEOUT_MS);
       };
-      this.send(address, command, vote, ANNOUNCE_TIMEOUT_MS);
+      ask(this.sentinels.reportedBy(address).port || settings.redisPort);
     }
   }
 
