@@ -1,5 +1,6 @@
 import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
+import { VOLUMES } from '../../constructs/kube/container.js';
 import { INSTANCE, topologyOf } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
@@ -23,11 +24,25 @@ export const CLIENTS: readonly DiffRule[] = [
       ? 'Clients connect without TLS'
       : 'Clients connect with TLS, and verify the servers with the CA in `REDIS_CA_SECRET`',
   ),
-  variableRule('REDIS_TLS_CLIENTS', (to, from) =>
-    to && from
-      ? `\`tls.clients\` changes from \`${from}\` to \`${to}\`${to === 'required' ? '. Clients without a certificate are rejected' : ''}`
-      : undefined,
-  ),
+  // The client settings follow the servers by one stage, so these two rules read the servers' own settings.
+  {
+    area: 'clients',
+    field: 'agent TLS_CLIENTS',
+    read: (topology) => topology.setting('TLS_CLIENTS'),
+    describe: ifBoth(
+      (to, from) =>
+        `\`tls.clients\` changes from \`${from}\` to \`${to}\`${to === 'required' ? '. Clients without a certificate are rejected' : ''}`,
+    ),
+  },
+  {
+    area: 'clients',
+    field: 'StatefulSet volumes',
+    read: serverPasswordLocation,
+    describe: (to, from, { before, after }) =>
+      to && from && usersOf(before).length + usersOf(after).length > 0
+        ? passwordMove('The servers', to, from)
+        : undefined,
+  },
   {
     area: 'clients',
     field: 'ConfigMap REDIS_SECRET, REDIS_USERS_JSON',
@@ -139,6 +154,12 @@ function passwordLocation(topology: TopologyManifest): string | undefined {
   return secret && `the key \`${key}\` of the Secret ${secret}`;
 }
 
+function serverPasswordLocation(topology: TopologyManifest): string | undefined {
+  const volumes = topology.workload('server')?.spec.template.spec.volumes;
+  const secret = volumes?.find(({ name }) => name === VOLUMES.auth)?.secret;
+  return secret && `the key \`${secret.items?.[0]?.key}\` of the Secret ${secret.secretName}`;
+}
+
 function addresses(list: string | undefined): string {
   return (list ?? '').replaceAll(',', ', ');
 }
@@ -146,15 +167,26 @@ function addresses(list: string | undefined): string {
 function passwordChange(to: string | undefined, from: string | undefined): string | RuleFinding {
   if (to === undefined) return 'Clients no longer need a password';
   if (from === undefined) return `Clients need the password in ${to}`;
+  return passwordMove('Clients', to, from);
+}
+
+function passwordMove(readers: string, to: string, from: string): RuleFinding {
   return {
-    message: `Clients read the password from ${to} instead of ${from}`,
+    message: `${readers} read the password from ${to} instead of ${from}`,
     overlap: { message: 'Both must contain the same password during the rolling update' },
   };
 }
 
 function userChange({ before, after }: DiffSides): string | RuleFinding {
   const [old, now] = [usersOf(before), usersOf(after)];
-  if (old.length === 0) return `Applications log in as ${now.join(', ')} instead of the default user`;
+  const known = now.filter((name) =>
+    before.configuration('users.acl').some((line) => line.startsWith(`user ${name} `)),
+  );
+  if (old.length === 0) {
+    const message = `Applications log in as ${now.join(', ')} instead of the default user`;
+    // If the old pods have none of the users, the change skips a stage, which another rule reports.
+    return withNewUsers(message, known.length > 0 ? now.filter((name) => !known.includes(name)) : [], after);
+  }
   if (now.length === 0) return `Applications log in as the default user instead of ${old.join(', ')}`;
   const removed = old.filter((name) => !now.includes(name));
   const added = now.filter((name) => !old.includes(name));
@@ -162,7 +194,11 @@ function userChange({ before, after }: DiffSides): string | RuleFinding {
     ...(removed.length > 0 ? [`Applications can no longer log in as ${removed.join(', ')}`] : []),
     ...(added.length > 0 ? [`Applications can log in as ${added.join(', ')}`] : []),
   ].join('. ');
-  if (added.length === 0) return message || 'The passwords of the ACL users come from different Secrets or keys';
+  return withNewUsers(message || 'The passwords of the ACL users come from different Secrets or keys', added, after);
+}
+
+function withNewUsers(message: string, added: readonly string[], after: TopologyManifest): string | RuleFinding {
+  if (added.length === 0) return message;
   const advice = 'Give a new user to its application in a later commit, because the old pods refuse that user';
   const early = boundUsersOf(after).find((name) => added.includes(name));
   if (early === undefined) return { message, overlap: { advice } };

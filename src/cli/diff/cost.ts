@@ -22,14 +22,19 @@ export const COST: readonly DiffRule[] = [
   {
     area: 'cost',
     field: 'StatefulSet spec.volumeClaimTemplates',
-    read: (topology) =>
-      String(sum(topology, (workload) => [...claimsOf(workload).values()].map(storageOf).reduce(add, 0))),
+    read: (topology) => String(volumeBytes(topology, 'server') + volumeBytes(topology, 'sentinel')),
     describe: (to, from) =>
       `The total volume size is ${roundedSize(Number(to))} instead of ${roundedSize(Number(from))}`,
   },
 ];
 
 const add = (one: number, other: number) => one + other;
+
+/** Returns the size of a StatefulSet's volumes. They also exist while the topology is stopped. */
+function volumeBytes(topology: TopologyManifest, component: 'server' | 'sentinel'): number {
+  const sizes = [...claimsOf(topology.workload(component)).values()].map(storageOf);
+  return sizes.reduce(add, 0) * topology.podsOf(component);
+}
 
 /** Sums a per-pod amount over all pods. The result is rounded to hide floating-point errors. */
 function sum({ workloads }: TopologyManifest, each: (workload: Workload) => number): number {

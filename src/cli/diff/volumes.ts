@@ -111,7 +111,7 @@ function persistenceChange(
     message: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes does not allow adding a persistent volume to an existing StatefulSet`,
     advice:
       'Delete the StatefulSet but keep its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each deletion',
-    commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],
+    commands: [replace, apply, ...pods.toReversed().map((pod) => `kubectl delete pod ${pod}`)],
   };
 }
 

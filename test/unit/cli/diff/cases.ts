@@ -253,6 +253,14 @@ export const CASES: readonly Case[] = [
     /of the Secret other instead of/,
   ],
   [
+    'clients: another Secret with users',
+    `${USERS} }`,
+    `${USERS.replace('{}', '{ name: other }')} }`,
+    'clients',
+    'change',
+    /^The servers read the password from .* Secret other instead of/,
+  ],
+  [
     'clients: a removed user',
     `${USERS} }`,
     USERS.replace('shop', 'blog').concat(' }'),

@@ -100,3 +100,26 @@ test.each([
   const text = forecast(before, after) as string;
   expect(contradictionsIn(text, after), text).toEqual([]);
 });
+
+const textOf = (before: string, after: string) =>
+  JSON.stringify(compare({ topology: 'cache', operand: 'cache', before: objectsOf(before), after: objectsOf(after) }));
+
+test.each([
+  [tls('transition: internal'), tls('transition: prefer, clients: required'), 'without a certificate are rejected'],
+  [users('{ name: a }', 'used'), users('{ name: a }, { name: b }', 'open'), 'the old pods refuse that user'],
+  [
+    users('{ name: a }', 'used'),
+    users('{ name: a }', 'open').replace('secret: {}', 'secret: { name: other }'),
+    'Both must contain the same password',
+  ],
+])('a stage from %s to %s does not hide the warning about the other change', (before, after, warning) => {
+  expect(textOf(before, after)).toContain(warning);
+});
+
+test('a stopped topology keeps its total volume size', () => {
+  expect(textOf('memory: 1Gi', 'memory: 1Gi\nstopped: true')).not.toContain('total volume size');
+});
+
+test('the commands that add volumes replace the pods in the order of the forecast', () => {
+  expect(textOf('profile: cache', 'profile: strict')).toMatch(/delete pod \S+-2.*delete pod \S+-1.*delete pod \S+-0/);
+});
