@@ -56,6 +56,7 @@ export function causesOf({ findings, master }: Evaluation, pods: readonly Measur
   const errors = known.filter(({ kind, cause }) => kind === 'error' && cause !== 'ClientsDisconnected');
   const dropped = pods.flatMap(droppedReader);
   const huge = hugeKeys(servers, scan);
+  const denied = denials(pods);
   const leaks = servers.flatMap(connectionLeak);
   const isError = ({ kind }: Cause) => kind === 'error';
   const all = [
@@ -70,11 +71,13 @@ export function causesOf({ findings, master }: Evaluation, pods: readonly Measur
     ...pods.flatMap(throttled),
     ...servers.flatMap(slowDisk),
     ...servers.flatMap(evictionStorm),
-    ...denials(pods),
+    ...denied.filter(isError),
     ...conditions('ClientsNearLimit'),
     ...dropped.filter(isError),
     ...leaks.filter(isError),
     ...errors,
+    ...pods.flatMap(serverExited),
+    ...denied,
     ...huge,
     ...leaks,
     ...servers.flatMap(saturated),
@@ -127,6 +130,19 @@ const SCRIPT_FIX = 'Make the script do less work in each call. No other command 
 function busyScript({ pod, problem }: MeasuredPod): Cause[] {
   if (!problem?.startsWith('BUSY ')) return [];
   return found('SlowCommand', 'error', `A script blocks the server of ${pod}.`, SCRIPT_FIX, [problem]);
+}
+
+function serverExited({ pod, lastExit }: MeasuredPod): Cause[] {
+  if (!lastExit || lastExit.exitCode === 0 || lastExit.ageSeconds > RECENT_SECONDS) return [];
+  const { exitCode, reason, ageSeconds } = lastExit;
+  const [what, fix] =
+    reason === 'OOMKilled'
+      ? ['was OOM-killed', 'Raise `memory`. See docs/sizing.md']
+      : [
+          `exited with status ${exitCode}`,
+          `Read the end of its log: kubectl logs ${pod} -c redis --previous --tail=100`,
+        ];
+  return found('ServerExited', 'warning', `The server of ${pod} ${what} ${Math.round(ageSeconds)} s ago.`, fix);
 }
 
 function slowCommandFix(command: string): string {

@@ -15,6 +15,8 @@ export interface MeasuredPod extends PodEvidence {
   readonly pod: string;
   /** The CPU limit of the server's container, and the share of scheduling periods in which it was throttled. */
   readonly throttling?: { readonly limit: string; readonly share: number };
+  /** How the previous run of the server's container ended. */
+  readonly lastExit?: { readonly exitCode: number; readonly reason?: string; readonly ageSeconds: number };
   /** The clients that the server has recently disconnected, because they did not read their replies. */
   readonly dropped: readonly (UnreadOutput & { readonly ageSeconds: number })[];
 }
@@ -78,9 +80,20 @@ export function measure(
       throttlingOf(pod.name),
       droppedBy(pod),
     ]);
-    return { pod: pod.name, ...evidence, throttling, dropped };
+    return { pod: pod.name, ...evidence, throttling, dropped, lastExit: lastExitOf(observation, pod.name) };
   };
   return Promise.all(pods.sort((a, b) => Number(b.name === master) - Number(a.name === master)).map(measurePod));
+}
+
+function lastExitOf({ objects }: Observation, pod: string): MeasuredPod['lastExit'] {
+  const statuses = objects?.pods.find(({ metadata }) => metadata.name === pod)?.status?.containerStatuses;
+  const exit = statuses?.find(({ name }) => name === 'redis')?.lastState?.terminated;
+  if (!exit?.finishedAt) return undefined;
+  return {
+    exitCode: exit.exitCode,
+    reason: exit.reason,
+    ageSeconds: (Date.now() - Date.parse(exit.finishedAt)) / 1000,
+  };
 }
 
 function isOnLostNode(problem: ObservedPod['problem']): boolean {

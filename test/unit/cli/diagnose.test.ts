@@ -47,6 +47,20 @@ test.each<[string, MeasuredPod, string[], Deviation?]>([
   ['a slow command once a second', measured({ cmdstat_smembers: 'calls=3,usec=60000' }), ['SlowCommand']],
   ['a slow disk', measured({ eventloop_duration_aof_sum: '2500000', eventloop_cycles: '50' }), ['SlowDisk']],
   ['a saturated core', measured({ used_cpu_user_main_thread: '2.9' }), ['CpuSaturated']],
+  [
+    'a server that was OOM-killed',
+    { ...measured(), lastExit: { exitCode: 137, reason: 'OOMKilled', ageSeconds: 20 } },
+    ['ServerExited'],
+  ],
+  [
+    'one failed login beside an error',
+    {
+      ...measured(),
+      denials: [{ process: 'server', reason: 'auth', user: 'shop', host: '10.1.0.9', count: 1, ageSeconds: 20 }],
+    },
+    ['ClockSkew', 'Denied'],
+    { facts: { 0: { clockAheadMs: 5000 } } },
+  ],
   ['a slow fork', measured({}, { latency: [{ event: 'fork', ms: 900, ageSeconds: 20 }] }), ['Stall']],
   [
     'a script that is still running',
