@@ -29,6 +29,13 @@ export interface PodFacts {
   readonly clockAheadMs?: number;
   readonly memoryLimit?: MemoryLimitStatus;
   readonly settingChanges?: readonly SettingChange[];
+  readonly changedUsers?: readonly ChangedUser[];
+}
+
+/** An application's ACL user that a client has changed on the server. */
+export interface ChangedUser {
+  readonly name: string;
+  readonly change: 'was deleted' | 'is disabled' | 'has another password' | 'has other permissions';
 }
 
 export interface WriteRefusal {
@@ -47,7 +54,7 @@ export interface ConditionDefinition {
   /** How long the condition must be true before its alert fires. */
   readonly forSeconds: number;
   /** The feature without which the condition cannot be true. The alert is then omitted. */
-  readonly requires?: 'fence' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys';
+  readonly requires?: 'fence' | 'hasVolumes' | 'appendOnly' | 'snapshots' | 'tls' | 'keepsKeys' | 'hasUsers';
   /** The symptoms that `status` hides: later conditions of the table, or `ConnectionFails` for its connection tests. */
   readonly causes?: readonly string[];
   /** The alert's summary, which follows the pod's name. */
@@ -191,6 +198,22 @@ export const CONDITIONS = {
       // These two refusals have their own conditions.
       if (!refusal || refusal.reason === 'OOM' || refusal.reason === 'MaxClients') return undefined;
       return { reason: refusal.reason, message: `A test write to the master failed: ${refusal.message}` };
+    },
+  },
+  UserChanged: {
+    severity: 'critical',
+    finding: 'error',
+    blocksWrites: true,
+    forSeconds: 60,
+    requires: 'hasUsers',
+    summary: "has an ACL user that differs from the topology's",
+    description:
+      "A client has deleted, disabled or changed an application's ACL user on one server. That application may get WRONGPASS or NOPERM.",
+    fix: 'To keep the change, make it in `auth.users`. To undo it, run kubectl delete pod POD',
+    evaluate({ changedUsers = [] }) {
+      if (changedUsers.length === 0) return undefined;
+      const list = changedUsers.map(({ name, change }) => `'${name}' ${change}`).join(', and ');
+      return { reason: 'Changed', message: `Applications may be refused, because the ACL user ${list}.` };
     },
   },
   ClientsDisconnected: {

@@ -28,3 +28,6 @@ export const BACKUP_USER = 'backup';
 export function derivedPassword(password: string, user: InternalUser): string {
   return createHmac('sha256', password).update(`redis-sentinel user ${user}`).digest('base64url');
 }
+
+/** The names of all ACL users that a mover creates start with this prefix. */
+export const USER_PREFIX = 'cdk8s-redis-sentinel:';

@@ -74,7 +74,7 @@ export function serverUsers(props: AclProps): string {
       `&${CONFIRM_CHANNEL}`,
       `&${LEASE_CHANNEL}`,
       ...commands(
-        'ping info wait publish subscribe multi exec set del bgsave acl|setuser config|get config|set',
+        'ping info wait publish subscribe multi exec set del bgsave acl|list acl|setuser config|get config|set',
         'client|setname client|no-evict client|reply client|list client|kill client|pause client|unpause',
       ),
     ],

@@ -22,6 +22,7 @@ export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopolo
     appendOnly: storage !== undefined && fsync !== 'none',
     snapshots: storage !== undefined && save.length > 0,
     keepsKeys: !settings.maxmemoryPolicy.startsWith('allkeys'),
+    hasUsers: settings.auth.users !== undefined,
     backlog: memoryBudget(bytes(settings.memory), settings).backlog,
     exporter: metrics.exporter !== undefined,
     tls: settings.tls !== undefined,

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRelaySource } from '../../contract/relay.js';
+import { USER_PREFIX } from '../../redis/internal-users.js';
 import { isList } from '../../redis/outcome.js';
-import { USER_PREFIX } from './fence.js';
 import { nullIfUnavailable } from './refusal.js';
 import { onEachServer, type ServerConnection, type SideConnection } from './side.js';
 

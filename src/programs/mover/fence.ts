@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Endpoint } from '../../redis/endpoint.js';
+import { USER_PREFIX } from '../../redis/internal-users.js';
 import { isList } from '../../redis/outcome.js';
 import { parseCommandSpecs } from './command-specs.js';
 import {
@@ -13,9 +14,6 @@ import {
 } from './decide/permissions.js';
 import { isCommandUnavailable, nullIfUnavailable } from './refusal.js';
 import type { ServerConnection } from './side.js';
-
-/** The names of all ACL users that a mover creates start with this prefix. */
-export const USER_PREFIX = 'cdk8s-redis-sentinel:';
 
 /**
  * The password of the mover's own ACL user. The password need not survive a restart, because the mover sets it again

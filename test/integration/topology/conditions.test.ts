@@ -62,6 +62,21 @@ it("the agent's test write changes no data", async () => {
   expect(await rehearsal.view.redis(master, 'DBSIZE')).toBe(0);
 });
 
+it("status is unhealthy while an application's user is disabled, restricted or deleted", async () => {
+  const { rehearsal } = await startWithUsers();
+  const master = await rehearsal.healthy();
+  await recovers(rehearsal);
+  const setUser = (...rules: string[]) => rehearsal.view.redis(master, 'ACL', 'SETUSER', 'shop', ...rules);
+  await setUser('off');
+  await reports(rehearsal, 'UserChanged', /'shop' is disabled/);
+  await setUser('on');
+  await recovers(rehearsal);
+  await setUser('-@write');
+  await reports(rehearsal, 'UserChanged', /'shop' has other permissions/);
+  await rehearsal.view.redis(master, 'ACL', 'DELUSER', 'shop');
+  await reports(rehearsal, 'UserChanged', /'shop' was deleted/);
+}, 120_000);
+
 it('with users, cli can list clients and measure keys, but cannot read or write values', async () => {
   const { rehearsal } = await startWithUsers();
   const { run } = commandFor(rehearsal);

@@ -136,5 +136,6 @@ function factsOf(agent: Agent, volume: DiskUsageGauge | undefined): PodFacts {
     clockAheadMs: agent.clockSkew?.aheadMs,
     memoryLimit: agent.memoryLimit?.status,
     settingChanges: agent.settingsGuard.status,
+    changedUsers: info && workload?.changedUsers,
   };
 }

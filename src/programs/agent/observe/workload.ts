@@ -1,11 +1,13 @@
 import { MARK_KEY } from '../../../contract/agent-keys.js';
-import type { WriteRefusal } from '../../../contract/conditions.js';
+import type { ChangedUser, WriteRefusal } from '../../../contract/conditions.js';
 import { ratesOf, type Workload, type WorkloadCounters, type WorkloadStatus } from '../../../contract/workload.js';
 import { clientsIn, connectionsByHost } from '../../../redis/client-list.js';
 import { parseInfo } from '../../../redis/info.js';
-import { describe, type Failure, type Outcome } from '../../../redis/outcome.js';
+import { USER_PREFIX } from '../../../redis/internal-users.js';
+import { describe, type Failure, isList, type Outcome } from '../../../redis/outcome.js';
 import { WORKLOAD_SECTIONS, workloadIn } from '../../../redis/workload.js';
 import type { AgentContext } from '../agent-context.js';
+import { listedUsers } from '../auth/accounts.js';
 import { Periodic } from '../drive/periodic.js';
 import { Link } from './link.js';
 import { type ServerConnections, serverLink } from './servers.js';
@@ -68,6 +70,9 @@ export class WorkloadMonitor {
   readonly history = new WorkloadHistory();
   /** Why the last test write failed. Undefined if it succeeded or was skipped. */
   refusal?: WriteRefusal;
+  changedUsers: readonly ChangedUser[] = [];
+  /** The permissions of each user in the first reading. The server rewrites rules, so they differ from the template. */
+  private readonly firstPermissions = new Map<string, string>();
   private readonly readings = new Periodic(READING_INTERVAL_MS);
   private refreshing?: Promise<unknown>;
   private refreshedAt = -Infinity;
@@ -109,6 +114,36 @@ export class WorkloadMonitor {
     if (outcome?.kind !== 'reply') return;
     const workload = workloadIn(parseInfo(String(outcome.reply)));
     if (workload.maxClients > 0) this.history.add(workload, this.context.clock.now());
+    await this.readUsers();
+  }
+
+  private async readUsers(): Promise<void> {
+    const { settings, userPasswords } = this.context;
+    const outcome = settings.users && this.link && (await send(this.link, ['ACL', 'LIST']));
+    if (outcome?.kind !== 'reply' || !isList(outcome.reply)) return;
+    const users = outcome.reply.map((line) => String(line).split(' '));
+    // A migration from this topology revokes the write permissions. The advice to undo the change would lift that fence.
+    const isMigrating = users.some(([, user]) => user?.startsWith(USER_PREFIX));
+    this.changedUsers = (isMigrating ? [] : listedUsers(settings)).flatMap((name) => {
+      const rules = users.find(([, user]) => user === name)?.slice(2);
+      const change = this.changeOf(name, rules, userPasswords?.hashesOf(name) ?? []);
+      return change ? { name, change } : [];
+    });
+  }
+
+  private changeOf(
+    name: string,
+    rules: string[] | undefined,
+    hashes: readonly string[],
+  ): ChangedUser['change'] | undefined {
+    if (!rules) return 'was deleted';
+    const permissions = rules.filter((rule) => !/^(on$|off$|#)/.test(rule)).join(' ');
+    if (!this.firstPermissions.has(name)) this.firstPermissions.set(name, permissions);
+    // The agent itself disables a user whose Secret has no valid password.
+    if (hashes.length === 0) return undefined;
+    if (rules.includes('off')) return 'is disabled';
+    if (!hashes.some((hash) => rules.includes(`#${hash}`))) return 'has another password';
+    return permissions === this.firstPermissions.get(name) ? undefined : 'has other permissions';
   }
 
   private async testWrite(): Promise<void> {

@@ -42,6 +42,7 @@ const CONDITION_DELAYS = {
   SnapshotsFail: 2,
   Fenced: 1.5,
   WritesRefused: 2,
+  UserChanged: 1.5,
   ClientsDisconnected: 0,
   MemoryLimitLowered: 1.5,
   SettingNotRestored: 1.5,

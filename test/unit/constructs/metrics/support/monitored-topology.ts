@@ -1,7 +1,14 @@
 import { Duration, Testing } from 'cdk8s';
 import type { RuleGroup } from '../../../../../src/constructs/kube/objects.js';
 import type { Alert } from '../../../../../src/constructs/metrics/rules/alert.js';
-import { Persistence, Profile, type RedisSentinelProps, SharedMonitoring, Tls } from '../../../../../src/index.js';
+import {
+  Auth,
+  Persistence,
+  Profile,
+  type RedisSentinelProps,
+  SharedMonitoring,
+  Tls,
+} from '../../../../../src/index.js';
 import { type PlainObject, synth } from '../../synth.js';
 
 /** A topology with the features that enable the optional alerts and panels. */
@@ -11,6 +18,7 @@ export const MONITORED: RedisSentinelProps = {
   persistence: Persistence.of({ appendOnly: {}, snapshots: {} }),
   access: { master: true },
   tls: Tls.fromSecret(),
+  auth: Auth.fromSecret(undefined, { users: [{ name: 'shop' }] }),
   backup: { schedule: '0 3 * * *', to: 's3:bucket', continuous: true },
   metrics: {
     exporter: true,
