@@ -2,7 +2,7 @@
 // `diagnose`, the metric `condition`, the alerts and the dashboard all derive from it. To add a condition, add an entry
 // here, and a section `### RedisSentinel<type>` to docs/runbooks.md.
 import type { CertificateStatus, Condition, MemoryLimitStatus, SettingChange } from './agent-status.js';
-import { RUN_DIR } from './paths.js';
+import { DATA_DIR, RUN_DIR } from './paths.js';
 import {
   bytesText,
   CLIENT_LIMITS,
@@ -23,7 +23,12 @@ export interface PodFacts {
   };
   readonly isFenced?: boolean;
   readonly workload?: WorkloadStatus;
-  readonly volume?: { readonly size: number; readonly available: number };
+  readonly volume?: {
+    readonly size: number;
+    readonly available: number;
+    /** The copies of replaced or damaged data in the server's directory. */
+    readonly kept?: { readonly names: readonly string[]; readonly bytes: number };
+  };
   readonly certificate?: CertificateStatus;
   /** How far the server's clock is ahead of the median of all servers. */
   readonly clockAheadMs?: number;
@@ -75,6 +80,8 @@ const OOM_WINDOW_SECONDS = 60;
 /** The share of `maxmemory` or `maxclients` from which a server counts as nearly full. */
 const NEARLY_FULL = 0.9;
 const MIN_FREE_VOLUME_SHARE = 0.15;
+/** Copies of old data that use less of a volume are not reported. */
+const MAX_KEPT_VOLUME_SHARE = 0.05;
 /** A volume with less space counts as full, because a second of writes can use that much. */
 const MIN_FREE_VOLUME_BYTES = 4 * 2 ** 20;
 /** Certificates are normally renewed earlier: cert-manager renews them when a third of their lifetime is left. */
@@ -348,6 +355,22 @@ export const CONDITIONS = {
       if (!volume || volume.available >= MIN_FREE_VOLUME_SHARE * volume.size) return undefined;
       const message = `Only ${percentText(volume.available / volume.size)} of the volume (${bytesText(volume.size)}) is free.`;
       return { reason: 'NearlyFull', message };
+    },
+  },
+  OldDataKept: {
+    severity: 'warning',
+    finding: 'warning',
+    forSeconds: 1800,
+    requires: 'hasVolumes',
+    summary: 'keeps copies of old data that use more than 5 % of its volume',
+    description:
+      'A restore, a follow, a forced promotion or a repair has left a copy of the previous data on a volume. The agent never deletes such a copy, because it may be the only one.',
+    fix: 'Download the copies that you still need, then delete them: see docs/runbooks.md#redissentinelolddatakept',
+    evaluate({ volume }) {
+      if (!volume?.kept || volume.kept.bytes <= MAX_KEPT_VOLUME_SHARE * volume.size) return undefined;
+      const { names, bytes } = volume.kept;
+      const message = `Copies of old data use ${bytesText(bytes)} of ${bytesText(volume.size)} in ${DATA_DIR}/redis: ${names.join(', ')}.`;
+      return { reason: 'Kept', message };
     },
   },
   SettingChanged: {

@@ -1,10 +1,16 @@
-import { statfs } from 'node:fs/promises';
+import { lstat, readdir, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+
+/** Matches the dumps and data files that the agent keeps in the server's directory, and that only a user deletes. */
+const KEPT_COPY = /^replaced-|\.(damaged|incomplete|torn)$/;
 
 /** The disk usage of a volume, in bytes. */
 export interface DiskUsage {
   readonly size: number;
   /** The number of bytes that an unprivileged process can still use. */
   readonly available: number;
+  /** The copies of replaced or damaged data. */
+  readonly kept: { readonly names: readonly string[]; readonly bytes: number };
 }
 
 /** Measures a volume's disk usage. At most one measurement runs at a time, because a volume can hang. */
@@ -22,7 +28,24 @@ export class DiskUsageGauge {
 
   private async measure(): Promise<void> {
     const usage = await statfs(this.folder).catch(() => undefined);
-    this.last = usage && { size: usage.bsize * usage.blocks, available: usage.bsize * usage.bavail };
+    const kept = await keptCopies(join(this.folder, 'redis'));
+    this.last = usage && { size: usage.bsize * usage.blocks, available: usage.bsize * usage.bavail, kept };
     this.measuring = undefined;
   }
+}
+
+async function keptCopies(folder: string): Promise<DiskUsage['kept']> {
+  const names = (await readdir(folder).catch(() => [])).filter((name) => KEPT_COPY.test(name)).sort();
+  return { names, bytes: await sizeOf(folder, names) };
+}
+
+async function sizeOf(folder: string, names: readonly string[]): Promise<number> {
+  let bytes = 0;
+  for (const name of names) {
+    const path = join(folder, name);
+    // A user may delete a copy at any time.
+    const entry = await lstat(path).catch(() => undefined);
+    bytes += entry?.isDirectory() ? await sizeOf(path, await readdir(path).catch(() => [])) : (entry?.size ?? 0);
+  }
+  return bytes;
 }

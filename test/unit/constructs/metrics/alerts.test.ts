@@ -52,6 +52,7 @@ const CONDITION_DELAYS = {
   MemoryNearLimit: 10,
   ClientsNearLimit: 5,
   VolumeFilling: 15,
+  OldDataKept: 30,
   SettingChanged: 0,
 };
 

@@ -128,7 +128,7 @@ describe('alerts are omitted', () => {
       'for volumes without persistence',
       RULES,
       { ...RULES, persistence: Persistence.none() },
-      ['VolumeFull', 'AppendOnlyFails', 'VolumeFilling'],
+      ['VolumeFull', 'AppendOnlyFails', 'VolumeFilling', 'OldDataKept'],
     ],
     [
       'for memory with an eviction policy',

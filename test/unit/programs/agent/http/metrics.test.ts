@@ -1,10 +1,13 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { conditionsOf } from '../../../../../src/contract/conditions.js';
 import { Clock } from '../../../../../src/programs/agent/clock.js';
 import { event } from '../../../../../src/programs/agent/events.js';
 import { metrics, startupMetrics } from '../../../../../src/programs/agent/http/metrics.js';
 import { DiskUsageGauge } from '../../../../../src/programs/agent/observe/disk-usage.js';
 import { Counters } from '../../../../../src/programs/agent/report/counters.js';
+import { temporary } from '../../../../support/agent/engine.js';
 import {
   ME,
   NOW,
@@ -23,6 +26,24 @@ describe('the disk usage of a volume', () => {
     const { size = 0, available = 0 } = gauge.last ?? {};
     expect(size).toBeGreaterThan(available);
     expect(available).toBeGreaterThanOrEqual(0);
+  });
+
+  it('includes the copies of old data, which are reported once they use more than 5 % of the volume', async () => {
+    const volume = temporary();
+    const kept = ['replaced-1.rdb', 'replaced-in-epoch-3/base.rdb', 'appendonlydir.damaged/base.rdb'];
+    for (const file of [...kept, 'dump.rdb', 'appendonlydir/base.rdb']) {
+      const path = join(volume, 'redis', file);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, Buffer.alloc(1024));
+    }
+    const gauge = new DiskUsageGauge(volume);
+    await gauge.refresh();
+    const findings = (size: number) =>
+      conditionsOf({ volume: { ...gauge.last, size, available: 2 ** 30 } }).map(({ message }) => message);
+    expect(findings(60 * 1024)).toEqual([]);
+    expect(findings(59 * 1024)).toEqual([
+      expect.stringContaining('in /data/redis: appendonlydir.damaged, replaced-1.rdb, replaced-in-epoch-3.'),
+    ]);
   });
 
   it('stays unknown for a missing path', async () => {
