@@ -461,3 +461,24 @@ describe.skipIf(!hasEngine('valkey'))('a file of another engine', () => {
     expect(data.fault).toMatch(/base\.rdb was written by \S+ \S+ \(format \d+\), which \S+ \S+ cannot read/);
   });
 });
+
+it('the files of a running server are read without a false fault while the server rewrites them', async () => {
+  const { dir, volume } = await written({ values: 10 });
+  const server = await startServer({ dir }, ...AOF, '--appendfsync', 'no', '--hz', '500');
+  const findings = new Set<string | undefined>();
+  let isRewriting = true;
+  async function read(): Promise<void> {
+    while (isRewriting) {
+      const result = volume.read(VERSION, undefined).then(({ data }) => data.fault);
+      findings.add(await result.catch(({ message }: Error) => message));
+    }
+  }
+  const readers = [read(), read(), read()];
+  for (let count = 0; count < 20; count++) {
+    await server.redis('BGREWRITEAOF');
+    await until(async () => /aof_rewrite_in_progress:0/.test(String(await server.redis('INFO'))), 'rewritten');
+  }
+  isRewriting = false;
+  await Promise.all(readers);
+  expect([...findings]).toEqual([undefined]);
+});

@@ -86,9 +86,18 @@ export class DataDirectory {
     return inspection;
   }
 
-  /** Checks the data files like `inspect()`, but changes nothing. The server may be running. */
-  read(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
-    return this.check(version, failure, incarnationId);
+  /**
+   * Checks the data files like `inspect()`, but changes nothing. The server may be running, and a rewrite may add or delete
+   * files at any time. A result or an error therefore counts only if the manifest is the same before and after the check.
+   */
+  async read(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
+    const manifest = join(this.aofDir, MANIFEST);
+    for (;;) {
+      const before = readText(manifest);
+      const result = this.check(version, failure, incarnationId);
+      await Promise.allSettled([result]);
+      if (readText(manifest) === before) return result;
+    }
   }
 
   /**
