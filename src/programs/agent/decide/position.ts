@@ -23,7 +23,15 @@ export function storedData(observed: ObservedState): StoredData | undefined {
   const isUnreadable = hasUnreadableData(observed);
   if (!hasData(observed) && !isUnreadable) return undefined;
   const file = position.epoch > 0 ? position : undefined;
-  return { file, isOutdated, isSynced: observed.plan.syncsWrites, repair, isUnreadable };
+  const estimate = repair === 'shortened' ? position.bytes : position.offset || undefined;
+  return {
+    file,
+    estimate: file ? undefined : estimate,
+    isOutdated,
+    isSynced: observed.plan.syncsWrites,
+    repair,
+    isUnreadable,
+  };
 }
 
 /** Whether a running server has been part of a replication stream. A server that never was reports offset 0 or 1. */

@@ -183,10 +183,11 @@ function waitForSalvage(
   { position: best }: Promised,
   missing: readonly number[],
 ): Selection | undefined {
-  const endsLater = ({ ordinal, term, position: { file } }: Promised) => {
+  const endsLater = ({ ordinal, term, position: { file, estimate = 0 } }: Promised) => {
+    if (!file) return best.estimate !== undefined && estimate > best.estimate;
     // Only a master's marks count, because it can encode the commands after a mark differently from its replicas.
-    const end = file && term.master === ordinal ? { ...file, bytes: 0 } : file;
-    return end && !(best.file && compareFiles(best.file, end) >= 0);
+    const end = term.master === ordinal ? { ...file, bytes: 0 } : file;
+    return !(best.file && compareFiles(best.file, end) >= 0);
   };
   const hasAllWrites = best.wasMaster && best.repair !== 'shortened';
   const isAhead = (promised: Promised) => best.epoch === 0 || (!hasAllWrites && endsLater(promised));
@@ -237,7 +238,10 @@ function compareData(one: Position, other: Position): number {
   if (one.epoch !== other.epoch) return one.epoch - other.epoch;
   const byRole = Number(one.wasMaster ?? 0) - Number(other.wasMaster ?? 0);
   if (one.stream && other.stream) return one.stream.offset - other.stream.offset;
-  if (!one.stream && !other.stream) return one.file && other.file ? compareFiles(one.file, other.file) : byRole;
+  if (!one.stream && !other.stream) {
+    const extent = ({ estimate }: Position) => estimate ?? Number.MAX_SAFE_INTEGER;
+    return one.file && other.file ? compareFiles(one.file, other.file) : byRole || extent(one) - extent(other);
+  }
   // A running server needs no time to load, so it wins unless the file has a mark that the running server has missed.
   const offsetOf = ({ stream, file, epoch }: Position) => stream?.offset ?? (file?.epoch === epoch ? file.offset : 0);
   return offsetOf(one) - offsetOf(other) || (one.stream ? 1 : -1);

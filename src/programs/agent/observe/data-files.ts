@@ -48,9 +48,11 @@ export async function newestSource(dataDir: string): Promise<DataSource | undefi
  * @param id the ID of the data set
  */
 export async function checkData({ format, path }: DataSource, version: string, id?: string): Promise<CheckedData> {
-  // The agent cannot tell how up to date a snapshot is, so an election ranks all snapshots equally.
-  if (format === 'snapshot')
-    return { base: path, increments: [], position: UNKNOWN_POSITION, ...(await checkBase(path, version)) };
+  if (format === 'snapshot') {
+    // A snapshot has no mark, so its epoch is unknown.
+    const position = { ...UNKNOWN_POSITION, offset: readRdbHeader(await readAt(path, 0, HEADER_BYTES))?.offset ?? 0 };
+    return { base: path, increments: [], position, ...(await checkBase(path, version)) };
+  }
   const listed = await listFiles(path);
   const base = listed.base && join(path, listed.base);
   const { files: increments, position, repair, fault } = await checkIncrements(path, listed.increments, id);

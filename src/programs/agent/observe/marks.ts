@@ -1,6 +1,5 @@
 import { open } from 'node:fs/promises';
 import { MARK_KEY } from '../../../contract/agent-keys.js';
-import { UNKNOWN_POSITION } from '../decide/position.js';
 import type { FilePosition } from '../protocol/position.js';
 import { type ByteRange, readAt, readChunks } from './append-only.js';
 
@@ -102,9 +101,9 @@ export class MarkScanner {
   /** @param id the ID of the data set */
   constructor(private readonly id: string | undefined) {}
 
-  /** The last mark so far, and the number of bytes after it. */
+  /** The last mark so far, and the number of bytes after it. Without a mark, the epoch is 0, and all bytes count. */
   get position(): FilePosition {
-    return this.mark ? { ...this.mark, bytes: this.bytes } : UNKNOWN_POSITION;
+    return { epoch: 0, offset: 0, ...this.mark, bytes: this.bytes };
   }
 
   /** Counts bytes that cannot be parsed. The position is then only an estimate until the next mark. */

@@ -5,6 +5,8 @@ export interface RdbHeader {
   readonly version: number;
   /** The engine that wrote the file, such as `Redis 7.4.1`. */
   readonly writer?: string;
+  /** The replication offset at which a snapshot was taken. The base file of an AOF has none. */
+  readonly offset?: number;
 }
 
 /** How many bytes of an RDB file are read to find its format and the engine that wrote it. */
@@ -17,29 +19,32 @@ export function readRdbHeader(bytes: Buffer): RdbHeader | undefined {
   const match = /^(?:REDIS0?|VALKEY)(\d{3})/.exec(bytes.toString('latin1', 0, 9));
   if (!match) return undefined;
   const magic = bytes[0] === 0x52 ? 'REDIS' : 'VALKEY';
-  return { magic, version: Number(match[1]), writer: writerOf(bytes) };
+  const fields = auxiliaryFields(bytes);
+  const [redis, valkey, offset] = ['redis-ver', 'valkey-ver', 'repl-offset'].map((name) => fields.get(name));
+  const writer = valkey ? `Valkey ${valkey}` : redis && `Redis ${redis}`;
+  return { magic, version: Number(match[1]), writer, offset: Number(offset) || undefined };
 }
 
-function writerOf(bytes: Buffer): string | undefined {
-  let at = 9;
-  while (bytes[at] === AUXILIARY) {
+function auxiliaryFields(bytes: Buffer): Map<string, string> {
+  const fields = new Map<string, string>();
+  for (let at = 9; bytes[at] === AUXILIARY; ) {
     const name = shortString(bytes, at + 1);
     const value = name && shortString(bytes, name.end);
-    if (!value) return undefined;
-    if (name.text === 'redis-ver') return `Redis ${value.text}`;
-    if (name.text === 'valkey-ver') return `Valkey ${value.text}`;
+    if (!value) break;
+    fields.set(name.text, value.text);
     at = value.end;
   }
-  return undefined;
+  return fields;
 }
 
-/** Reads an RDB string of up to 63 bytes. An integer-encoded string is skipped and returned as empty text. */
+/** Reads an RDB string of up to 63 bytes, or an integer that is stored as a string. */
 function shortString(bytes: Buffer, at: number): { text: string; end: number } | undefined {
   const first = bytes[at];
   if (first === undefined) return undefined;
   if (first < 0x40) return { text: bytes.toString('latin1', at + 1, at + 1 + first), end: at + 1 + first };
   const width = [1, 2, 4][first - 0xc0];
-  return width === undefined ? undefined : { text: '', end: at + 1 + width };
+  if (width === undefined || at + width >= bytes.length) return undefined;
+  return { text: String(bytes.readIntLE(at + 1, width)), end: at + 1 + width };
 }
 
 export interface EngineVersion {

@@ -8,6 +8,8 @@ import type { EpochRecord } from './state.js';
 export interface StoredData {
   /** The end of the AOF. Undefined if the file has no mark. */
   readonly file?: FilePosition;
+  /** See `Position.estimate`. */
+  readonly estimate?: number;
   /** Whether the file predates the server's last full sync. */
   readonly isOutdated: boolean;
   /** Whether the server calls fsync before it confirms a write. */
@@ -36,10 +38,10 @@ export function storedPosition({ term }: EpochRecord, ordinal: number, data: Sto
   if (!data) return { epoch: 0, maxEpoch };
   // A later epoch in the file is forged by a client, unless the server has copied the marks of another topology.
   const file = data.file && (data.file.epoch <= maxEpoch || !term.isWritable) ? data.file : undefined;
-  const { repair } = data;
+  const { repair, estimate } = data;
   const isMaster = term.master === ordinal && !data.isOutdated;
   const mayHaveLostWrites = data.isOutdated || !data.isSynced || repair === 'shortened';
-  const stored = { maxEpoch, file, mayHaveLostWrites, repair };
+  const stored = { maxEpoch, file, mayHaveLostWrites, repair, estimate };
   // The size of a master's file is no upper bound, because it is not comparable with that of a replica's file.
   if (data.isUnreadable)
     return { ...stored, epoch: 0, isUnreadable: true, mayHaveLostWrites: mayHaveLostWrites || isMaster };

@@ -38,6 +38,11 @@ export interface Position {
   readonly mayHaveLostWrites?: boolean;
   /** Set if the data comes from a file whose end was lost. */
   readonly repair?: Repair;
+  /**
+   * A number that ranks files without a mark, but proves nothing. For a snapshot, it is the replication offset. For an AOF
+   * that was shortened to before its first mark, it is the size of the writes since the last rewrite.
+   */
+  readonly estimate?: number;
   /** Whether the volume has data that cannot be loaded. `epoch` is then 0, and `file` is only an upper bound. */
   readonly isUnreadable?: boolean;
 }

@@ -1,6 +1,6 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
@@ -41,7 +41,7 @@ function keysNamed(prefix: string, count: number): string[] {
 interface Recovery {
   /** The lowest number of correct keys on any server, once the topology is healthy. */
   readonly keys: number;
-  /** The highest number of correct keys that `redis-check-aof --fix` recovers from one volume. */
+  /** The highest number of correct keys that the engine and `redis-check-aof --fix` recover from one volume. */
   readonly keysByEngine: number;
   /** The output of `salvage` on the promoted server. Undefined if the topology recovered without an operator. */
   readonly report?: string;
@@ -59,22 +59,25 @@ class DamagedTopology {
     for (const pod of servers) cpSync(onVolume(rehearsal, pod), join(this.copy, pod), { recursive: true });
   }
 
-  static async create(props: RedisSentinelProps): Promise<DamagedTopology> {
+  static async create(props: RedisSentinelProps, hasSnapshots: boolean): Promise<DamagedTopology> {
     const { rehearsal, master } = await healthyRehearsal(props);
     const { view } = rehearsal;
-    const [ahead, behind] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
+    // The lower ordinal wins a tie, so it goes to the replica that must not win.
+    const [behind, ahead] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
     const write = async (keys: readonly string[], replicas: readonly string[]) => {
       for (const key of keys) await view.redis(master, 'SET', key, key);
       for (const pod of replicas)
         await rehearsal.until(async () => (await view.redis(pod, 'EXISTS', ...keys)) === keys.length, `${pod} lags`);
     };
     await write(OLD, [ahead, behind]);
-    for (const pod of rehearsal.servers) await rewrite(rehearsal, pod);
+    for (const pod of hasSnapshots ? [] : rehearsal.servers) await rewrite(rehearsal, pod);
     await write(RECENT, [ahead, behind]);
     // Wait for a mark.
     await sleep(2500);
+    if (hasSnapshots) await view.redis(behind, 'SAVE');
     rehearsal.killServer(behind, 'SIGSTOP');
     await write(LAST, [ahead]);
+    for (const pod of hasSnapshots ? [master, ahead] : []) await view.redis(pod, 'SAVE');
     // Wait until the checksums cover the last write.
     await sleep(500);
     await crashAll(rehearsal);
@@ -131,9 +134,12 @@ class DamagedTopology {
     const dir = temporary();
     cpSync(onVolume(this.rehearsal, pod, 'redis'), dir, { recursive: true });
     const manifest = join(dir, 'appendonlydir/appendonly.aof.manifest');
-    if (!existsSync(manifest) || spawnSync('redis-check-aof', ['--fix', manifest], { input: 'y\n' }).status !== 0)
-      return 0;
-    const server = await startServer({ dir }, '--appendonly', 'yes');
+    const hasAof = existsSync(dirname(manifest));
+    const check = hasAof
+      ? spawnSync('redis-check-aof', ['--fix', manifest], { input: 'y\n' })
+      : spawnSync('redis-check-rdb', [join(dir, 'dump.rdb')]);
+    if (check.status !== 0) return 0;
+    const server = await startServer({ dir }, '--appendonly', hasAof ? 'yes' : 'no');
     const keys = countCorrect(await server.redis('MGET', ...KEYS));
     await server.kill();
     return keys;
@@ -150,29 +156,30 @@ function filesIn(volume: string): Map<string, string> {
   return new Map(files.map((path) => [relative(volume, path).replace(/\.\d+\./, '.N.'), path]));
 }
 
-export const DATA_FILES = ['N.base.rdb', 'N.incr.aof', 'manifest'].map(
-  (end) => `redis/appendonlydir/appendonly.aof.${end}`,
-);
-export const OTHER_FILES = [
+const SNAPSHOT = 'redis/dump.rdb';
+const AOF_PARTS = ['N.base.rdb', 'N.incr.aof', 'manifest'].map((end) => `redis/appendonlydir/appendonly.aof.${end}`);
+const STATE_FILES = [
   'epoch',
   'incarnation.json',
   'incarnation.json.copy',
-  'redis/appendonlydir/checksums.json',
-  'redis/dump.rdb',
   'sentinel/addresses',
   'sentinel/sentinel.conf',
 ];
+/** The files on a volume with an AOF, and on one with only snapshots. */
+export const FILES_WITH_AOF = [...AOF_PARTS, 'redis/appendonlydir/checksums.json', SNAPSHOT, ...STATE_FILES];
+export const FILES_WITH_SNAPSHOTS = [SNAPSHOT, ...STATE_FILES];
 
 /** Applies each kind of damage to `file` on one, two and three servers. */
-export async function checkDamagesOf(file: string, props: RedisSentinelProps): Promise<void> {
-  const topology = await DamagedTopology.create(props);
-  expect(topology.files).toEqual([...DATA_FILES, ...OTHER_FILES].sort());
+export async function checkDamagesOf(file: string, props: RedisSentinelProps, hasSnapshots = false): Promise<void> {
+  const topology = await DamagedTopology.create(props, hasSnapshots);
+  expect(topology.files).toEqual((hasSnapshots ? FILES_WITH_SNAPSHOTS : FILES_WITH_AOF).toSorted());
+  const holdsData = hasSnapshots ? file === SNAPSHOT : AOF_PARTS.includes(file);
   for (const [name, damage] of Object.entries(DAMAGES)) {
     for (const count of [1, 2, 3]) {
       const { keys, keysByEngine, report } = await topology.recoverFrom(file, damage, count);
       const recovery = `${file} ${name} on ${count}: ${keys} keys ${report ? 'by the runbook' : 'automatically'}, ${keysByEngine} by the engine`;
       console.log(recovery);
-      const hasIntactCopy = count === 1 || !DATA_FILES.includes(file);
+      const hasIntactCopy = count === 1 || !holdsData;
       if (hasIntactCopy) expect.soft({ keys, report }, recovery).toEqual({ keys: ALL_KEYS, report: undefined });
       expect.soft(keys, recovery).toBeGreaterThanOrEqual(keysByEngine);
       // Only a lost end removes writes from a file for good. Any other loss needs an operator's consent.

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
-import { UNKNOWN_POSITION } from '../../../../src/programs/agent/decide/position.js';
 import { formatChecked } from '../../../../src/programs/agent/files.js';
 import { listFiles, readManifest } from '../../../../src/programs/agent/observe/append-only.js';
 import { CHECKSUMS_FILE } from '../../../../src/programs/agent/observe/checksums.js';
@@ -117,7 +116,11 @@ it.each([
   ['the mark key has a foreign value', command('SET', MARK_KEY, "somebody else's")],
   ['all marks belong to another topology', mark('99/1', 'other') + command('SET', MARK_KEY, '99/2')],
 ])('the position is unknown if %s', async (_, file) => {
-  expect(await positionOf(file)).toEqual(UNKNOWN_POSITION);
+  expect(await positionOf(file)).toMatchObject({ epoch: 0, offset: 0 });
+});
+
+it('counts all writes of a file that has no mark', async () => {
+  expect(await positionOf(SELECT + INCR + INCR)).toEqual({ epoch: 0, offset: 0, bytes: 2 * INCR.length });
 });
 
 it('counts the unreadable bytes after the last mark, and reports that they may hide a later mark', async () => {

@@ -136,6 +136,21 @@ describe.each([true, false])('with strict: %s, an election', (strict) => {
     expect(outcomeOf(strict, election)).toContain(outcome);
   });
 
+  it('prefers the longest file if all files have lost their marks, and an intact file to those', () => {
+    const unmarked = (estimate: number) => ({ epoch: 1, maxEpoch: 1, ...SHORTENED, estimate });
+    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    expect(choose(unmarked(20), unmarked(30), unmarked(10))).toBe('guesses 1');
+    expect(choose(unmarked(20), unmarked(30), fileAt(1, 10))).toBe('guesses 2');
+  });
+
+  it('waits if a damaged snapshot is newer than every readable one', () => {
+    const snapshot = (estimate: number) => ({ epoch: 1, maxEpoch: 5, mayHaveLostWrites: true, estimate });
+    const choose = (...promised: Position[]) => outcomeOf(strict, { promised, plan: { syncsWrites: false }, ...LATE });
+    const damaged = { ...snapshot(30), ...UNREADABLE };
+    expect(choose(damaged, snapshot(10), snapshot(30))).toBe('guesses 2');
+    expect(choose(damaged, snapshot(10), snapshot(20))).toContain('server 0 cannot be read');
+  });
+
   it.each<[string, Election['promised']]>([
     ['a server is missing', [NONE, WIPED, WIPED]],
     ['a file is unreadable', [WIPED, WIPED, UNREADABLE]],
