@@ -7,7 +7,7 @@
  * the agents elect a master. The topology receives data again during an in-place restore, or if its writes move to another
  * side; see `writer.ts`.
  */
-import type { WriterRecord } from './writer.js';
+import { compareWriters, type WriterRecord } from './writer.js';
 
 /**
  * The agent's HTTP path for loading data into a topology and then making the topology writable (promoting it).
@@ -54,6 +54,11 @@ export interface LoadRecord {
   readonly state: 'loading' | 'complete' | 'failed';
   /** The reason why the load failed, including the affected key if there is one. `cdkrs status` shows it. */
   readonly problem?: string;
+  /**
+   * Set until the first full sync after a cutover. The topology's data equals the source's only while the servers have
+   * this replication ID, because a master that was elected before the demotion had spread may have accepted more writes.
+   */
+  readonly verifiedIn?: string;
   /** The data set that this load replaces. Only the agents set it, and only for an in-place restore. */
   readonly replaces?: ReplacedData;
 }
@@ -66,6 +71,16 @@ export interface ReplacedData {
   /** The number of keys when the restore began. Undefined if the server was not running. */
   readonly keys?: number;
   readonly dump?: KeptDump;
+  /** The record of which side may accept writes, as it was when the restore began. */
+  readonly writer?: WriterRecord;
+  /** Set by the promotion, if some servers had not loaded the new data by then. */
+  readonly missed?: MissedRestore;
+}
+
+/** The ordinals of the servers that still had the old data when a restore ended, and the epoch in which it ended. */
+export interface MissedRestore {
+  readonly servers: readonly number[];
+  readonly epoch: number;
 }
 
 /** The location of a dump of replaced data: a server's ordinal, and a file in that server's data directory. */
@@ -174,9 +189,17 @@ export type ReceiveOrder = { readonly id: string; readonly nonce: string } & (
 export const RESTORING =
   "A restore is replacing the topology's data. If it was interrupted, run 'cdkrs restore' again.";
 
-/** Whether an in-place restore has made the topology read-only, and has not finished. */
+/**
+ * Whether an in-place restore has made the topology read-only, and has not ended.
+ *
+ * **Invariant: a restore never undoes a later decision that the topology must be read-only.** Such a decision therefore
+ * ends the restore, on each agent at the moment that it stores the newer `WriterRecord`.
+ */
 export function isRestoring(record: IncarnationRecord | undefined): boolean {
-  return record?.phase === 'receiving' && record.load?.replaces !== undefined;
+  const { phase, load, writer } = record ?? {};
+  if (phase !== 'receiving' || !load?.replaces) return false;
+  const began = load.replaces.writer;
+  return !writer || writer.role === 'active' || (began !== undefined && compareWriters(writer, began) <= 0);
 }
 
 /** Whether a site is read-only, but holds complete data that a backup can read: its own, or a copy of the other site's. */

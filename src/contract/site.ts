@@ -58,6 +58,8 @@ export interface SiteStatus {
   readonly hasMaster: boolean;
   /** Whether all servers and agents reply, and their state matches `record.role`. */
   readonly isSettled: boolean;
+  /** Whether an in-place restore is running, or was interrupted. */
+  readonly isRestoring?: boolean;
   /** Whether every replica's replication link is up. */
   readonly isLinked: boolean;
   /** The highest number of keys on any of the site's servers. */

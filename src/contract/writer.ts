@@ -60,6 +60,8 @@ export interface WriterRecord {
   readonly isPending?: boolean;
   /** The other site's data set ID, or the external Redis's replication ID. Only that data may replace this side's. */
   readonly follows?: string;
+  /** The topology's replication ID when a cutover verified that the external Redis has all of the topology's writes. */
+  readonly verifiedIn?: string;
   /**
    * A time in milliseconds since 1970. This site has every write that the active site accepted before that time. Saved
    * every 10 s.
@@ -106,8 +108,13 @@ export function isSuccessor(next: WriterRecord, stored: WriterRecord | undefined
   return next.version === (stored?.version ?? 0) + 1 && next.term >= (stored?.term ?? 0);
 }
 
-/** Returns the record of a topology that becomes writable by a cutover, by a restore or by hand. */
-export function promoted({ version, term, pair, migration }: WriterRecord): WriterRecord {
+/**
+ * Returns the record of a topology that becomes writable by a cutover, by a restore or by hand. The restore of an active
+ * topology moves no writes, so it keeps the term, and never outranks a forced promotion of the other site.
+ */
+export function promoted(record: WriterRecord): WriterRecord {
+  const { version, role, term, pair, migration } = record;
+  if (role === 'active') return { ...record, version: version + 1 };
   return { version: version + 1, role: 'active', term: term + 1, pair, migration, isForced: true };
 }
 

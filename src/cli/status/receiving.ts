@@ -44,6 +44,8 @@ export function* receivingFindings(
   { transfer, bridge }: Pick<Observation, 'transfer' | 'bridge'>,
 ): Generator<Finding> {
   const { load, attached, phase, head, writer } = incarnation ?? {};
+  // The head stays attached for 30 s after its feeder has gone.
+  const isFed = attached && (transfer !== undefined || servers[head ?? -1]?.link === 'up');
   if (isRestoring(incarnation) && (!transfer || transfer.isMover)) {
     yield {
       kind: 'error',
@@ -62,7 +64,7 @@ export function* receivingFindings(
       message: 'no server has been elected to receive the data',
       fix: "Start a majority of the servers. The agents' logs name the servers that the election is waiting for",
     };
-  } else if (phase === 'receiving' && !attached && !bridge && !isSiteRecord(writer) && !movedTo(writer)) {
+  } else if (phase === 'receiving' && !isFed && !bridge && !isSiteRecord(writer) && !movedTo(writer)) {
     yield {
       // Without such a pod, nothing will ever make the topology writable.
       kind: transfer ? 'warning' : 'error',

@@ -1,5 +1,4 @@
 import { EventEmitter, once } from 'node:events';
-import { isRestoring, RESTORING } from '../../contract/receiving.js';
 import {
   type BridgeEvent,
   type BridgeStatus,
@@ -203,18 +202,14 @@ export class Bridge {
     const { version, ...record } = observed.status.record;
     const isPeerLost = this.peer.isLost || this.open?.request.command === 'force-promote';
     const { state, text, save, action } = decideRoutine(observed.status, peer, { claim, isPeerLost, now: Date.now() });
-    // The agents refuse the bridge's orders during a restore, and each refusal would disturb the restore Job.
-    if (isRestoring(observed.agents[observed.head ?? -1]) && save?.role !== 'fenced')
-      return this.describe({ state: 'starting', text: RESTORING });
     if (!peer) this.describe({ state, text: `${text} The other site cannot be reached: ${failure}` });
     else if (state === 'syncing' && lacksHead(observed)) this.describe({ state, text: `${text} ${NO_HEAD}` });
     else this.describe(action === 'replicate' ? replication.describe(text) : { state, text });
     if (lacksHead(observed)) return;
     if (save) return this.save(observed, save);
     if (action === 'allow-start') await this.local.allowStart(observed);
-    if (syncedAt !== undefined && syncedAt - (record.syncedAt ?? 0) >= SAVE_SYNCED_AT_INTERVAL_MS && !this.open) {
-      await this.local.save(observed, { ...record, syncedAt });
-    }
+    const isDue = syncedAt !== undefined && syncedAt - (record.syncedAt ?? 0) >= SAVE_SYNCED_AT_INTERVAL_MS;
+    if (isDue && !this.open && !observed.status.isRestoring) await this.local.save(observed, { ...record, syncedAt });
     if (action === 'replicate' && peer) replication.ensure(peer);
   }
 

@@ -1,4 +1,4 @@
-import { headAmong, type IncarnationStatus } from '../../contract/receiving.js';
+import { headAmong, type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
 import {
   lastSecond,
   SITE_STATUS_VERSION,
@@ -53,6 +53,7 @@ export function summarize(
     servers: replies.length,
     hasMaster: masters.length > 0,
     isSettled: agents.every(hasRole) && infos.every(isLoaded) && masters.length === (isActive(record) ? 1 : 0),
+    ...(isRestoring(agents[headAmong(agents) ?? -1]) && { isRestoring: true }),
     isLinked: infos.every((info) => info === master || info?.get('master_link_status') === 'up'),
     keys: Math.max(0, ...(master ? [master] : replies).map(totalKeys)),
     position: end[record.role === 'fenced' ? 'demoted' : record.role],

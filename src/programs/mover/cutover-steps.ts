@@ -52,6 +52,8 @@ export class CutoverSteps {
   };
   private servers: readonly ServerConnection[] = [];
   private position?: StreamPosition;
+  /** The replication ID of the side that accepts writes before the cutover. */
+  private writerId?: string;
   private keys?: number;
   private pausedAt?: number;
 
@@ -91,6 +93,7 @@ export class CutoverSteps {
       await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy did not catch up in time.');
     }
     await hold.prepare();
+    this.writerId = (await writer.info('replication')).get('master_replid');
     const follower = connections.own(ServerConnection.at(session?.follower.endpoint ?? writer.endpoint));
     this.prepared = { hold, writer, follower };
   }
@@ -152,7 +155,8 @@ export class CutoverSteps {
     this.isFrozen = true;
     session?.sync.freeze();
     const position = this.position ?? (await session?.follower.position());
-    await store.commit(this.ownership, position?.offset ?? offset, this.position?.replicationId);
+    const verified = this.position && { follows: this.position.replicationId, verifiedIn: this.writerId };
+    await store.commit(this.ownership, position?.offset ?? offset, verified);
   }
 
   private async resolve(): Promise<boolean> {

@@ -11,6 +11,7 @@ import {
   ownershipOf,
   pending,
   type ResolvedOwnership,
+  type VerifiedCopy,
 } from './decide/ownership.js';
 
 /** How long a read waits for the remaining agents after a majority has replied. */
@@ -60,10 +61,9 @@ export class WriterStore {
    * Commits the cutover by promoting the topology if it is read-only, and otherwise by demoting it. The commit may have
    * taken effect even if this method throws.
    * @param offset the replication offset that the topology must have reached to be promoted
-   * @param follows the replication ID of the external Redis, if the cutover has verified that it has all writes
    */
-  async commit(ownership: ResolvedOwnership, offset: number, follows?: string): Promise<void> {
-    if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record, follows));
+  async commit(ownership: ResolvedOwnership, offset: number, verified?: VerifiedCopy): Promise<void> {
+    if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record, verified));
     if (ownership.head === undefined) throw new Error(NO_HEAD);
     const { phase } = await this.send(ownership.head, ownership, ownership.record.version, {
       order: 'promote',

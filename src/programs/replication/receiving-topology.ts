@@ -48,20 +48,28 @@ export class ReceivingTopology {
   private last?: IncarnationStatus;
   private foundHead?: number;
 
-  constructor(private readonly options: ReceivingTopologyOptions) {}
+  /**
+   * @param replaced the ID of the data set that an in-place restore replaces. `findHead` then ignores the agents that have
+   *   not joined that restore, because their phase is that of an earlier data set.
+   */
+  constructor(
+    private readonly options: ReceivingTopologyOptions,
+    private readonly replaced?: string,
+  ) {}
 
   /**
    * Asks the agents which server is the head, and returns the status of its agent. The other methods use that server
    * until the next call, so a load fails instead of continuing on another server.
-   * @param replaced the ID of a data set that a restore replaces. Agents that still report it are ignored.
    * @returns the status of any agent if the topology has been promoted
    * @throws Error - if there is no head yet
    */
-  async findHead(replaced?: string): Promise<IncarnationStatus> {
-    const replies = this.options.agents.map((_, ordinal) => this.status(ordinal));
-    const status = await leadingStatus(
-      replies.map((reply) => reply.then((one) => (one.id === replaced ? undefined : one))),
-    );
+  async findHead(): Promise<IncarnationStatus> {
+    const { options, replaced } = this;
+    const replies = options.agents.map(async (_, ordinal) => {
+      const status = await this.status(ordinal);
+      return replaced === undefined || status.load?.replaces?.id === replaced ? status : undefined;
+    });
+    const status = await leadingStatus(replies);
     if (!status) throw new Error(NO_HEAD);
     this.foundHead = status.head;
     this.last = undefined;

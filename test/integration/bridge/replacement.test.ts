@@ -4,6 +4,8 @@ import { expect, it } from 'vitest';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { SentinelSource } from '../../../src/programs/backup/source.js';
+import { deferred } from '../../../src/programs/runtime/deferred.js';
+import { headOf, incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { backupWithKeys, inPlaceOptions, keysInDump } from '../restore/job-options.js';
 import { foreignBackup, restored } from '../restore/support.js';
 import { keyCounts } from '../topology/support/receiving.js';
@@ -80,6 +82,56 @@ it(
     await expect.poll(() => keyCounts(west.rehearsal), SOON).toEqual([2, 2, 2]);
   },
 );
+
+it('a restore stops if the other site is promoted by force, and its site stays read-only', TIMEOUT, async () => {
+  const [[east, west], backup] = await Promise.all([startSites(BACKED_UP), backupWithKeys(2)]);
+  const [reached, resumed] = [deferred<void>(), deferred<void>()];
+  async function read(file: string) {
+    const { load } = await incarnationOf(east.rehearsal);
+    if (load?.replaces?.dump) {
+      reached.resolve();
+      await resumed.promise;
+    }
+    return backup.store.read(file);
+  }
+  const options = await inPlaceOptions(east.rehearsal, { ...backup, store: { read } });
+  const outcome = runRestoreJob(options).catch(({ message }: Error) => message);
+  await reached.promise;
+  await west.send({ command: 'force-promote' });
+  await expect.poll(async () => (await east.status()).site?.record.role, SOON).toBe('fenced');
+  east.startWriting();
+  resumed.resolve();
+
+  expect(await outcome).toContain('The restore was stopped, because the other site is active.');
+  await east.until('blocked', 'was fenced');
+  expect([east.acknowledged.size, await west.onMaster('SET', 'live', 'value')]).toEqual([0, 'OK']);
+});
+
+it('a restore that ends during a network outage does not outrank a forced promotion', TIMEOUT, async () => {
+  const [[east, west], backup] = await Promise.all([startSites(BACKED_UP), backupWithKeys(2)]);
+  await east.stopBridge();
+  await west.send({ command: 'force-promote' });
+  await runRestoreJob(await inPlaceOptions(east.rehearsal, backup));
+  const [restored, promoted] = await Promise.all([east, west].map((site) => incarnationOf(site.rehearsal)));
+  expect(restored?.writer?.term).toBeLessThan(Number(promoted?.writer?.term));
+  east.startBridge();
+  await east.until('blocked', 'was fenced');
+});
+
+it('a site whose restore was interrupted can follow the other site once that site is back', TIMEOUT, async () => {
+  const [east, west] = await startSites(BACKED_UP);
+  await east.crash();
+  const order = { order: 'restore', source: 'interrupted', keys: 2 };
+  expect(await sendOrder(west.rehearsal, order, { pod: await headOf(west.rehearsal) })).toMatchObject({ code: 200 });
+  await west.until('starting', "run 'cdkrs restore' again");
+  east.start();
+  await east.onMaster('SET', 'second', 'value');
+
+  await west.until('blocked', "run 'cdkrs follow'");
+  await west.send({ command: 'follow' });
+  await west.until('following');
+  await expect.poll(() => keyCounts(west.rehearsal), SOON).toEqual([2, 2, 2]);
+});
 
 it('a standby can be backed up although its servers have no replication link', TIMEOUT, async () => {
   const [east, west] = await startSites(BACKED_UP);

@@ -52,3 +52,22 @@ test('a side is never replaced with nothing, and its dump is kept', { timeout: 1
   expect(await source.ask('MGET', 'c', 'only here1')).toEqual(['3', null]);
   expect(await (await restored(foreignBackup(readFileSync(file)))).ask('DBSIZE')).toBe(50_000);
 });
+
+test("a topology's data is replaced while one of its pods is down", { timeout: 150_000 }, async () => {
+  const [source, rehearsal] = await Promise.all([server(), receivingTopology()]);
+  await source.ask('MSET', 'a', '1', 'b', '2');
+  const mover = await MoverProcess.start(rehearsal, source);
+  await mover.inSync();
+  await rehearsal.crashPod('cache-2');
+  await source.end().then(() => source.start());
+  await source.ask('SET', 'c', '3');
+  await expect
+    .poll(() => mover.send({ command: 'check-discard', side: 'target' }), SOON)
+    .toMatchObject({ event: 'done' });
+
+  expect(await keysInDump(rehearsal, await discard(mover, 'target'))).toBe(2);
+  await mover.inSync();
+  expect(await rehearsal.view.redis('cache-1', 'KEYS', '*')).toEqual(['c']);
+  rehearsal.start(['cache-2']);
+  await expect.poll(() => rehearsal.view.redis('cache-2', 'KEYS', '*'), SOON).toEqual(['c']);
+});

@@ -1,10 +1,14 @@
-import { describe, expect, it } from 'vitest';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { Profile, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
 import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { incarnationOf, sendOrder } from '../../support/feeder-client.js';
 import { crashAll } from '../topology/support/all-stopped.js';
 import { backedUpRehearsal } from '../topology/support/backed-up.js';
+import { rewrite } from '../topology/support/data.js';
 import { keyCounts } from '../topology/support/receiving.js';
 import { backupWithKeys, inPlaceOptions, keysInDump, keysInKeptFiles } from './job-options.js';
 import { withSegment } from './support.js';
@@ -128,6 +132,40 @@ describe('an in-place restore', () => {
     await rehearsal.healthy();
     expect(await keyCounts(rehearsal)).toEqual([2, 2, 2]);
     expect(await keysInKeptFiles(rehearsal, master)).toBe(OLD_KEYS);
+  });
+
+  it('is not undone by a server that has missed it, if no other file has a mark', { tags: 'slow' }, async () => {
+    const [{ rehearsal, master: absent }, backup] = await Promise.all([withOldData(), backupWithKeys(2)]);
+    const options = await inPlaceOptions(rehearsal, backup);
+    await rehearsal.crashPod(absent);
+    await rehearsal.masterOtherThan(absent);
+    await runRestoreJob(options);
+    const master = await rehearsal.masterOtherThan(absent);
+    const replica = rehearsal.servers.find((pod) => pod !== absent && pod !== master) as string;
+    await expect.poll(() => rehearsal.view.info(replica), SOON).toMatchObject({ master_link_status: 'up' });
+    rehearsal.freeze(master);
+    await rewrite(rehearsal, replica);
+    await Promise.all([master, replica].map((pod) => rehearsal.crashPod(pod)));
+    rehearsal.loseVolume(master);
+    rehearsal.start();
+    await rehearsal.healthy();
+    expect(await keyCounts(rehearsal)).toEqual([2, 2, 2]);
+  });
+
+  it('ignores an agent that returns with the data set from before an earlier restore', { tags: 'slow' }, async () => {
+    const [{ rehearsal }, first, second] = await Promise.all([withOldData(), backupWithKeys(2), backupWithKeys(3)]);
+    const outdated = JSON.stringify(await incarnationOf(rehearsal, 'cache-2'));
+    await rehearsal.crashPod('cache-2');
+    await runRestoreJob(await inPlaceOptions(rehearsal, first));
+    await rehearsal.masterOtherThan('cache-2');
+    // A real agent reports its outdated record only until it has polled its peers, which is too short for a test.
+    const agent = createServer((_, response) => response.setHeader('content-type', 'application/json').end(outdated));
+    await once(agent.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void agent.close());
+    const options = await inPlaceOptions(rehearsal, second);
+    const agents = options.topology.agents.with(2, { host: '127.0.0.1', port: (agent.address() as AddressInfo).port });
+    const result = await runRestoreJob({ ...options, topology: { ...options.topology, agents } });
+    expect(result).toMatchObject({ outcome: 'restored', keys: 3 });
   });
 
   it('never ends with an empty topology, even if the number of keys was misjudged', { tags: 'slow' }, async () => {

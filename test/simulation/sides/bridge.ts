@@ -125,7 +125,7 @@ export class Bridge {
     } else if (action === 'allow-start') {
       const stopped = topology.pods.filter((pod) => pod?.phase === 'active' && !pod.isRunning && pod.hold);
       for (const pod of stopped) if (pod?.setting === 'standbyOf') topology.order(pod.ordinal, { order: action });
-    } else if (syncedAt !== undefined && site.record.syncedAt === undefined && !this.request) {
+    } else if (syncedAt !== undefined && site.record.syncedAt === undefined && !this.request && !site.isRestoring) {
       this.save(site, { ...site.record, syncedAt });
     } else if (action === 'replicate' && peer && !this.source) this.replicate(peer);
   }

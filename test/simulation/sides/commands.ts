@@ -56,9 +56,13 @@ export function restore(world: World, topology: Topology, before = () => {}): vo
   const send = (order: UnsignedOrder) => {
     before();
     for (let round = 0; round < 3; round++) topology.step();
-    topology.orderHead(order);
+    return topology.orderHead(order);
   };
-  const isReadOnly = !topology.master && newestWriter(topology.statuses)?.role !== 'active';
+  const began = newestWriter(topology.statuses);
+  const isReadOnly = !topology.master && began?.role !== 'active';
+  const peer = world.bridges.get(topology)?.status.peer;
+  if (isReadOnly && peer?.record.role === 'active' && peer.hasMaster)
+    throw new Refused('The other site accepts writes.');
   topology.order(topology.master?.ordinal ?? topology.head ?? -1, { order: 'restore', source, keys });
   send({ order: 'replace', keys, file: 'dump.rdb' });
   send({ order: 'attach', host: 'job', port: 1, source, discard: true });
@@ -68,7 +72,8 @@ export function restore(world: World, topology: Topology, before = () => {}): vo
     send({ order: 'record', load: { source, state: 'complete' } });
     // The restore of a read-only topology is a forced promotion.
     if (isReadOnly) world.allowTwoWriters();
-    send({ order: 'promote', offset: 0 });
+    const { writer } = send({ order: 'promote', offset: 0 });
+    if (began && writer && writer.version > began.version + 1) around.violate('a restore has undone a fence');
     around.count(`a restore replaces the data of ${isReadOnly ? 'a read-only' : 'an active'} topology`);
   } finally {
     if (topology.link === backup) topology.link = undefined;

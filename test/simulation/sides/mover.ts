@@ -245,6 +245,7 @@ export class Mover {
     const copy = isReceiving ? topology : this.server;
     let ownership = before;
     let position: Data['position'];
+    const writerId = (isReceiving ? this.server : topology).data.position?.replicationId;
     const drain = () => {
       if (!this.isInSync) throw new Refused('The two sides are not in sync.');
       this.forward();
@@ -271,7 +272,8 @@ export class Mover {
       },
       commit: () => {
         this.session = undefined;
-        return store.commit(ownership, (position ?? copy.data.position)?.offset ?? 0, position?.replicationId);
+        const verified = position && { follows: position.replicationId, verifiedIn: writerId };
+        return store.commit(ownership, (position ?? copy.data.position)?.offset ?? 0, verified);
       },
       open: () => {
         if (isReceiving) topology.step();

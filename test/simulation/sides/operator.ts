@@ -24,6 +24,7 @@ const ADVICE: Readonly<Record<string, readonly [RegExp, Action]>> = {
     /'cdkrs cutover( --back)?( --force)?'/,
     (world, _, [, back, force]) => cutOver(world, { to: back ? 'source' : 'target', force: force !== undefined }),
   ],
+  'stop the writes to an external Redis': [/Stop all writes to (source|target)\b/, stopWritesAndChoose],
   'choose a site': [/disaster-recovery.md#rejoin-a-site/, chooseSite],
   'choose a side': [/migration.md#choose-which-side-to-keep/, chooseSide],
   'align the passwords': [
@@ -90,6 +91,11 @@ function findOtherSite(world: World): void {
   world.stopFeeder(west);
   for (const ordinal of west.pods.keys()) west.loseVolume(ordinal);
   west.setting = 'nothing';
+}
+
+function stopWritesAndChoose(world: World, site: Topology, [, name]: readonly string[]): void {
+  (name === 'source' ? world.source : world.target).release();
+  chooseSite(world, site);
 }
 
 function chooseSite(world: World, site: Topology): void {

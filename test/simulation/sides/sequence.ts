@@ -50,6 +50,7 @@ const OF_SITES: Events = [
   [2, 'follow', (world, site) => sendToBridge(world, site, 'follow')],
   [2, 'only the promotion of a switch arrives', (world, site) => sendToBridge(world, site, 'promote')],
   [2, 'only the demotion of a switch arrives', (world, site) => sendToBridge(world, site, 'demote')],
+  [2, 'the other site is promoted during a restore', promoteDuringRestore],
   [1, 'two users start opposite switches', promoteBoth],
 ];
 
@@ -121,6 +122,20 @@ async function recover(world: World): Promise<void> {
 function forcePromotion(world: World, site: Topology): void {
   sendToBridge(world, site, 'force-promote');
   world.allowTwoWriters();
+}
+
+function promoteDuringRestore(world: World, site: Topology): void {
+  const other = world.otherSite(site);
+  restore(world, site, () => {
+    if (!world.around.random.chance(0.4)) return;
+    forcePromotion(world, other);
+    for (const topology of [other, other, site]) {
+      const bridge = world.bridges.get(topology);
+      bridge?.poll();
+      bridge?.step();
+      topology.step();
+    }
+  });
 }
 
 /** Both bridges decide before either of them polls again. */

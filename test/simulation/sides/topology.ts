@@ -1,4 +1,5 @@
 import { headAmong, type IncarnationStatus, type OrderReply } from '../../../src/contract/receiving.js';
+import { newestWriter, type WriterRecord } from '../../../src/contract/writer.js';
 import type {
   AgentReport,
   ObservedAgent,
@@ -82,6 +83,11 @@ export class Topology implements Side {
     const { version, pods } = this;
     if (this.replies?.version !== version) this.replies = { version, statuses: pods.map((pod) => pod?.driver.status) };
     return this.replies.statuses;
+  }
+
+  /** The newest record on any volume, whether or not its pod runs. */
+  get writer(): WriterRecord | undefined {
+    return newestWriter(this.volumes.map(({ record }) => record));
   }
 
   /** The ordinal of the head, as a client of the agents determines it. */

@@ -76,10 +76,13 @@ export class World {
   /** Applies the file of `east`, and prunes its mover or bridge. The servers then restart one at a time. */
   apply(setting: Setting): void {
     const { east, west } = this;
+    // If neither the file nor the volumes name the other site, `east` is a new topology.
+    this.areSitesForced ||= east.setting === 'standbyOf' && setting !== 'standbyOf' && !east.writer;
     east.setting = setting;
     for (const external of [this.source, this.target]) {
-      // A migration that is abandoned before its cutover leaves two unrelated databases.
-      if (external !== this.external && !external.hasTakenOver) external.release();
+      // A migration that is removed before its cutover, or after a forced one, leaves two unrelated databases.
+      const isForcedBack = this.forced.has(external) && east.writer?.role === 'active';
+      if (external !== this.external && (!external.hasTakenOver || isForcedBack)) external.release();
     }
     this.stopFeeder(east);
     this.startFeeder(east);

@@ -31,6 +31,12 @@ test.each([
     "the load of old failed: key 'a' was refused",
   ],
   ['a missing head', judged({ head: undefined }), 'healthy', 'no server has been elected'],
+  [
+    'a feeder that has just been removed',
+    judged({}, { 0: { ...HEAD, linkUp: false } }),
+    'unhealthy',
+    'no mover or restore',
+  ],
   ['a missing feeder', judged({ attached: false }), 'unhealthy', 'no mover or restore Job is connected'],
   [
     'an interrupted restore in place',

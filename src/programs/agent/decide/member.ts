@@ -32,6 +32,7 @@ import { mayLoseOnlyCopy } from './forced-promotion.js';
 import type { AgentReport, ObservedState, ServerCondition } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { hasDiscardedData, storedData } from './position.js';
+import { withRestoredData } from './receiving/restore.js';
 import { adoptSentinelFailover, decideRecovery, epochOnVolume } from './recovery.js';
 import { addressOf, isWritable, peerReports } from './reports.js';
 import { decideRole, hasTakenRole, infoInRole, type RoleMemory } from './role.js';
@@ -223,10 +224,10 @@ function sealedPosition(observed: ObservedState, member: Member, memory: RoleMem
   const { record, ordinal } = member;
   const { state, run } = observed.server;
   const stored = storedPosition(record, ordinal, storedData(observed));
-  if (state === 'waiting') return stored;
+  if (state === 'waiting') return withRestoredData(observed, stored);
   const info = infoInRole(observed, memory, role);
   if (!info || run === undefined || hasDiscardedData(observed)) return undefined;
-  return memoryPosition(record, ordinal, { run, info }) ?? stored;
+  return withRestoredData(observed, memoryPosition(record, ordinal, { run, info }) ?? stored);
 }
 
 /** Reads the running server's AOF if another server has restarted. Their positions are comparable only as files. */

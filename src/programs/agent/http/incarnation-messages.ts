@@ -4,6 +4,7 @@ import {
   type IncarnationStatus,
   type LoadRecord,
   MAX_ORDER_BYTES,
+  type MissedRestore,
   PHASES,
   type ReceiveOrder,
   type ReplacedData,
@@ -94,6 +95,7 @@ function parseLoad(value: unknown): LoadRecord {
     source: text(fields, 'source'),
     state: oneOf(fields, 'state', LOAD_STATES),
     ...(fields.problem !== undefined && { problem: text(fields, 'problem') }),
+    ...(fields.verifiedIn !== undefined && { verifiedIn: text(fields, 'verifiedIn', ID) }),
     ...(fields.replaces !== undefined && { replaces: parseReplaced(fields.replaces) }),
   };
 }
@@ -106,7 +108,16 @@ function parseReplaced(value: unknown): ReplacedData {
     epoch: integer(fields, 'epoch', 0),
     ...(fields.keys !== undefined && { keys: integer(fields, 'keys', 0) }),
     ...(dump && { dump: { server: integer(dump, 'server', 0), file: text(dump, 'file', DUMP_FILE) } }),
+    ...(fields.writer !== undefined && { writer: parseWriter(fields.writer) }),
+    ...(fields.missed !== undefined && { missed: parseMissed(fields.missed) }),
   };
+}
+
+function parseMissed(value: unknown): MissedRestore {
+  const fields = object(value);
+  const { servers } = fields;
+  if (!Array.isArray(servers) || !servers.every(Number.isInteger)) throw new Error("'servers' must list ordinals");
+  return { servers, epoch: integer(fields, 'epoch', 0) };
 }
 
 function parseWriter(value: unknown): WriterRecord {
@@ -119,6 +130,7 @@ function parseWriter(value: unknown): WriterRecord {
     ...(fields.migration !== undefined && { migration: parseMigration(fields.migration) }),
     ...(fields.isPending === true && { isPending: true }),
     ...(fields.follows !== undefined && { follows: text(fields, 'follows', ID) }),
+    ...(fields.verifiedIn !== undefined && { verifiedIn: text(fields, 'verifiedIn', ID) }),
     ...(fields.syncedAt !== undefined && { syncedAt: integer(fields, 'syncedAt', 0) }),
     ...(fields.isForced === true && { isForced: true }),
   };

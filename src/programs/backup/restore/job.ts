@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { InPlaceRequest } from '../../../contract/backup.js';
 import { type IncarnationStatus, isRestoring, RESTORING } from '../../../contract/receiving.js';
 import { whyNotReplace } from '../../../contract/replacement.js';
+import { newestWriter } from '../../../contract/writer.js';
 import { FeedServer, type FeedServerOptions } from '../../replication/feed-server.js';
 import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../../replication/receiving-topology.js';
@@ -50,6 +51,8 @@ const MAX_ATTEMPTS = 5;
 const CONNECT_TIMEOUT_MS = 30_000;
 const STATUS_POLL_MS = 250;
 const SOURCE_PREFIX = 'restore: ';
+const STOPPED =
+  "The restore was stopped, because the other site is active. This site stays read-only, and may hold a part of the backup. Run 'cdkrs status'.";
 
 /** Thrown if the topology's current state does not allow this restore. */
 class RestoreRefused extends Error {}
@@ -75,6 +78,8 @@ class RestoreJob {
   private readonly source: string;
   private backup?: Loadable;
   private hasAttached = false;
+  /** The status of the head when this Job last found its in-place restore running. */
+  private restoring?: IncarnationStatus;
   /**
    * The result to report. It is set before the promotion is requested, because the reply to that request can get lost.
    */
@@ -86,10 +91,12 @@ class RestoreJob {
   }
 
   async attempt(): Promise<RestoreResult> {
-    const topology = new ReceivingTopology(this.options.topology);
+    const topology = new ReceivingTopology(this.options.topology, this.options.replace?.id);
     const status = await this.waitUntilSettled(topology);
     if (status.phase === 'active') return this.resultWhenActive(status);
     if (isRestoring(status) && !this.options.replace) throw new RestoreRefused(RESTORING);
+    if (!isRestoring(status) && this.options.replace) throw new RestoreRefused(STOPPED);
+    if (isRestoring(status)) this.restoring = status;
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
     if (isOtherLoad && this.hasAttached)
@@ -115,6 +122,8 @@ class RestoreJob {
       Promise.all(servers.map((_, ordinal) => topology.status(ordinal).catch(() => undefined))),
       Promise.all(servers.map((server) => queryInfo(server).catch(() => undefined))),
     ]);
+    if (this.restoring && !isRestoring({ ...this.restoring, writer: newestWriter(statuses) }))
+      throw new RestoreRefused(STOPPED);
     const candidates = [...statuses.keys()].filter((ordinal) => statuses[ordinal]?.id === request.id);
     const hasBegun = statuses.some((status) => status?.load?.replaces?.id === request.id);
     if (hasBegun && candidates.length <= servers.length / 2) return;
@@ -122,7 +131,7 @@ class RestoreJob {
     const isLeader = (at: number) => infos[at]?.get('role') === 'master' || statuses[at]?.head === at;
     const ordinal = candidates.find(isLeader) ?? candidates[0];
     if (ordinal === undefined)
-      throw new RestoreRefused(`The topology no longer has the data set ${request.id}, so it was not changed.`);
+      throw new RestoreRefused(`The topology no longer has the data set ${request.id}. Run 'cdkrs status'.`);
     this.backup ??= await this.options.find();
     const [info, server] = [infos[ordinal], servers[ordinal]];
     const keys = keysOf(this.backup, request);
@@ -172,7 +181,7 @@ class RestoreJob {
       // The agents abandon a restore that a failover has overtaken, so it may have to begin again.
       if (replace) await this.stopWrites(topology, replace);
       try {
-        const status = await topology.findHead(replace?.id);
+        const status = await topology.findHead();
         if (status.phase === 'active') return status;
         const servers = isRestoring(status) ? [topology.head()] : this.options.topology.servers;
         await Promise.all(servers.map((server) => query(server, 'PING')));

@@ -1,6 +1,6 @@
 import { whyNotReplace } from '../../../contract/replacement.js';
 import { claimOf, dataOfSite, type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
-import { newPair, outranks } from '../../../contract/writer.js';
+import { movedTo, newPair, outranks } from '../../../contract/writer.js';
 import { fenced, following, riskOfFollowing, type SiteChange } from './routine.js';
 
 /**
@@ -33,6 +33,7 @@ const BOTH_ACTIVE =
  * |---|---|---|
  * | `demote` | This site is active, and the standby is not ready | Refuse |
  * | `demote` | This site is active, and the standby is ready | Become `demoted`, and raise the term |
+ * | `demote` | Both sites are read-only, and a cutover has moved this site's writes to an external Redis | Refuse |
  * | `demote` | Both sites are read-only, and this site's term is not the higher one | Raise the term |
  * | `promote` | The other site is still active, or its term is not the higher one | Wait |
  * | `promote` | This site lacks some of the other site's writes | Wait |
@@ -41,7 +42,7 @@ const BOTH_ACTIVE =
  * | `force-promote` | In any other case | Become `active`, and raise the term |
  * | `follow` | The other site is not active, or is about to be fenced (made read-only) | Refuse |
  * | `follow` | The other site is empty, and this site has keys | Refuse |
- * | `follow` | This site is active | Become `fenced` |
+ * | `follow` | This site is active, or its restore is unfinished | Become `fenced` |
  * | `follow` | This site is read-only | Save a dump, then become `standby` |
  *
  * @param now in ms since 1970
@@ -73,10 +74,13 @@ export function decideRequest(
 }
 
 function demote(site: SiteStatus, peer: SiteStatus, now: number): RequestStep {
-  const { version, ...record } = site.record;
+  // A record names only one other side. Otherwise the higher term would count as a cutover of an abandoned migration.
+  const { version, migration, isPending, ...record } = site.record;
   const term = nextTerm(site, peer);
   if (record.role !== 'active') {
     if (peer.record.role === 'active' || record.term > peer.record.term) return finish('This site is read-only.');
+    const external = movedTo(site.record);
+    if (external) return refuse(`A cutover has moved the writes to ${external}.`);
     return save('Raising the term.', { ...record, term, pair: pairOf(site, peer, now) });
   }
   const isFollowed = peer.record.role === 'standby' && peer.record.follows === site.id;
@@ -89,7 +93,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
   const { role, follows } = site.record;
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
-  const isFollowing = role === 'standby' && follows === peer.id && !riskOfFollowing(site, peer);
+  const isFollowing = role === 'standby' && follows === peer.id && !site.isRestoring && !riskOfFollowing(site, peer);
   if (isFollowing) return finish("This site is the standby. 'cdkrs status' shows when it is in sync.");
   const refusal = whyNotReplace({ kept: dataOfSite('the other site', peer), destroyed: dataOfSite('this site', site) });
   if (refusal) return refuse(refusal);
@@ -98,6 +102,7 @@ function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestSt
       return refuse("The other site is about to be fenced (made read-only). Check it with 'cdkrs status'.");
     return save('Stopping writes.', fenced(site, peer));
   }
+  if (site.isRestoring) return save('Stopping the restore.', fenced(site, peer));
   if (site.hasMaster) return wait('Waiting for the master to stop accepting writes.');
   const text = "Replacing this site's data with a copy from the other site.";
   return { do: 'save', text, record: following(site, peer), replace: { keys: peer.keys, skipDump } };

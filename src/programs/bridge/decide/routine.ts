@@ -1,3 +1,4 @@
+import { RESTORING } from '../../../contract/receiving.js';
 import { type BridgeState, claimOf, includesPosition, lastSecond, type SiteStatus } from '../../../contract/site.js';
 import { movedTo, newPair, outranks, type WriterClaim, type WriterRecord } from '../../../contract/writer.js';
 
@@ -39,6 +40,8 @@ const MAX_LOST_SECONDS = 5;
  *
  * | Condition | Action |
  * |---|---|
+ * | A restore of this site is unfinished, and the other site is active and takes precedence | Become `fenced`, which ends the restore |
+ * | A restore of this site is unfinished | Wait |
  * | This site is active, and has not stored its role yet | Store the role `active` and a new pair |
  * | Both sites are active, and the other site takes precedence | Become `fenced` (read-only) |
  * | Both sites are active, and the other site does not take precedence | Report a split brain |
@@ -51,8 +54,19 @@ const MAX_LOST_SECONDS = 5;
  * @param peer undefined if the other site cannot be reached
  */
 export function decideRoutine(site: SiteStatus, peer: SiteStatus | undefined, input: RoutineInput): RoutineStep {
-  if (site.record.role !== 'active') return whileReadOnly(site, peer);
-  return whileActive(site, peer ? claimOf(peer) : input.claim, input);
+  const claim = peer ? claimOf(peer) : input.claim;
+  if (site.isRestoring) return whileRestoring(site, claim, peer?.hasMaster !== false);
+  return site.record.role === 'active' ? whileActive(site, claim, input) : whileReadOnly(site, peer);
+}
+
+/** A read-only site may be restored only while the other site accepts no writes, and has not been promoted since. */
+function whileRestoring(site: SiteStatus, peer: WriterClaim | undefined, mayPeerWrite: boolean): RoutineStep {
+  const wait = { state: 'starting', text: RESTORING } as const;
+  if (peer?.record.role !== 'active') return wait;
+  const { role, term } = site.record;
+  const yields = role === 'active' ? !outranks(claimOf(site), peer) : mayPeerWrite || peer.record.term > term;
+  if (!yields) return wait;
+  return { state: 'blocked', text: 'The other site is active, so the restore is stopped.', save: fenced(site, peer) };
 }
 
 function whileActive(site: SiteStatus, peer: WriterClaim | undefined, { isPeerLost, now }: RoutineInput): RoutineStep {
@@ -109,11 +123,14 @@ function adviseOnPromotion(site: SiteStatus, peer: SiteStatus): string {
  */
 function adviseOnConflict(site: SiteStatus, peer: SiteStatus): string {
   if (peer.keys === 0) return "To use this site's data, run 'cdkrs promote --force' on this site.";
+  const choose = 'Choose which data to keep: see docs/disaster-recovery.md#rejoin-a-site.';
+  const external = movedTo(site.record);
+  if (external) return `Stop all writes to ${external}, to which a cutover has moved this site's writes. ${choose}`;
   const isChosen = site.record.role !== 'standby' || peer.record.term > site.record.term;
   if (isChosen && sharedSecond(site, peer) > 0) {
     return "To keep a dump of this site's data and then replace it, run 'cdkrs follow' on this site.";
   }
-  return 'Choose which data to keep: see docs/disaster-recovery.md#rejoin-a-site.';
+  return choose;
 }
 
 /**

@@ -27,9 +27,10 @@ export function whyNotReceive(
   writer: Info,
 ): string | undefined {
   const recorded = { replicationId: load?.source ?? '', offset: Number.POSITIVE_INFINITY };
-  if (sides.keys === 0 || [recorded, ...positions].some((position) => includesHistory(writer, position)))
-    return undefined;
-  const problem = load ? 'has restarted or was replaced' : `may lack the last writes of the ${sides.side}`;
+  const isCopy = load && (!load.verifiedIn || positions.some(({ replicationId }) => replicationId === load.verifiedIn));
+  const known = isCopy ? [recorded, ...positions] : positions;
+  if (sides.keys === 0 || known.some((position) => includesHistory(writer, position))) return undefined;
+  const problem = isCopy ? 'has restarted or was replaced' : `may lack the last writes of the ${sides.side}`;
   return `The ${otherSide(sides.side)} ${problem}. ${advise(sides, { isComplete: load?.state === 'complete' })}`;
 }
 

@@ -57,7 +57,7 @@ export function ownershipOf(agents: readonly (AgentState | undefined)[], migrati
   const stored = newestWriter(members);
   const holders = members.filter(({ writer }) => !stored || isSameWriter(stored, writer));
   const isActive = holders.some(({ phase }) => phase === 'active');
-  if (!isMajority(holders) || (!isActive && holders.some(({ phase }) => phase !== 'receiving'))) {
+  if (!isMajority(holders) || !(isActive || isReadOnly(members, holders))) {
     return unknown('The topology is starting, or is changing its role.');
   }
   if (members.some(isRestoring) || (stored?.role === 'active' && !isActive))
@@ -88,6 +88,11 @@ export function ownershipOf(agents: readonly (AgentState | undefined)[], migrati
   return { kind: 'known', id, record, isReceiving: !isActive, origin, head, witnesses };
 }
 
+/** A member that has not copied a demotion yet may be the master, so the topology is not read-only until it has. */
+function isReadOnly(members: readonly AgentState[], holders: readonly AgentState[]): boolean {
+  return holders.every(({ phase }) => phase === 'receiving') && members.every(({ phase }) => phase !== 'active');
+}
+
 function unknown(reason: string): Ownership {
   return { kind: 'unknown', reason };
 }
@@ -100,11 +105,11 @@ export function aborted({ isPending: _, ...record }: MoverRecord): MoverRecord {
   return { ...record, version: record.version + 1 };
 }
 
-/**
- * Returns the record after a cutover.
- * @param follows the replication ID of the external Redis, if that side takes over and has all of the topology's writes
- */
-export function committed(record: MoverRecord, follows?: string): MoverRecord {
+/** The replication IDs of the external Redis and of the topology, once a cutover has verified that their data is equal. */
+export type VerifiedCopy = Pick<WriterRecord, 'follows' | 'verifiedIn'>;
+
+/** Returns the record after a cutover. */
+export function committed(record: MoverRecord, { follows, verifiedIn }: VerifiedCopy = {}): MoverRecord {
   const { version, term, role, migration } = record;
   if (role !== 'active') return { ...promoted(record), migration };
   return {
@@ -113,5 +118,6 @@ export function committed(record: MoverRecord, follows?: string): MoverRecord {
     term: term + 1,
     migration,
     follows,
+    verifiedIn,
   };
 }

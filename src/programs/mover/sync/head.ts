@@ -89,8 +89,9 @@ export class ReceivingFollower implements Follower {
     while (Number((await queryInfo(this.endpoint)).get('slave_repl_offset')) < offset) await this.task.sleep(2);
   }
 
-  async verify(): Promise<void> {
-    await this.head.topology.verify({ position: await this.position(), errors: 0 }, { signal: this.task.signal });
+  async verify(needsOnlyMajority = false): Promise<void> {
+    const options = { signal: this.task.signal, needsOnlyMajority };
+    await this.head.topology.verify({ position: await this.position(), errors: 0 }, options);
   }
 
   /** Returns 0, because replicas do not evict keys. */
@@ -124,9 +125,12 @@ export class ReceivingFollower implements Follower {
     if (errors > 0) throw new NeedsTranslation(failure);
   }
 
-  /** Waits until all servers have loaded the initial copy of the data, and records the result. */
-  async complete(sync: Sync): Promise<void> {
-    await this.verify().catch(async (error: Error) => {
+  /**
+   * Waits until the servers have loaded the initial copy of the data, and records the result.
+   * @param needsOnlyMajority whether the remaining servers may load the copy later. A cutover still waits for them.
+   */
+  async complete(sync: Sync, needsOnlyMajority: boolean): Promise<void> {
+    await this.verify(needsOnlyMajority).catch(async (error: Error) => {
       if (!(error instanceof InvalidCopy)) throw error;
       await this.record('failed', error.message);
       throw new NeedsTranslation(error.message);

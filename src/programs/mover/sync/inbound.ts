@@ -87,7 +87,7 @@ export class Inbound {
       this.seen = sync.offset === undefined ? undefined : { replicationId: headLink.source, offset: sync.offset };
     });
     const follower = new ReceivingFollower(this.head, headLink, task);
-    await follower.complete(sync);
+    await follower.complete(sync, options.isDiscarded);
     return { sync, follower };
   }
 

@@ -20,6 +20,7 @@ const restartedFrom = (second: number): SiteChanges => ({
 const EMPTIED = { ...RESTARTED, heartbeats: [] };
 const DEMOTED = { role: 'demoted', term: 2, follows: 'west', syncedAt: 1 } as const;
 const PROMOTED = { role: 'active', term: 2, follows: undefined } as const;
+const RESTORING = { isRestoring: true, hasMaster: false };
 const DOWN = { servers: 0, hasMaster: false, keys: 0 };
 const NEW = {
   version: 0,
@@ -41,6 +42,10 @@ test.each<[string, SiteStatus, SiteStatus | undefined, string]>([
   ],
   ['an active site without its standby', east(), undefined, 'active'],
   ['an active site that meets a higher term', east(), west(PROMOTED), 'blocked: save fenced 2'],
+  ['a restoring site and its standby', east(RESTORING), west(), 'starting'],
+  ['a restoring site that meets a higher term', east(RESTORING), west(PROMOTED), 'blocked: save fenced 2'],
+  ['a restoring standby that meets a writable site', west(RESTORING), east(), 'blocked: save fenced 1'],
+  ['a restoring standby whose active site is down', west(RESTORING), east(DOWN), 'starting'],
   ['a higher term of a newer pair', east(), west({ ...PROMOTED, pair: 'Q' }), 'split-brain'],
   ['a lower term of an older pair', west({ ...PROMOTED, pair: 'Q' }), east(), 'blocked: save fenced 2'],
   [
@@ -220,4 +225,13 @@ test('the other site replicates from a replica that can continue its stream, and
   expect(chooseReplica([master, reconnecting, fresh], at(50), true)).toBeUndefined();
   expect(chooseReplica([master, reconnecting, fresh], at(50), false)).toBe(2);
   expect(chooseReplica([master, reconnecting, undefined], at(50), false)).toBeUndefined();
+});
+
+test('a demotion forgets an abandoned migration, and is refused after a cutover', () => {
+  const migration = { direction: 'from', external: 'source', id: 'A', startTerm: 0 } as const;
+  const demote = (term: number) =>
+    decideRequest({ command: 'demote' }, east({ ...NEW, term, migration }), west({ ...NEW, term }), 0);
+  expect(demote(0)).toMatchObject({ do: 'save', record: { term: 1 } });
+  expect(demote(0)).not.toHaveProperty('record.migration');
+  expect(demote(1)).toEqual({ do: 'refuse', text: 'A cutover has moved the writes to source.' });
 });

@@ -11,7 +11,7 @@ export const at = (offset: number, replicationId = 'stream') => ({ replicationId
 export function siteStatus(id: 'east' | 'west', changes: SiteChanges = {}): SiteStatus {
   const defaults =
     id === 'east' ? { role: 'active' as const } : { role: 'standby' as const, follows: 'east', syncedAt: 1 };
-  const { version, role, term, pair, follows, syncedAt, isForced, ...status } = {
+  const { version, role, term, pair, follows, syncedAt, isForced, migration, ...status } = {
     version: 1,
     term: 1,
     pair: 'P',
@@ -22,7 +22,7 @@ export function siteStatus(id: 'east' | 'west', changes: SiteChanges = {}): Site
   return {
     version: 1,
     id,
-    record: { version, role, term, pair, follows, syncedAt, isForced },
+    record: { version, role, term, pair, follows, syncedAt, isForced, migration },
     servers: 3,
     hasMaster: role === 'active',
     isSettled: true,

@@ -23,7 +23,7 @@ import {
 } from './order-steps.js';
 import { save } from './phase.js';
 import { executeReplace, replacedKeys, whyNotReplaceLocal } from './replace.js';
-import { beginRestore } from './restore.js';
+import { beginRestore, withMissed } from './restore.js';
 import { headOf, isAttached, isPastReceiving, type ReceivingState, unconfirmedMembers } from './state.js';
 import { asPromoting, executeWriterOrder, isWriterOrder } from './writer-orders.js';
 
@@ -108,10 +108,12 @@ function whyNotImport(observed: ReceivingState, record: IncarnationRecord, order
   if (active) return `The member at ${active} is active, so it may hold live data that an import would replace.`;
   const { writer } = record;
   const site = isSiteRecord(writer) ? writer : undefined;
-  // A promotion is final once two members have recorded it, and an earlier head may have begun one.
+  // A promotion is final once a majority of the servers has recorded it, and an earlier head may have begun one.
+  const { servers } = observed.plan;
+  const unconfirmed = unconfirmedMembers(observed).filter((address) => servers.includes(address));
   const isExempt = isRestoring(record) ? order.order !== 'attach' : site !== undefined;
-  if (!isExempt && record.load?.state === 'complete' && unconfirmedMembers(observed).length > 1) {
-    return 'Several members do not reply, so the topology may already have been promoted.';
+  if (!isExempt && record.load?.state === 'complete' && unconfirmed.length > servers.length / 2) {
+    return 'Most servers do not reply, so the topology may already have been promoted.';
   }
   if (isRestoring(record)) return order.order === 'attach' && !order.discard ? RESTORING : undefined;
   if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
@@ -157,14 +159,20 @@ function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
 
 /**
  * Holds an order until no other server records the import as complete, if the head does not. Any server can become the
- * head, and must not take partial data for a complete copy.
+ * head, and must not take partial data for a complete copy. A pod that is down receives no partial data, so a minority of
+ * such pods is not awaited.
  */
 function awaitIncompleteLoad(context: OrderContext, order: ReceiveOrder): OrderStep | undefined {
   const { observed, record, memory } = context;
   if (record.load?.state === 'complete' || memory.command) return undefined;
+  const { peers } = observed.incarnation;
+  const silent = otherServers(observed).filter((address) => !peers.has(address));
+  const head = freshInfo(localServer(observed), context.receivedAt);
+  const mayReceive = (address: string) =>
+    !head || silent.length >= observed.plan.servers.length / 2 || head.replicas.some((one) => one.address === address);
   const behind = otherServers(observed).find((address) => {
-    const peer = observed.incarnation.peers.get(address);
-    return peer ? peer.record.load?.state === 'complete' : !isRestoring(record);
+    const peer = peers.get(address);
+    return peer ? peer.record.load?.state === 'complete' : !isRestoring(record) && mayReceive(address);
   });
   if (behind === undefined) return undefined;
   const ordinal = observed.plan.servers.indexOf(behind);
@@ -212,26 +220,33 @@ function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
   if (!info || isAttached(observed, info)) return poll(memory, 'detaching from the feeder');
   const problem = whyBehind(observed, info, order.offset, receivedAt);
   if (problem) return reply(order, problem);
-  return { ...save(asPromoting(observed, { ...record, promotedOffset: order.offset }), 'feeder-request'), memory };
+  const load = withMissed(observed, record.load, serversBehind(observed, info, order.offset, receivedAt));
+  const promoting = asPromoting(observed, { ...record, load, promotedOffset: order.offset });
+  return { ...save(promoting, 'feeder-request'), memory };
 }
 
 /**
  * Returns why a server has not reached `offset`, or undefined if all have. Every server must hold all imported data,
  * because any of them may be elected if the head fails during the promotion. For an in-place restore, a majority is
- * enough: its offsets start above those of the old data, so an election prefers a server with the new data.
+ * enough, because the record then ranks those servers above the others (see `withRestoredData`).
  */
 function whyBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): string | undefined {
   const { plan, incarnation } = observed;
   if (head.loading || head.offset < offset) return `The head has not reached offset ${offset}.`;
+  const behind = serversBehind(observed, head, offset, since);
+  const [first] = behind;
+  if (first === undefined || (isRestoring(incarnation.record) && behind.length < plan.servers.length / 2))
+    return undefined;
+  return `Server ${first} is not in sync at offset ${offset}.`;
+}
+
+function serversBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): number[] {
   const behind = otherServers(observed).filter((address) => {
     const info = freshInfo(observed.servers.get(address), since);
     const isListed = head.replicas.some((replica) => replica.address === address && replica.online);
     return !isListed || !info || !isInSync(info) || info.offset < offset || info.priority <= 0;
   });
-  const [first] = behind;
-  if (first === undefined || (isRestoring(incarnation.record) && behind.length < plan.servers.length / 2))
-    return undefined;
-  return `Server ${plan.servers.indexOf(first)} is not in sync at offset ${offset}.`;
+  return behind.map((address) => observed.plan.servers.indexOf(address));
 }
 
 function isInSync({ linkUp, syncing, loading }: ServerInfo): boolean {

@@ -55,7 +55,7 @@ export function decideManualPromotion(observed: ReceivingState, record: Incarnat
   if (!observed.isHead || !info || info.loading) return wait;
   if (isAttached(observed, info)) return { ...wait, orders: [{ do: 'set-feeder' }] };
   // The operator has ended any migration, so the mover must no longer treat the external Redis as a copy.
-  const writer = record.writer && { ...record.writer, migration: undefined };
+  const writer = record.writer && { ...record.writer, migration: undefined, isPending: undefined };
   return save(asPromoting(observed, { ...record, writer }), 'manual-promotion');
 }
 

@@ -1,8 +1,15 @@
 // An in-place restore makes a running topology read-only, and gives it a new data set ID. From then on, it is an import
 // like any other. Each server keeps its old data until a full sync has delivered the new data.
 
-import { type IncarnationRecord, isRestoring, type ReplacedData } from '../../../../contract/receiving.js';
+import {
+  type IncarnationRecord,
+  isRestoring,
+  type LoadRecord,
+  type ReplacedData,
+} from '../../../../contract/receiving.js';
 import { isMajority } from '../../protocol/membership.js';
+import type { Position } from '../../protocol/position.js';
+import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import { recentReports } from '../reports.js';
 import { freshInfo, localServer } from '../views.js';
@@ -33,7 +40,7 @@ export function beginRestore(context: OrderContext, order: OrderOf<'restore'>): 
   const keys = info?.loading ? undefined : info?.keys;
   const refusal = whyNotReplaceLocal(order.keys, keys);
   if (refusal) return reply(order, refusal);
-  const replaces = { id: order.id, epoch: epochRecord.term.epoch, keys };
+  const replaces = { id: order.id, epoch: epochRecord.term.epoch, keys, writer: record.writer };
   const load = { source: order.source, state: 'loading', replaces } as const;
   return { ...save(asRestoring(record, { id: incarnation.unusedId, load }), 'restore-started'), memory: {} };
 }
@@ -43,7 +50,8 @@ export function beginRestore(context: OrderContext, order: OrderOf<'restore'>): 
  *
  * | Condition | Action |
  * |---|---|
- * | A server is restoring this pod's data set, and is the head, or no master has been elected since it began | Join the restore |
+ * | The head is restoring | Join the restore |
+ * | A server is restoring this pod's data set, and no master has been elected since it began | Join the restore |
  * | A majority of the servers is restoring | Join the restore |
  * | This pod is restoring, but a master of a later epoch has another data set | Abandon the restore |
  * | This pod has only a Sentinel and is restoring, but a majority of the servers has another data set | Abandon the restore |
@@ -72,6 +80,28 @@ export function withoutReplacedPeers(observed: ReceivingState): ReceivingState {
   return { ...observed, incarnation: { ...observed.incarnation, peers: joined } };
 }
 
+/** Returns the load to store with a promotion, which `servers` have missed. */
+export function withMissed({ epochRecord }: ReceivingState, load: LoadRecord, servers: readonly number[]): LoadRecord {
+  if (!load.replaces) return load;
+  const missed = servers.length > 0 ? { servers, epoch: epochRecord?.term.epoch ?? 0 } : undefined;
+  return { ...load, replaces: { ...load.replaces, missed } };
+}
+
+/**
+ * Returns the local server's position, raised above that of every server that has missed the last restore.
+ *
+ * **Invariant: after a restore, restored data outranks replaced data in every election.** Files cannot show that, because
+ * a snapshot never has a mark, and a new append-only file has none until a master writes it. The record can: a server
+ * that loaded the whole backup has every write of the epoch in which the restore ended.
+ */
+export function withRestoredData({ plan, incarnation, data }: ObservedState, position: Position): Position {
+  const { phase, load } = incarnation?.record ?? {};
+  const missed = phase === 'active' ? load?.replaces?.missed : undefined;
+  if (!missed || missed.servers.includes(plan.ordinal) || position.epoch > missed.epoch) return position;
+  const mayLackData = position.epoch === 0 || (!position.stream && (data.outdated || position.repair === 'shortened'));
+  return mayLackData ? position : { ...position, epoch: missed.epoch + 1, wasMaster: undefined };
+}
+
 function asRestoring(record: IncarnationRecord, { id, load }: Partial<IncarnationRecord>): IncarnationRecord {
   return { ...record, phase: 'receiving', id, load, hasReceived: true, promotedOffset: undefined };
 }
@@ -84,7 +114,7 @@ function isCurrent(observed: ReceivingState, peer: IncarnationRecord): boolean {
   const { plan, incarnation, epochRecord } = observed;
   const { id, epoch = -1 } = peer.load?.replaces ?? {};
   const isHead = incarnation.peers.get(plan.servers[headOf(observed) ?? -1] ?? '')?.record === peer;
-  return id === incarnation.record?.id && epochRecord !== undefined && (epochRecord.term.epoch <= epoch || isHead);
+  return isHead || (id === incarnation.record?.id && epochRecord !== undefined && epochRecord.term.epoch <= epoch);
 }
 
 function isOfMajority(observed: ReceivingState, { id, phase }: IncarnationRecord): boolean {

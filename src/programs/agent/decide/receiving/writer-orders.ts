@@ -23,7 +23,7 @@ export function isWriterOrder(order: ReceiveOrder): order is WriterOrder {
  * | `writer` | The pod is `active`, and so is the new role | Store the record |
  * | `writer` | The pod is `active`, and the new role is `demoted` or `fenced` | Enter the phase `receiving` |
  * | `writer` | The pod is the head of a site, and the new role is `active` | Stop replicating, enter `promoting` |
- * | `writer` | The pod is the head of a site or is `receiving` in a migration, and the new role is not `active` | Store the record |
+ * | `writer` | The pod is the head of a site or is `receiving` in a migration, and the new role is not `active` | Store the record, which ends any restore |
  * | `writer` | Otherwise | Refuse |
  * | `allow-start` | Always | Allow the waiting server to start |
  */
@@ -52,6 +52,7 @@ function changeWriter(context: OrderContext, order: OrderOf<'writer'>): OrderSte
     return reply(order, 'Only the agent of the head can change the role of a read-only topology.');
   }
   if (role === 'active') return detach(context, order) ?? store({ ...asPromoting(observed, record), writer });
+  if (record.load?.replaces) return store(asReadOnly(record, writer));
   // The time of the last sync changes every 10 s, which is not worth a line in the log.
   return { ...store({ ...record, writer }), ...(role === record.writer?.role && { log: [] }) };
 }
@@ -76,7 +77,8 @@ function detach(context: OrderContext, order: WriterOrder): OrderStep | undefine
  */
 export function asReadOnly({ id }: IncarnationRecord, writer: WriterRecord): IncarnationRecord {
   const source = writer.migration && writer.follows;
-  const load = source === undefined ? undefined : ({ source, state: 'complete' } as const);
+  const load =
+    source === undefined ? undefined : ({ source, state: 'complete', verifiedIn: writer.verifiedIn } as const);
   return { phase: 'receiving', id, hasReceived: true, load, writer };
 }
 

@@ -31,7 +31,8 @@ test.each([
   ['a cutover', three('active', record({})), FROM, 'topology'],
   ['a promotion that is not final', [agent('promoting'), agent('receiving'), agent('receiving')], FROM, 'unknown'],
   ['a demotion that is not final', [agent('receiving', MOVED_OUT), agent('active'), agent('active')], TO, 'unknown'],
-  ['an agent that has missed a demotion', [agent('active'), ...three('receiving', MOVED_OUT).slice(1)], TO, 'external'],
+  ['an agent that has missed a demotion', [agent('active'), ...three('receiving', MOVED_OUT).slice(1)], TO, 'unknown'],
+  ['a pod that was down during a demotion', [undefined, ...three('receiving', MOVED_OUT).slice(1)], TO, 'external'],
   ['a restore', three('receiving', record({})), FROM, 'unknown'],
   ['another source after the cutover', three('active', record({})), { ...FROM, external: 'other' }, 'independent'],
   ['migrateTo after an earlier migration', three('active', record({})), TO, 'topology'],
@@ -127,4 +128,17 @@ test.each([
   ['a master that restarted empty', { master_replid: 'b' }, false],
 ])('whether %s has every write of a copy', (_, info, expected) => {
   expect(includesHistory(new Map(Object.entries(info)), { replicationId: 'a', offset: 100 })).toBe(expected);
+});
+
+test('a demoted topology is overwritten only if it has had no other master since the cutover', () => {
+  const load = { source: 'external', state: 'complete', verifiedIn: 'before' } as const;
+  const refusal = (replicationId: string) =>
+    whyNotReceive(
+      { side: 'source', keys: 3, writerKeys: 2 },
+      load,
+      [{ replicationId, offset: 1 }],
+      new Map([['master_replid', 'external']]),
+    );
+  expect(refusal('before')).toBeUndefined();
+  expect(refusal('after')).toContain('The target may lack the last writes of the source.');
 });

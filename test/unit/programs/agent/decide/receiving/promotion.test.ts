@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { promoted } from '../../../../../../src/contract/writer.js';
 import { ADDRESSES, observedState } from '../../../../../support/agent/observed-state.js';
 import {
   ACTIVE,
@@ -20,6 +21,7 @@ const MIGRATION = { order: 'writer', writer: { version: 1, role: 'active', term:
 const LOADING = { ...RECEIVING, load: { source: 'old', state: 'loading' } } as const;
 const DETACHED = { 0: { master: HEAD, linkUp: false } };
 const DETACH = 'detach';
+const PLAN = { ...observedState().observed.plan, ordinal: 0, me: HEAD, nearest: HEAD };
 
 describe('a command from the feeder', () => {
   it.each<[string, Scene, string]>([
@@ -42,6 +44,12 @@ describe('a command from the feeder', () => {
       { record: LOADING, peers: [LOADING], order: { order: 'record', load: LOADING.load } },
       'server 2 has not recorded',
     ],
+    [
+      'to record a new load that only a minority has recorded',
+      { record: LOADING, peers: [], order: { order: 'record', load: LOADING.load }, servers: { 0: { replicas: [] } } },
+      'server 1 has not recorded',
+    ],
+    ['while a majority may have been promoted', { peers: [], order: ATTACH }, 'may already have been promoted'],
     ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another data set'],
     ['with a stale nonce', { order: PROMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
     [
@@ -96,6 +104,16 @@ describe('a command from the feeder', () => {
   it.each<[string, Scene, string[]]>([
     ['attach first records the load', { record: RECEIVING, order: ATTACH }, ['save receiving A old loading']],
     ['attach then follows the feeder', { record: LOADING, order: ATTACH }, ['attach']],
+    [
+      'attach does not wait for a pod that is down',
+      { record: LOADING, peers: [LOADING], order: ATTACH, servers: { 0: { replicas: [] } } },
+      ['attach'],
+    ],
+    [
+      'attach works while the pods of a server and of a separate Sentinel are down',
+      { peers: [COMPLETE], order: ATTACH, observed: { plan: { ...PLAN, sentinels: ['10.0.0.9'] } } },
+      ['attach'],
+    ],
     ['attach keeps a complete copy of the same source', { order: ATTACH }, ['attach']],
     [
       'attach discards on request',
@@ -174,4 +192,20 @@ it.each<[string, Scene, string[]]>([
   ['is dropped when the receiving phase ends', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
 ])('a manual promotion %s', (_, scene, orders) => {
   expect(ordersAfter({ record: COMPLETE, observed: { promoteOrdered: true }, ...scene })).toEqual(orders);
+});
+
+describe('an in-place restore', () => {
+  const load = { source: 'backup', state: 'loading', replaces: { id: 'A', epoch: EPOCH - 1 } } as const;
+  const RESTORING = { phase: 'receiving', id: 'R', load } as const;
+
+  it('of the head is joined by a server whose data set ID is outdated', () => {
+    const record = { phase: 'active', id: 'older' } as const;
+    expect(ordersAfter({ ordinal: 1, record, peers: [RESTORING, record] })).toContain(
+      'save receiving R backup loading',
+    );
+  });
+
+  it('leaves the term of an active topology, and an interrupted cutover, as they are', () => {
+    expect(promoted(MIGRATION.writer)).toEqual({ ...MIGRATION.writer, version: 2 });
+  });
 });
