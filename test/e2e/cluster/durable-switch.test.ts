@@ -1,10 +1,12 @@
 // @module-tag long
+
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
 import { objectsOf } from '../../integration/topology/support/rehearsed.js';
 import { check } from '../../support/load/checker.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
+import { within } from './support/environment.js';
 import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -33,15 +35,20 @@ it('switches from strict to durable and back under load, without a restart of th
     await deployment.verified(START_LIMIT);
     await client.start();
     const load = await Load.start(client, 'switch');
+    const windows = [];
     for (const profile of [Profile.DURABLE, Profile.STRICT]) {
+      const from = Date.now();
       await deployment.become(manifestOf(profile));
       await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLOUT_SECONDS}s`], {
         timeout: ROLLOUT_SECONDS * 1000,
       });
       await deployment.ready(START_LIMIT);
       await deployment.verify(START_LIMIT);
+      windows.push(load.clock.there(profile.values.name, from, Date.now()));
     }
-    const verdict = check(await load.stop(), []);
-    console.log(JSON.stringify(verdict).slice(0, 1500));
+    const verdict = check(await load.stop(), windows);
+    console.log(JSON.stringify(verdict.outages));
     expect(verdict.lost).toEqual([]);
+    // Without a switchover, the outage is at least `downAfter`.
+    expect(Math.max(...verdict.outages.map(({ ms }) => ms))).toBeLessThanOrEqual(within(1000));
   }));
