@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { open, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { access, constants, open, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 
 /** The file mode that gives access only to the owner, because some of the agent's files contain passwords. */
@@ -56,6 +56,15 @@ export function readStateFile(path: string): object | undefined {
   const intact = existing.map((copy) => parseChecked(readText(copy))).find((value) => value !== undefined);
   if (existing.length > 0 && !intact) throw new Error('no copy is intact');
   return intact;
+}
+
+/** @throws Error if one of the agent's state files in `dataDir` belongs to another user. Such a file is not damaged. */
+export async function assertStateReadable(dataDir: string): Promise<void> {
+  for (const path of ['epoch', 'incarnation.json'].map((name) => join(dataDir, name))) {
+    await access(path, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
+      if (code === 'EACCES') throw new Error(`volume: ${path} cannot be read by uid ${process.getuid?.()} (${code})`);
+    });
+  }
 }
 
 /** Rewrites both copies of a state file if one is damaged or outdated. Returns whether it did. */

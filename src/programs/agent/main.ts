@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { retry } from '../runtime/retry.js';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
@@ -8,6 +9,7 @@ import { Clock } from './clock.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { collectEvidence } from './diagnose/collect.js';
 import { event } from './events.js';
+import { assertStateReadable } from './files.js';
 import { createEndpoints } from './http/endpoints.js';
 import { LongPolls } from './http/long-polls.js';
 import { serveEndpoints } from './http/server.js';
@@ -91,6 +93,9 @@ async function run(settings: AgentSettings): Promise<void> {
   const sentinelPasswords = await awaitSentinelPassword(settings, passwords, waiting);
   const tlsStore = await awaitCertificate(settings, waiting);
   const addresses = early ?? (await resolveAll());
+  // Waiting instead of exiting lets `status` show the reason.
+  const onError = ({ message }: Error) => waiting.set('agent', message, 'error');
+  await retry(() => assertStateReadable(settings.dataDir), { delayMs: 1000, onError });
   waiting.clear('agent');
   const planned = announcedAddresses(settings, addresses);
   const plan = podConfigOf(settings, planned);

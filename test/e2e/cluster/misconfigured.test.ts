@@ -14,7 +14,7 @@ const { CLUSTER_NETWORK } = process.env;
 /** Waits until the output of `status` matches, and returns its exit code. */
 function shows({ kubectl }: Deployment, pattern: RegExp) {
   return until(`status with ${pattern}`, within(40), async () => {
-    const { text, code } = statusOf('shop', kubectl);
+    const { text, code } = statusOf('shop', kubectl, '--timeout', `${within(8)}s`);
     return pattern.test(text) ? { code } : new Pending(text);
   });
 }

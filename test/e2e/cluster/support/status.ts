@@ -11,9 +11,9 @@ export interface StatusResult {
   readonly ms: number;
 }
 
-export function statusOf(topology: string, { namespace }: Kubectl): StatusResult {
+export function statusOf(topology: string, { namespace }: Kubectl, ...options: string[]): StatusResult {
   const began = performance.now();
-  const words = [join(root, 'build/main.js'), 'status', topology, '-n', namespace];
+  const words = [join(root, 'build/main.js'), 'status', topology, '-n', namespace, ...options];
   const { stdout, stderr, status } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: 60_000 });
   return { text: stdout + stderr, code: status, ms: performance.now() - began };
 }
