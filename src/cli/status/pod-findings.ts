@@ -1,7 +1,7 @@
 import type { Finding, Wait } from './evaluation.js';
 import type { ObservedPod, ObservedStatefulSet } from './observe.js';
 import { describePodProblem } from './pod-problem.js';
-import { componentSubject } from './root-causes.js';
+import { componentSubject, DAMAGED_DATA } from './root-causes.js';
 
 /** Reports why pods of servers and Sentinels are missing or cannot start. */
 export function* podFindings(pods: readonly ObservedPod[], sets: readonly ObservedStatefulSet[]): Generator<Finding> {
@@ -34,8 +34,11 @@ export function* podFindings(pods: readonly ObservedPod[], sets: readonly Observ
   }
 }
 
-/** The advice for waits that a key of the topology can cause. Each pattern matches the agent's reason. */
+const DAMAGE = /A damaged data file/;
+
+/** The advice for waits with a known cause. Each pattern matches the agent's reason. */
 const WAIT_FIXES: readonly (readonly [RegExp, string])[] = [
+  [DAMAGE, 'Salvage the readable data. See docs/runbooks.md#a-damaged-data-file'],
   [
     /^names do not resolve/,
     "Set `clusterDomain` to the cluster's DNS domain, if these names end in another one. Otherwise check the DNS pods and the NetworkPolicies.",
@@ -55,7 +58,7 @@ export function waitFindings(waiting: readonly Wait[]): Finding[] {
       WAIT_FIXES.find(([reason]) => reason.test(first.reason))?.[1] ??
       `Run kubectl logs ${pods[0]} -c agent, and see docs/runbooks.md#a-pod-is-not-ready`,
     about: pods,
-    explains: pods,
+    explains: DAMAGE.test(first.reason) ? [...pods, DAMAGED_DATA] : pods,
   }));
 }
 

@@ -2,7 +2,7 @@ import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js'
 import type { CombinedInfo, CombinedView } from './agent-views.js';
 import type { Finding, SentinelRow, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
-import { NO_MASTER } from './root-causes.js';
+import { DAMAGED_DATA, NO_MASTER } from './root-causes.js';
 
 const MANUAL_PROMOTION = 'As a last resort, see docs/runbooks.md#manual-promotion';
 
@@ -20,6 +20,7 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
       kind: isSure ? 'error' : 'unknown',
       message: isSure ? 'There is no master.' : 'No master was found among the servers that replied.',
       fix: `Bring the last master back, or wait for the failover. ${MANUAL_PROMOTION}`,
+      about: [DAMAGED_DATA],
       explains: [NO_MASTER],
     };
   }
@@ -135,6 +136,7 @@ export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Fin
         kind: 'error',
         message: `${name} cannot find a master, and is a candidate for promotion.`,
         fix: `Bring the last master back. ${MANUAL_PROMOTION}`,
+        about: [DAMAGED_DATA],
       };
     }
   }

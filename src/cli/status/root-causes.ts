@@ -18,6 +18,9 @@ export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
+/** The key that links damaged data files to the findings that advise a manual promotion, which cannot help then. */
+export const DAMAGED_DATA = 'data:damaged';
+
 /**
  * The key that links the finding "the servers are scaled to zero" to its symptoms, such as server pods that are still
  * stopping. `rootCauses` hides those symptoms.

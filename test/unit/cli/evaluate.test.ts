@@ -476,6 +476,13 @@ test.each([
   expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining(key)]);
 });
 
+test('damaged data files lead to their own runbook, and not to a manual promotion', () => {
+  const reason = "the data files of server 1 cannot be read. See the runbook 'A damaged data file'";
+  const agent = { waiting: { server: { reason, since: 0 } }, isCandidate: true };
+  const fixes = evaluate(observed({ agents: { 1: agent } })).findings.map(({ fix }) => fix);
+  expect(fixes).toEqual([expect.stringContaining('docs/runbooks.md#a-damaged-data-file')]);
+});
+
 test('a server that has reached maxclients explains the failure of a new connection', () => {
   const connections = { pod: 'cache-1', tests: [{ service: 'cache-0', port: 6379, problem: 'read ECONNRESET' }] };
   const { findings } = evaluate({ ...observed({ facts: { 0: master({ clients: 1000 }) } }), connections });
