@@ -31,6 +31,7 @@ export const EVENTS = [
   'fenced',
   'files-kept',
   'follow',
+  'full-sync-needed',
   'incarnation',
   'load',
   'memory-limit-lowered',
@@ -53,6 +54,8 @@ export const EVENTS = [
   'server-killed',
   'setting-not-restored',
   'setting-restored',
+  'snapshot-saved',
+  'snapshot-skipped',
   'start-master',
   'start-replica',
   'start-sentinel',
@@ -83,6 +86,6 @@ export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' |
   Fields<'address' | 'master' | 'oldMaster' | 'newMaster' | 'server' | 'from' | 'to' | 'reported' | 'pod', string> &
   Fields<'reason' | 'by' | 'elected' | 'restoredOn' | 'position' | 'loss' | 'files' | 'components' | 'names', string> &
   Fields<'user' | 'accepted' | 'acceptedBy' | 'id' | 'expires' | 'movedAside' | 'keptIn', string> &
-  Fields<'phase' | 'order' | 'state' | 'source' | 'folder', string>;
+  Fields<'phase' | 'order' | 'state' | 'source' | 'folder' | 'loads', string>;
 
 export type AgentLogEvent = LogEvent & { readonly event: EventName } & EventFields;

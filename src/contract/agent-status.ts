@@ -176,6 +176,10 @@ export interface ServerInfo {
   readonly replicationId: string;
   /** The `master_repl_offset` field. Undefined until the server has synced with a master or has had a replica. */
   readonly streamOffset?: number;
+  /** The `master_replid2` field: the replication ID before the last promotion. */
+  readonly previousId?: string;
+  /** The offset of the oldest byte in the replication backlog. Undefined if the server has no backlog. */
+  readonly backlogStart?: number;
   /** The number of keys in all databases. Only set for the agent's own server. */
   readonly keys?: number;
   /** Whether the data of the last full sync is in the AOF, if there is one. Only set for the agent's own server. */

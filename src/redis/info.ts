@@ -19,6 +19,7 @@ export function serverInfo(text: string): ServerInfo | undefined {
   if (role === undefined) return undefined;
   const isReplica = role === 'slave';
   const linkUp = info.get('master_link_status') === 'up';
+  const hasBacklog = info.get('repl_backlog_active') === '1';
   return {
     role: isReplica ? 'replica' : 'master',
     loading: info.get('loading') === '1',
@@ -36,7 +37,9 @@ export function serverInfo(text: string): ServerInfo | undefined {
       online: state === 'online',
     })),
     replicationId: info.get('master_replid') ?? '',
-    streamOffset: info.get('repl_backlog_active') === '1' ? numberIn(info, 'master_repl_offset', 0) : undefined,
+    streamOffset: hasBacklog ? numberIn(info, 'master_repl_offset', 0) : undefined,
+    previousId: info.get('master_replid2'),
+    backlogStart: hasBacklog ? numberIn(info, 'repl_backlog_first_byte_offset', 0) : undefined,
     changes: numberIn(info, 'rdb_changes_since_last_save', 0),
     rewriting: info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1',
   };

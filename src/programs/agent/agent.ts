@@ -7,6 +7,7 @@ import { AddressRepair } from './act/address-repair.js';
 import { Engines } from './act/engines.js';
 import { Executor } from './act/executor.js';
 import { RecordFile } from './act/record-file.js';
+import { RestartSnapshot } from './act/restart-snapshot.js';
 import { RoleChanger } from './act/role-changer.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
@@ -22,6 +23,7 @@ import { awaitsElection } from './decide/agent.js';
 import { mayAdmitClients } from './decide/client-admission.js';
 import type { DurableMemory, Memory } from './decide/memory.js';
 import type { AgentReport, ObservedState } from './decide/observed-state.js';
+import { hasDiscardedData } from './decide/position.js';
 import { freshInfo, reportedMaster, runningInfo } from './decide/views.js';
 import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
 import { Periodic } from './drive/periodic.js';
@@ -95,6 +97,7 @@ export class Agent implements DriverHost {
   private readonly transport: SocketTransport;
   private readonly lifecycle: Lifecycle;
   private readonly executor: Executor;
+  private readonly restartSnapshot: RestartSnapshot;
   private readonly recordFile: RecordFile;
   private readonly peerNetwork: PeerNetwork;
   private gateway?: GatewayMonitor;
@@ -152,9 +155,10 @@ export class Agent implements DriverHost {
       context,
       redis,
       sentinel,
-      () => volume.prepareStart(this.lifecycle.data),
+      (substitute) => volume.prepareStart(this.lifecycle.data, substitute),
       (run) => this.lifecycle.started(run),
     );
+    this.restartSnapshot = new RestartSnapshot(context, servers, this.lifecycle);
     this.executor = new Executor(
       context,
       servers,
@@ -165,6 +169,7 @@ export class Agent implements DriverHost {
       roles,
       () => this.lifecycle.readData(),
       (server) => peers.expireServer(server),
+      this.restartSnapshot,
     );
     this.passwordRotations = rotatablePasswords(context).map(
       (password) => new PasswordRotation(context, password, this.transport, peers.sentinels, orders),
@@ -190,7 +195,7 @@ export class Agent implements DriverHost {
       wasWritable: () => {
         if (runningInfo(this.observed)?.role === 'replica') this.driver.observed.divergedRun = this.observed.server.run;
       },
-      isConverting: () => volume.isConverting,
+      overridesAof: () => volume.isConverting || this.mayLackData,
       log: (event) => this.log(event),
     });
     const tasks: (PeriodicTask | undefined | false)[] = [
@@ -285,6 +290,11 @@ export class Agent implements DriverHost {
     this.watchFiles();
     this.driver.runOnce();
     if (hasServer) await this.peerNetwork.listen(bind.startsWith('*') ? undefined : bind.split(' ')[0]);
+  }
+
+  /** Completes the work on the volume that follows the server's exit. Never rejects. */
+  stop(): Promise<void> {
+    return this.restartSnapshot.finish().catch(({ message }: Error) => this.log(event('snapshot-skipped', {}, message)));
   }
 
   /**
@@ -391,6 +401,11 @@ export class Agent implements DriverHost {
     const { durable, switchover, member } = this.memory;
     const isPaused = durable.fenced || switchover.current !== undefined || member.isDeposed;
     return runningInfo(this.observed)?.role === 'master' && !isPaused;
+  }
+
+  /** Whether enabling the AOF now could replace the file with incomplete data. */
+  private get mayLackData(): boolean {
+    return this.memory.durable.restart !== undefined || !runningInfo(this.observed) || hasDiscardedData(this.observed);
   }
 
   private get isChangingMaster(): boolean {

@@ -15,7 +15,7 @@ import { type ContainerRun, EngineContainer } from './observe/container.js';
 import { readSentinelState, removeTemporaryFiles } from './observe/sentinel-state.js';
 import { assertWritable, DataDirectory } from './observe/volume.js';
 import type { WaitTracker } from './report/log.js';
-import { type SavedState, StateFile } from './state-file.js';
+import { type SavedState, type ServerStart, StateFile } from './state-file.js';
 
 /** The interval between attempts to use a volume that has failed. */
 const VOLUME_RETRY_MS = 5000;
@@ -78,9 +78,15 @@ export class Lifecycle {
   }
 
   /** Records that the server is about to be started. */
-  started({ token, aside }: { readonly token: string; readonly aside: boolean }): void {
-    this.startedHere = token;
-    this.write({ ...this.saved, server: { token, data: this.data, loaded: false, aside } });
+  started(start: ServerStart): void {
+    this.startedHere = start.token;
+    this.write({ ...this.saved, server: { ...start, data: this.data, loaded: false } });
+  }
+
+  /** Whether the server of the container run `token` has exited with status 0, and no server has started since. */
+  hasExitedCleanly(token: string): boolean {
+    const exit = this.redis.lastExit();
+    return exit?.token === token && exit.status === 0 && this.saved.server?.token === token;
   }
 
   /** Whether the running server was started by this agent process instead of an earlier one. */
@@ -180,6 +186,7 @@ export class Lifecycle {
 
   /** Returns the exit status if the data files may have caused the exit. */
   private failedToLoad(status: number | undefined): number | undefined {
+    if (this.saved.server?.substitute) return undefined;
     // Without a PID file, the server exited before loading its data, for example because of an unknown setting.
     if (!existsSync(pidFilePath(this.context.settings.runDir))) return undefined;
     // Since Redis 7.2, the port is bound after the PID file is written. If another process replies there, that was the

@@ -35,6 +35,9 @@ import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 const USAGE =
   'usage: agent.cjs [promote [--incomplete | --empty] | salvage [--apply] [--stop-at-damage] | status | connect [SERVICE:PORT...] | switchover | cli-login | test-password | diagnose SCAN_MS]';
 
+/** The running agent. Undefined until the pod's addresses and secrets are known, and in a subcommand. */
+let agent: Agent | undefined;
+
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
   if (words.length === 0) return run(settings);
@@ -71,7 +74,6 @@ async function run(settings: AgentSettings): Promise<void> {
   const clock = new Clock();
   const waiting = new WaitTracker(() => clock.realNow());
   const longPolls = new LongPolls();
-  let agent: Agent | undefined;
   const start = { hasNames: false };
   const listeners: DualModeListener[] = [];
   const volume = settings.hasServer && settings.persistent ? new DiskUsageGauge(settings.dataDir) : undefined;
@@ -171,7 +173,10 @@ function fail(error: unknown): never {
 }
 
 // The agent is the last container of its pod to be stopped, so the engines have already exited.
-for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => process.exit(0));
+for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, async () => {
+ await agent?.stop();
+ process.exit(0);
+});
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 main(process.argv.slice(2)).catch((error: Error) => {

@@ -1,18 +1,25 @@
 import { join } from 'node:path';
 import type { DurableMemory } from './decide/memory.js';
 import type { VolumeData } from './decide/observed-state.js';
+import type { Substitute } from './decide/orders.js';
 import { readText, replaceFile } from './files.js';
 import type { LoadFailure } from './observe/volume.js';
 
-/** The saved state of the current or most recent server process. */
-export interface ServerRun {
+/** One start of the server. */
+export interface ServerStart {
   /** The unique ID of the container run, which changes each time the container restarts. */
   readonly token: string;
+  /** Whether the data files were moved aside as damaged before this start. */
+  readonly aside?: boolean;
+  /** The data that the server loads instead of its AOF. */
+  readonly substitute?: Substitute;
+}
+
+/** The saved state of the current or most recent server process. */
+export interface ServerRun extends ServerStart {
   readonly data: VolumeData;
   /** Whether the server has finished loading its data. */
   readonly loaded: boolean;
-  /** Whether the data files were moved aside as damaged before this start. */
-  readonly aside?: boolean;
 }
 
 export interface SavedState {

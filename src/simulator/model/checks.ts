@@ -207,6 +207,8 @@ export class Checks {
   /** Called when an agent kills its server. Records a violation if the server was healthy. */
   ends(server: SimulatedServer): void {
     if (!server.alive || server.loading || this.world.setting.timerScales) return;
+    // This server has not served any client yet, and only a restart makes it load its file.
+    if (server.file.isSkipped && !server.hasBacklog) return;
     const silent = this.silence(server);
     if (silent >= MAX_UNRESPONSIVE_MS) return;
     this.violated('a healthy server was killed', `${server.name} had replied only ${Math.round(silent)} ms earlier`);

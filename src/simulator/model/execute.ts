@@ -45,7 +45,11 @@ export function execute(agent: SimulatedAgent, order: HostOrder): void {
     case 'forget-promote':
       pod.run.promoteOrdered = false;
       return;
+    case 'enable-aof':
+      sendToLocal(agent, (server) => !server.loading && server.file.enable());
+      return;
     case 'release-hook':
+      if (order.whyNoSnapshot === undefined) pod.requestSnapshot();
       agent.later(FILE_SIGNAL_DELAY_MS, () => pod.releaseHook());
       return;
     case 'reconnect-sentinel':

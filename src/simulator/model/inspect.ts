@@ -29,14 +29,20 @@ export const NO_VOLUME_DATA: VolumeData = { there: false, position: NO_DATA };
 export const NO_STATE: SavedSentinelState = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
 /** Describes the data on a volume, as the real agent would read it (src/programs/agent/observe/volume.ts). */
-export function dataOn(volume: SimulatedVolume, plan: PodConfig): VolumeData {
-  const { aof } = volume;
+export function dataOn(volume: SimulatedVolume, plan: PodConfig, isLarge?: boolean): VolumeData {
+  const { aof, snapshot } = volume;
   if (!plan.persistent || aof === undefined) return { there: false, position: NO_DATA };
   const there = volume.copied === 'written' || !volume.facts.has('incomplete');
   if (volume.damaged) return { there, position: NO_DATA, fault: 'a file is damaged' };
   if (!there) return { there, position: NO_DATA };
   const position = lastMark(aof.written, Math.min(aof.base, depthOf(aof.written))) ?? UNKNOWN_POSITION;
-  return { there, position, ...(volume.copied === 'outdated' && { outdated: true }) };
+  return {
+    there,
+    position,
+    ...(volume.copied === 'outdated' && { outdated: true }),
+    ...(isLarge && { isLarge }),
+    ...(snapshot && { snapshot: { replicationId: `${snapshot.branch.id}`, offset: snapshot.offset } }),
+  };
 }
 
 /**

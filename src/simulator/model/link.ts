@@ -15,7 +15,7 @@ export class MasterLink {
   /** The time at which the link went down. Undefined while it is up, or if it has never been up. */
   downSince?: number;
   /** Whether the replica has a replication ID and offset with which to request a partial resync. */
-  private resumable = false;
+  resumable = false;
   /** The sequence number of the current connection. Messages for an earlier connection are ignored. */
   private number = 0;
   private since = 0;
@@ -89,6 +89,7 @@ export class MasterLink {
       server.previous = { replicationId: server.branch.id, offset: server.offset };
       server.feed.disconnectAll();
     }
+    server.hasBacklog = true;
     server.take(branch, count, offset);
     this.acknowledge();
     server.world.linkUp(server);

@@ -41,6 +41,8 @@ const STALE_ADDRESS_MS = [2000, 3000] as const;
 const REACHABLE_AFTER_MS = [1000, 2000] as const;
 /** The part of the grace period reserved for the server's shutdown. The preStop hook may use only the rest. */
 const SHUTDOWN_RESERVE_MS = 35_000;
+/** The time that a server needs to load the smallest file that the agent considers large. */
+const LARGE_FILE_LOAD_MS = 300;
 
 /**
  * A simulated pod, including the kubelet, the containers' start scripts and the preStop hook. One object represents a
@@ -69,6 +71,7 @@ export class SimulatedPod {
   /** A counter that increases when the pod is created or disappears. It invalidates the previous pod's timers. */
   private life = 0;
   private hookReleased?: () => void;
+  private noteSnapshot?: () => void;
 
   constructor(
     private readonly world: World,
@@ -84,6 +87,10 @@ export class SimulatedPod {
 
   get name(): string {
     return this.server === undefined ? `sentinel-${this.plan.ordinal}` : `${this.plan.ordinal}`;
+  }
+
+  private get hasLargeFile(): boolean {
+    return this.world.growth * this.world.setting.loadMs >= LARGE_FILE_LOAD_MS;
   }
 
   private later(ms: number, run: () => void): ScheduledEvent {
@@ -136,7 +143,7 @@ export class SimulatedPod {
     container.state = state;
     if (state === 'waiting') {
       this.world.lastContainerAt = this.world.events.now;
-      if (container === this.serverContainer) this.data = dataOn(this.volume, this.plan);
+      if (container === this.serverContainer) this.data = dataOn(this.volume, this.plan, this.hasLargeFile);
       else this.sentinelState = stateOn(this.volume, this.world);
     }
     container.changes++;
@@ -199,12 +206,14 @@ export class SimulatedPod {
       this.volume.damaged = false;
       this.volume.note('outdated', false);
     }
+    const snapshot = order.substitute === 'snapshot' ? this.volume.snapshot : undefined;
+    this.volume.snapshot = undefined;
     this.set(serverContainer, 'running');
     serverContainer.timer = this.later(world.setting.launchMs * world.random.between(0.5, 2), () => {
       if (this.volume.damaged && this.volume.aof !== undefined) return this.serverEnded();
       server.setCredentials(this.active);
       world.secrets.certificateLoaded();
-      server.start(this.volume, { master: server, priority: world.startPriority });
+      server.start(this.volume, { master: server, priority: world.startPriority, skipsFile: order.substitute !== undefined, snapshot });
     });
   }
 
@@ -291,10 +300,24 @@ export class SimulatedPod {
     hookReleased?.();
   }
 
+  /** Makes the server save a snapshot when it stops. The snapshot counts only if this agent process sees the exit. */
+  requestSnapshot(): void {
+    const { server, agent } = this;
+    if (!server?.alive || !this.plan.persistent) return;
+    server.file.onSnapshot = (snapshot) => {
+      this.noteSnapshot = () => {
+        if (this.agent === agent) this.volume.snapshot = snapshot;
+      };
+    };
+  }
+
   private stopSidecars(): void {
     this.later(this.world.random.between(20, 200), () => {
       this.sentinel?.end();
-      this.later(this.world.random.between(20, 200), () => this.killAll());
+      this.later(this.world.random.between(20, 200), () => {
+        this.noteSnapshot?.();
+        this.killAll();
+      });
     });
   }
 
@@ -313,6 +336,7 @@ export class SimulatedPod {
     this.life++;
     this.state = 'gone';
     this.hookReleased = undefined;
+    this.noteSnapshot = undefined;
     this.endAgent(silently);
     this.server?.end(silently);
     this.world.relays[this.host]?.end(silently);

@@ -118,7 +118,10 @@ export function infoOf(server: SimulatedServer): ServerInfo {
     rewriting: server.file.rewriting,
     replicationId: `${server.branch.id}`,
     streamOffset: server.hasBacklog ? server.offset : undefined,
-    isOnDisk: !server.file.rewriting,
+    previousId: server.previous && `${server.previous.replicationId}`,
+    backlogStart: server.hasBacklog ? server.backlogStart + 1 : undefined,
+    isOnDisk: !server.file.rewriting && !server.file.isSkipped,
+    hasStoppedAof: server.file.isSkipped,
   };
 }
 
@@ -135,8 +138,10 @@ export function shutDown(server: SimulatedServer): void {
   const { life } = server;
   const check = () => {
     const waits = pauses.untilExit && !server.feed.inSync && server.now < until;
-    if (!server.file.rewriting && !waits && !server.stopped) server.end();
-    else server.later(20, life, check);
+    const { rewriting, onSnapshot } = server.file;
+    if (rewriting || waits || server.stopped) server.later(20, life, check);
+    else if (onSnapshot && !server.loading) server.file.saveAndExit(onSnapshot);
+    else server.end();
   };
   check();
 }

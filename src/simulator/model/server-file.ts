@@ -1,6 +1,6 @@
 import { type Branch, type Dataset, depthOf } from './history.js';
 import type { SimulatedServer } from './server.js';
-import type { SimulatedVolume } from './volume.js';
+import type { SimulatedVolume, Snapshot } from './volume.js';
 
 /**
  * How long Redis postpones writing to the append-only file while a background fsync is running, in milliseconds. If the
@@ -11,7 +11,7 @@ const WAITS_FOR_FSYNC_MS = 2000;
 /**
  * A running server's handling of its append-only file: writes, fsyncs, rewrites and write errors.
  *
- * Simplified: the file is rewritten only after a full sync, or on an operator's command.
+ * Simplified: the file is rewritten only after a full sync, when it is enabled, or on an operator's command.
  */
 export class ServerFile {
   /** Whether a rewrite is in progress. Until it completes, the file holds the data from before the full sync. */
@@ -25,6 +25,10 @@ export class ServerFile {
   private syncEndsAt = 0;
   /** Whether the last append failed because the disk is full (`aof_last_write_status`). */
   failing = false;
+  /** Whether the server runs with `appendonly no`, and so has neither loaded nor changed the file. */
+  isSkipped = false;
+  /** Set if the server saves a snapshot on SIGTERM. It is called with the finished snapshot. */
+  onSnapshot?: (snapshot: Snapshot) => void;
 
   constructor(private readonly server: SimulatedServer) {}
 
@@ -42,8 +46,10 @@ export class ServerFile {
     return this.fsync === 'none' ? undefined : volume.aof?.written;
   }
 
-  start(): void {
-    this.follows = this.fsync !== 'none';
+  start(isSkipped = false): void {
+    this.isSkipped = isSkipped;
+    this.onSnapshot = undefined;
+    this.follows = this.fsync !== 'none' && !isSkipped;
     this.rewriting = false;
     this.unsynced = false;
     this.syncEndsAt = 0;
@@ -112,8 +118,30 @@ export class ServerFile {
     if (!this.follows && !this.rewriting) this.rewrite();
   }
 
+  /** Handles `CONFIG SET appendonly yes`. */
+  enable(): void {
+    if (!this.isSkipped) return;
+    this.isSkipped = false;
+    this.rewrite();
+  }
+
+  /** Flushes the file and saves a snapshot, which blocks the server, and then exits. A full disk prevents the exit. */
+  saveAndExit(done: (snapshot: Snapshot) => void): void {
+    const { server } = this;
+    const snapshot = { ...server.dataset, offset: server.offset };
+    const ms = server.world.rewriteMs();
+    this.isSynced(server.volume, snapshot.branch, snapshot.count);
+    this.end();
+    server.occupy(ms + 1);
+    server.later(ms, server.life, () => {
+      if (server.disk.full) return;
+      done(snapshot);
+      server.end();
+    });
+  }
+
   rewrite(): void {
-    if (this.fsync === 'none') return;
+    if (this.fsync === 'none' || this.isSkipped) return;
     const { server } = this;
     this.rewriting = true;
     const base = depthOf(server.dataset);

@@ -9,12 +9,15 @@ import { Outbox } from './outbox.js';
 import { Pause } from './pause.js';
 import { Process } from './process.js';
 import { ServerFile } from './server-file.js';
-import type { Disk, SimulatedVolume } from './volume.js';
+import type { Disk, SimulatedVolume, Snapshot } from './volume.js';
 import type { World } from './world.js';
 
 export interface StartAs {
   readonly master?: SimulatedServer;
   readonly priority: number;
+  /** Whether the server starts with `appendonly no`. It then loads `snapshot`, if there is one. */
+  readonly skipsFile?: boolean;
+  readonly snapshot?: Snapshot;
 }
 
 const PING_BYTES = 14;
@@ -100,16 +103,17 @@ export class SimulatedServer extends Process {
   start(volume: SimulatedVolume, as: StartAs): void {
     this.begin();
     this.volume = volume;
-    const found = this.file.datasetIn(volume);
-    this.branch = found === undefined ? this.world.newRoot() : this.world.newBranch(found);
-    this.count = 0;
-    this.offset = 0;
-    this.backlogFrom = 0;
+    const { skipsFile, snapshot } = as;
+    const found = skipsFile ? undefined : this.file.datasetIn(volume);
+    this.branch = snapshot?.branch ?? (found === undefined ? this.world.newRoot() : this.world.newBranch(found));
+    this.count = snapshot?.count ?? 0;
+    this.offset = snapshot?.offset ?? 0;
+    this.backlogFrom = this.offset;
     this.previous = undefined;
     this.changes = 0;
     this.pauses.start();
     this.lease.start();
-    this.file.start();
+    this.file.start(skipsFile);
     this.priority = as.priority;
     this.admittedEpoch = undefined;
     this.loginEpoch = undefined;
@@ -118,6 +122,7 @@ export class SimulatedServer extends Process {
     this.feed.forget();
     this.link.forget();
     this.link.master = as.master;
+    this.link.resumable = snapshot !== undefined;
     this.role = as.master === undefined ? 'master' : 'replica';
     const ready = () => {
       this.loading = false;
@@ -280,8 +285,12 @@ export class SimulatedServer extends Process {
     const own =
       replicationId === this.branch.id ||
       (replicationId === this.previous?.replicationId && offset <= this.previous.offset);
-    const from = Math.max(this.backlogFrom, this.offset - this.world.engine.backlogBytes);
-    return this.hasBacklog && own && offset >= from && offset <= this.offset;
+    return this.hasBacklog && own && offset >= this.backlogStart && offset <= this.offset;
+  }
+
+  /** The lowest offset from which the backlog allows a partial resync. */
+  get backlogStart(): number {
+    return Math.max(this.backlogFrom, this.offset - this.world.engine.backlogBytes);
   }
 
   /** Applies the replication stream up to the given position. */

@@ -18,6 +18,11 @@ export interface AppendOnlyFile {
   isCut?: boolean;
 }
 
+/** The snapshot that a server saves when its pod is deleted, with the server's replication offset. */
+export interface Snapshot extends Dataset {
+  readonly offset: number;
+}
+
 /** The state that a Sentinel saves in its configuration file. */
 export interface SentinelFile {
   readonly master: number;
@@ -28,6 +33,8 @@ export interface SentinelFile {
 
 export class SimulatedVolume {
   aof?: AppendOnlyFile;
+  /** Set from a planned stop until the next start of the server. */
+  snapshot?: Snapshot;
   /** Whether the append-only file is corrupt. */
   damaged = false;
   sentinel?: SentinelFile;

@@ -43,6 +43,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
     roles,
     async () => {},
     expire,
+    { request: async () => {} },
   );
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);
@@ -306,6 +307,6 @@ describe('file-based orders', () => {
     actor.execute({ do: 'forget-promote' });
     actor.execute({ do: 'release-hook' });
     expect(existsSync(join(runDir, 'promote'))).toBe(false);
-    expect(readFileSync(join(runDir, 'hand-over.done'), 'utf8')).toBe('');
+    await until(() => existsSync(join(runDir, 'hand-over.done')), 'the hook is released');
   });
 });

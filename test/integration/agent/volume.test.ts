@@ -20,6 +20,7 @@ import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
 import type { AgentEvent } from '../../../src/programs/agent/events.js';
 import { readChecksums, recordChecksums } from '../../../src/programs/agent/observe/checksums.js';
+import { noteSnapshot } from '../../../src/programs/agent/observe/restart-note.js';
 import { planSalvage } from '../../../src/programs/agent/observe/salvage-plan.js';
 import { DataDirectory } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
@@ -366,6 +367,36 @@ describe('the checksums of a growing file', () => {
     expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ repair: 'shortened', fault: undefined });
     appendFileSync(increment, encode(['SET', 'another', 'longer value']));
     expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ repair: 'shortened', fault: undefined });
+  });
+});
+
+describe('the snapshot of a planned stop', () => {
+  const position = { replicationId: 'a'.repeat(40), offset: 4711 };
+
+  async function stopped() {
+    const files = await written();
+    const dump = join(files.dir, 'dump.rdb');
+    copyFileSync(files.base, dump);
+    await noteSnapshot(files.dataDir, position);
+    return { ...files, dump, inspect: async () => (await files.volume.inspect(VERSION, undefined)).data };
+  }
+
+  it.each(['snapshot', 'nothing', undefined] as const)('is valid for one start, which loads %s', async (substitute) => {
+    const { volume, inspect, dump, dir } = await stopped();
+    const data = await inspect();
+    expect(data.snapshot).toEqual(position);
+    expect((await volume.prepareStart(data, substitute)).includes('appendonly no')).toBe(substitute !== undefined);
+    expect(existsSync(dump)).toBe(substitute !== 'nothing');
+    expect(await inspect()).toEqual({ ...data, snapshot: undefined });
+    expect(await keysIn(dir)).toBe(1001);
+  });
+
+  it.each(['increment', 'dump'] as const)('is not used if the %s has changed since', async (name) => {
+    const files = await stopped();
+    appendFileSync(files[name], encode(['SET', 'later', 'write']));
+    const { snapshot, whyNoSnapshot } = await files.inspect();
+    expect(snapshot).toBeUndefined();
+    expect(whyNoSnapshot).toContain('have changed');
   });
 });
 

@@ -12,7 +12,8 @@
  *   BALLOTS          the number of elections, 1 or 2
  *   RIVALS           1 if both ballots have the same epoch
  *   SERVING_EPOCHS   the last epoch that has clients and replicas, 1 or 2. A later epoch ends with its promotion
- *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES   how often each of these may happen
+ *   WRITES, READS, MARKS, CRASHES, CUT_SYNCS, LOST_VOLUMES, SHORTENED_FILES, PLANNED_STOPS
+ *                    how often each of these may happen
  *
  * Each WITHOUT_ flag removes one rule, and must make an assertion fail. If a configuration without such a flag
  * fails, the test prints the steps that lead to the failure.
@@ -57,10 +58,15 @@ typedef Pod {
   byte login;           /* The epoch whose ACL user the replica logs in as. */
   bool isOnDisk;        /* False from a full sync until the append-only file has been rewritten. */
   bool hasDiscardedData;
+  bool isUnloaded;      /* The server has started without its append-only file, and has not synced yet. */
+  byte loadedId;        /* The replication ID in the snapshot that it has loaded instead, or 0. */
 
   /* The append-only file. */
   bool hasFile, isShortened;
   byte file, fileMark;
+
+  /* The snapshot of a planned stop, and its replication ID. The ID is 0 if there is no usable snapshot. */
+  byte snapshot, snapshotId;
 
   /* The agent's record. */
   byte promised;        /* An epoch. */
@@ -99,7 +105,7 @@ byte confirmers[6];     /* By entry. A confirmation is never withdrawn, because 
 /* The read whose reply the relay is holding. */
 byte readEpoch, readResult, readConfirmers, acknowledgedBeforeRead;
 
-byte writes, reads, marks, crashes, cutSyncs, lostVolumes, shortenedFiles;
+byte writes, reads, marks, crashes, cutSyncs, lostVolumes, shortenedFiles, plannedStops;
 bool hasStarted;
 
 /* Temporary values within one action. */
@@ -159,6 +165,9 @@ inline scanFile() {
 #define hasCaughtUp \
   (my.replicationId != my.joinedId && (my.memory >= terms[my.term].startOffset || WITHOUT_START_OFFSET))
 
+/* Rule 4, for a server that has recorded the term in an earlier run, and has then resumed from a snapshot. */
+#define isBehindTerm (my.memory < terms[my.term].startOffset && !WITHOUT_START_OFFSET && !WITHOUT_RESUMED_START_OFFSET)
+
 /* Sets `here` to the position of this pod's server. */
 inline findPosition() {
   copy(here, nowhere);
@@ -166,7 +175,7 @@ inline findPosition() {
   here.wasMaster = (my.termMaster == me);
   if
   :: my.hasJoined && !here.wasMaster && !hasCaughtUp -> copy(here, my.joinedAt)
-  :: !my.hasJoined && !my.replicationId ->  /* storedPosition */
+  :: !my.hasJoined && (!my.replicationId || isBehindTerm) ->  /* storedPosition */
     scanFile();
     /* Rule 9. */
     here.mayHaveLostWrites = my.isShortened && !WITHOUT_RECORDED_REPAIR;
@@ -187,6 +196,9 @@ inline findPosition() {
 #define canLogIn (my.role == follower && source.role == leader && (source.term == my.login || WITHOUT_EPOCH_LOGIN))
 #define isInStream (my.replicationId == source.replicationId)
 #define canResync (my.replicationId && my.replicationId == source.joinedId && isPrefix(my.memory, terms[source.term].startOffset))
+#define canResume \
+  (my.loadedId && (my.loadedId == source.replicationId || \
+                   (my.loadedId == source.joinedId && isPrefix(my.memory, terms[source.term].startOffset))))
 #define canAppend(entry) (my.role == leader && my.memory < bitOf(entry))
 
 /* Rule 6. A write counts as acknowledged as soon as a majority has confirmed it, which is the worst case. */
@@ -207,13 +219,19 @@ inline confirm(epoch) {
   checkNoLostWrite()
 }
 
+/* Rule 10. The agent does this at every start. The model does it only once the file changes, which allows more runs. */
+inline discardSnapshot() {
+  my.snapshot = (WITHOUT_DISCARDED_SNAPSHOT -> my.snapshot : 0);
+  my.snapshotId = (WITHOUT_DISCARDED_SNAPSHOT -> my.snapshotId : 0)
+}
+
 /* Adds an entry to the server's data. With `appendfsync always`, the entry is on disk before any other server sees it. */
 inline append(entryBit, epoch) {
   received = entryBit;
   my.memory = my.memory | received;
   if
   :: my.isOnDisk ->
-    my.file = my.memory;
+    my.file = my.memory; discardSnapshot();
     my.fileMark = (received == bitOf(markEntry(1)) -> 1 : (received == bitOf(markEntry(2)) -> 2 : my.fileMark))
   :: else
   fi;
@@ -230,7 +248,10 @@ inline forgetJoin() {
 }
 
 /* The rewritten file has no mark. */
-inline rewriteFile() { my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileMark = 0 }
+inline rewriteFile() {
+  my.isOnDisk = true; my.hasFile = true; my.isShortened = false; my.file = my.memory; my.fileMark = 0;
+  discardSnapshot()
+}
 
 active [SERVERS] proctype Master() {
   do
@@ -266,18 +287,22 @@ active [SERVERS] proctype Replica() {
       printf("server %d makes a partial resync\n", me);
       my.replicationId = source.replicationId; forgetJoin()
     }
+  :: d_step { canLogIn && canResume ->
+      printf("server %d resumes from its snapshot\n", me);
+      my.replicationId = source.replicationId; my.isUnloaded = false; my.loadedId = 0; forgetJoin()
+    }
   /* A full sync is possible whenever the replica is behind, because the master's backlog may have overflowed. */
   :: d_step { canLogIn && (!isInStream || my.memory != source.memory) ->
       printf("server %d loads a full sync\n", me);
       my.memory = source.memory; my.replicationId = source.replicationId;
-      my.hasDiscardedData = false; my.isOnDisk = false;
+      my.hasDiscardedData = false; my.isOnDisk = false; my.isUnloaded = false; my.loadedId = 0;
       if
       :: crashes == CRASHES -> rewriteFile()  /* Only a crash could expose the old file. */
       :: else
       fi;
       confirm(source.term); forgetJoin()
     }
-  :: d_step { hasStarted && !my.isOnDisk && !my.hasDiscardedData ->
+  :: d_step { hasStarted && !my.isOnDisk && !my.hasDiscardedData && !my.isUnloaded ->
       printf("server %d rewrites its file\n", me);
       rewriteFile();
       if
@@ -454,9 +479,29 @@ active [SERVERS * SERVERS] proctype Recovery() {
 
 inline restartServer() {
   my.role = sealed; my.memory = my.file; my.replicationId = 0; my.login = 0;
-  my.isOnDisk = true; my.hasDiscardedData = false;
+  my.isOnDisk = true; my.hasDiscardedData = false; my.isUnloaded = false; my.loadedId = 0;
   my.hasJoined = false; my.joinedId = 0; copy(my.joinedAt, nowhere)
 }
+
+#define isStopped (hasStarted && my.role == sealed && !my.hasJoined && !my.replicationId && my.isOnDisk)
+
+/* A power failure before the snapshot is recorded is an ordinary crash. */
+#if PLANNED_STOPS
+active [SERVERS] proctype Restarts() {
+  do
+  :: d_step { plannedStops < PLANNED_STOPS && my.role != leader && my.replicationId && my.isOnDisk ->
+      printf("server %d saves a snapshot and stops\n", me);
+      plannedStops++; my.snapshot = my.memory; my.snapshotId = my.replicationId; restartServer()
+    }
+  :: d_step { isStopped ->
+      printf("server %d starts without its file, from the snapshot with the ID %d\n", me, my.snapshotId);
+      my.memory = my.snapshot; my.loadedId = my.snapshotId; my.isUnloaded = true; my.isOnDisk = false;
+      discardSnapshot()
+    }
+  :: d_step { my.isUnloaded -> printf("server %d is killed before it has synced\n", me); restartServer() }
+  od
+}
+#endif
 
 active [SERVERS] proctype Faults() {
   do
@@ -467,7 +512,7 @@ active [SERVERS] proctype Faults() {
     }
   :: d_step { cutSyncs < CUT_SYNCS && canLogIn ->
       printf("server %d empties its memory for a full sync, which then fails\n", me);
-      cutSyncs++; my.memory = 0; my.replicationId = 0; my.isOnDisk = false; my.hasDiscardedData = true
+      cutSyncs++; my.loadedId = 0; my.memory = 0; my.replicationId = 0; my.isOnDisk = false; my.hasDiscardedData = true
     }
   :: d_step { hasStarted && lostVolumes < LOST_VOLUMES ->
       printf("pod %d loses its volume\n", me);

@@ -30,6 +30,7 @@ const TWO_ELECTIONS = {
   CUT_SYNCS: 0,
   LOST_VOLUMES: 0,
   SHORTENED_FILES: 0,
+  PLANNED_STOPS: 0,
 };
 type Bounds = typeof TWO_ELECTIONS;
 const ONE_ELECTION = { ...TWO_ELECTIONS, BALLOTS: 1, SERVING_EPOCHS: 1 };
@@ -41,6 +42,8 @@ const CONFIGURATIONS = {
   'three crashes and an interrupted full sync': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 3, CUT_SYNCS: 1 },
   'a lost volume and a crash': { ...ONE_ELECTION, MARKS: 1, CRASHES: 1, LOST_VOLUMES: 1 },
   'a shortened file and two crashes': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 2, SHORTENED_FILES: 1 },
+  'two planned stops and two crashes': { ...ONE_ELECTION, MARKS: 1, CRASHES: 2, PLANNED_STOPS: 2 },
+  'two elections and a planned stop': { ...TWO_ELECTIONS, PLANNED_STOPS: 1 },
   'rival coordinators and a lost volume': { ...ONE_ELECTION, BALLOTS: 2, RIVALS: 1, LOST_VOLUMES: 1 },
   'a read and a crash': { ...ONE_ELECTION, SERVING_EPOCHS: 2, READS: 1, CRASHES: 1 },
   'scaling from three to five servers': { ...ONE_ELECTION, SERVERS: 5, NEW_SIZE: 5 },
@@ -59,6 +62,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [3, 'WITHOUT_STILL_HOLDS', 'three crashes and an interrupted full sync'],
   [4, 'WITHOUT_RECORDED_TERM', 'two elections and a crash'],
   [4, 'WITHOUT_START_OFFSET', 'two elections and two writes'],
+  [4, 'WITHOUT_RESUMED_START_OFFSET', 'two elections and a planned stop'],
   [5, 'WITHOUT_EPOCH_LOGIN', 'two elections and a crash'],
   [6, 'WITHOUT_FSYNC', 'three crashes and an interrupted full sync'],
   [6, 'WITHOUT_READ_CONFIRMATION', 'a read and a crash'],
@@ -67,6 +71,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [7, 'WITHOUT_COORDINATOR_PROMISE', 'rival coordinators and a lost volume'],
   [8, 'WITHOUT_JOINT_MAJORITY', 'scaling from three to five servers'],
   [9, 'WITHOUT_RECORDED_REPAIR', 'a shortened file and two crashes'],
+  [10, 'WITHOUT_DISCARDED_SNAPSHOT', 'two planned stops and two crashes'],
 ];
 
 /** Searches all states. Returns Spin's report, followed by the steps that lead to a violation if there is one. */

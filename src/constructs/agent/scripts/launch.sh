@@ -29,14 +29,13 @@ mv "$at.waiting" "$at.running"
 "$@" 3<&- &
 server=$!
 # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-trap 'while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+trap 'interrupted=1; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
 { await kill && kill -KILL "$server"; } &
 reader=$!
-status=0
-wait "$server" || status=$?
-while kill -0 "$server" 2>/dev/null; do # the process is still running if a signal interrupted `wait`
-  status=0
+while :; do # a `wait` that a signal has interrupted does not return the server's status
+  status=0 interrupted=
   wait "$server" || status=$?
+  if [ -z "$interrupted" ] || [ "$status" -le 128 ]; then break; fi
 done
 kill "$reader" 2>/dev/null || :
 printf '%s %s\n' "$token" "$status" >"$at.new"

@@ -7,13 +7,14 @@ import { loginOf } from '../auth/accounts.js';
 import { pidFilePath, serverAddressesPath } from '../config/paths.js';
 import { busyReplyMs } from '../decide/down-after.js';
 import type { MemberAddress } from '../decide/observed-state.js';
-import type { Order } from '../decide/orders.js';
+import type { Order, Substitute } from '../decide/orders.js';
 import { remove, replaceFile, replaceFileOnDisk } from '../files.js';
 import { markSentinelCurrent } from '../observe/address-watch.js';
 import type { EngineContainer } from '../observe/container.js';
 import { commonAclRules, serverBindOf } from '../relay.js';
 import { redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
+import type { ServerStart } from '../state-file.js';
 import { ownName } from '../tls/tls-store.js';
 import { bindOf } from '../tls/transition.js';
 import { newLocalUser } from './role-changer.js';
@@ -30,19 +31,16 @@ export class Engines {
     private readonly redis: EngineContainer,
     private readonly sentinel: EngineContainer,
     /** Puts the data files in place, and returns the directives that the server needs to load them. */
-    private readonly prepareData: () => Promise<string[]>,
-    /**
-     * Called just before the server is started. `token` identifies the current run of the server's container. `aside`
-     * is true if damaged data files were moved aside first.
-     */
-    private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
+    private readonly prepareData: (substitute?: Substitute) => Promise<string[]>,
+    /** Called just before the server is started. */
+    private readonly serverStarted: (run: ServerStart) => void,
   ) {}
 
-  async startServer({ setAside }: OrderOf<'start-server'>): Promise<void> {
+  async startServer({ setAside, substitute }: OrderOf<'start-server'>): Promise<void> {
     const run = this.redis.waitingRun;
     if (!run) return;
     const { settings, plan, passwords, accounts, tlsStore } = this.context;
-    const directives = await this.prepareData();
+    const directives = await this.prepareData(substitute);
     const common = await readFile(join(settings.configDir, 'redis.conf'), 'utf8');
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);
@@ -62,7 +60,7 @@ export class Engines {
       tls: tlsStore?.config,
     });
     replaceFile(join(settings.runDir, 'redis.conf'), config);
-    this.serverStarted({ token: run.token, aside: setAside === true });
+    this.serverStarted({ token: run.token, aside: setAside === true, substitute });
     this.redis.order('start', run.token);
   }
 

@@ -15,12 +15,14 @@ import type { Engines } from './engines.js';
 import { keepDump, keepFiles } from './kept-data.js';
 import { Lease } from './lease.js';
 import { probe } from './probe.js';
+import type { RestartSnapshot } from './restart-snapshot.js';
 import { resultOf } from './result-of.js';
 import type { RoleChanger } from './role-changer.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
 
 const COMMAND_TIMEOUT_MS = 1000;
+const ENABLE_AOF = ['CONFIG', 'SET', 'appendonly', 'yes', 'replica-serve-stale-data', 'yes'];
 
 /**
  * Performs the actions (orders) that the decision functions return, each with a timeout. If an order has a `number` (an
@@ -52,6 +54,7 @@ export class Executor {
     private readonly readData: () => Promise<void>,
     /** Makes the agent poll a server again at once. */
     private readonly expire: (server: MemberAddress) => void,
+    private readonly snapshot: Pick<RestartSnapshot, 'request'>,
   ) {
     this.lease = new Lease(context, results);
     this.markLink = new Link(serverLink(context, context.settings.local, 'mark'));
@@ -68,8 +71,12 @@ export class Executor {
     'end-sentinel': (order) => this.attempt(order.do, () => this.engines.killSentinel()),
     'set-fact': ({ fact, holds }) => this.enqueueWrite(`set-fact ${fact}`, () => this.setFact(fact, holds)),
     'forget-promote': (order) => this.attempt(order.do, () => remove(join(this.context.settings.runDir, 'promote'))),
-    'release-hook': (order) =>
-      this.attempt(order.do, () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), '')),
+    'release-hook': (order) => {
+      this.enqueueWrite('request-snapshot', () => this.snapshot.request(order.whyNoSnapshot));
+      this.enqueueWrite(order.do, async () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), ''));
+    },
+    // The queue delays this order until the volume records that the old AOF is outdated.
+    'enable-aof': (order) => this.enqueueWrite(order.do, async () => this.sendToLocal(ENABLE_AOF)),
     'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
     'set-role': (order) => this.roles.setRole(order, (result) => this.finish(order.number, result)),
     'set-feeder': (order) => this.roles.setFeeder(order, (result) => this.finish(order.number, result)),

@@ -40,8 +40,8 @@ export interface SettingsGuardHost {
   restoreDownAfter(): void;
   /** Called after `replica-read-only` has been restored. */
   wasWritable(): void;
-  /** Whether the server keeps its AOF until it has saved a first snapshot (see `SnapshotConversion`). */
-  isConverting(): boolean;
+  /** Whether `appendonly` may differ from the configuration, because of the way in which the agent started the server. */
+  overridesAof(): boolean;
   log(event: AgentEvent): void;
 }
 
@@ -89,7 +89,7 @@ export class SettingsGuard {
   private async checkServer(): Promise<void> {
     const link = this.transport.servers.link(this.context.plan.me);
     if (!this.expectedServer || link?.connectedSince === undefined) return;
-    const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.isConverting());
+    const names = [...this.expectedServer.keys()].filter((name) => name !== 'appendonly' || !this.host.overridesAof());
     const outcome = await send(link, ['CONFIG', 'GET', ...names]);
     if (outcome.kind !== 'reply') return;
     const changed = changedSettings(this.expectedServer, fieldsOf(outcome.reply));

@@ -22,6 +22,11 @@ export function snapshotFlagPath(dataDir: string): string {
   return join(dataDir, 'redis.snapshots');
 }
 
+/** The path of the file that records whether the last stop has saved a snapshot (see observe/restart-note.ts). */
+export function restartNotePath(dataDir: string): string {
+  return join(dataDir, 'redis.restart');
+}
+
 /** The path of the file that records each server's address by ordinal, as used in `sentinel.conf`. */
 export function serverAddressesPath(dataDir: string): string {
   return join(dataDir, 'sentinel', 'addresses');

@@ -19,6 +19,7 @@ import { withPromotedSentinel } from './receiving/promotion.js';
 import { decideReceiving, isPhaseUndecided } from './receiving/receiving.js';
 import { holdStart } from './receiving/writer.js';
 import { isWritable } from './reports.js';
+import { awaitsFirstSync, decideRestart } from './restart.js';
 import { type Decision, Round } from './round.js';
 import { decideSentinel } from './sentinel.js';
 import { AWAITS_MASTER, decideStart } from './start.js';
@@ -73,7 +74,8 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
     if (ballot || choice) member = { ...member, ballot: ballot ?? member.ballot, choice };
   }
   const isStopping = observed.stopRequestedAt !== undefined || memory.switchover.stopping !== undefined;
-  memory.member = decideMember(observed, memory.member, member, { pausedAt, isStopping }, round);
+  const isUnloaded = awaitsFirstSync(observed, memory.durable.restart);
+  memory.member = decideMember(observed, memory.member, member, { pausedAt, isStopping, isUnloaded }, round);
   memory.start = round.add('start', holdStart(observed, memory.start) ?? decideStart(observed, memory.start, member));
   const { report } = memory.member;
   if (!report) return;
@@ -86,7 +88,10 @@ function runProtocol(observed: ObservedState, memory: NextMemory, round: Round):
 function superviseServer(observed: ObservedState, memory: NextMemory, round: Round): void {
   const { nextNumber } = round;
   const { report, isDeposed } = memory.member;
-  if (round.hasOrdered('start-server')) memory.durable = { ...memory.durable, seenAsMaster: false, fenced: false };
+  if (round.hasOrdered('start-server')) {
+    const { substitute } = memory.start;
+    memory.durable = { ...memory.durable, seenAsMaster: false, fenced: false, restart: substitute && { substitute } };
+  }
   const isMoving = isDeposed === true || pausesWrites(memory.switchover);
   Object.assign(
     memory,
@@ -106,10 +111,14 @@ function superviseServer(observed: ObservedState, memory: NextMemory, round: Rou
   const writableEpoch = report?.isLeading && !paused ? report.term.epoch : undefined;
   const maintained = { maintenance: memory.maintenance, durable: memory.durable };
   Object.assign(memory, round.add('maintenance', decideMaintenance(observed, maintained, writableEpoch)));
-  memory.hang = round.add(
-    'hang',
-    decideHang(observed, memory.hang, memory.durable.seenAsMaster, report?.server === 'recovering'),
-  );
+  const restart = round.add('restart', decideRestart(observed, memory.durable.restart));
+  if (restart !== memory.durable.restart) memory.durable = { ...memory.durable, restart };
+  const state = {
+    own: report,
+    isUnloaded: awaitsFirstSync(observed, restart),
+    isStopping: memory.switchover.stopping !== undefined,
+  };
+  memory.hang = round.add('hang', decideHang(observed, memory.hang, memory.durable.seenAsMaster, state));
   if (round.hasOrdered('save-incarnation')) return;
   memory.incarnationId = round.add('incarnation-id', decideIncarnationId(observed, memory.incarnationId));
 }

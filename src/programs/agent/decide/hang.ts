@@ -1,7 +1,7 @@
 import type { EventFields } from '../../../contract/agent-events.js';
 import { event } from '../events.js';
 import { isBusyWithScript } from './down-after.js';
-import type { ObservedState } from './observed-state.js';
+import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { hasDiscardedData } from './position.js';
 import { recentReports } from './reports.js';
@@ -32,6 +32,15 @@ export interface HangMemory {
   readonly runs?: { readonly since: number; readonly stalledMs: number };
 }
 
+/** The facts that `decideHang` needs from the other decisions. */
+export interface HangInput {
+  readonly own?: AgentReport;
+  /** Whether the server started without its AOF, and has not synced yet. */
+  readonly isUnloaded?: boolean;
+  /** Whether the preStop hook has returned, so that the server may be saving a snapshot. */
+  readonly isStopping?: boolean;
+}
+
 /**
  * Kills the local server if it has stopped replying or cannot recover by itself. No other decision does.
  *
@@ -46,12 +55,13 @@ export interface HangMemory {
  * |---|---|
  * | The volume's record is lost, so the server's position is unknown | Kill the server |
  * | A sealed replica has emptied its memory for a full sync that failed | Kill the server, so that it loads its file again |
+ * | An election has chosen a server that started without its AOF | Kill the server, so that it loads its file |
  * | A client has made the replica writable, and its master is up | Kill the server, so that a full sync replaces its data |
  * | `strict` and `durable`: a master has run a script for 13 s | Kill the server. Nothing from the script has been replicated |
  * | `strict`: a master has run a script for `maxLag`, and most other agents are unreachable | Kill the server |
  * | The server is not running, refuses connections, or replies | None |
  * | `strict`: a master has not replied for `maxLag`, which is at least 1 s less than down-after | Kill the server |
- * | Any server has not replied for 60 s | Kill the server |
+ * | Any server has not replied for 60 s, or a stopping server for the grace period if that is longer | Kill the server |
  * | The limit is reached, but the agent itself has just stalled | Wait another 50 ms |
  *
  * If the whole pod hangs, the agent hangs too and cannot kill the server.
@@ -60,14 +70,14 @@ export function decideHang(
   observed: ObservedState,
   memory: HangMemory,
   seenAsMaster: boolean,
-  hasLostRecord = false,
+  input: HangInput = {},
 ): Step<HangMemory> {
   const { plan, now } = observed;
   const seen = localServer(observed);
   if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
     return { memory, orders: [], needs: {}, why: 'the server is not listening' };
   }
-  const reason = hasLostRecord ? 'record-lost' : whyUseless(observed, seenAsMaster);
+  const reason = whyUseless(observed, seenAsMaster, input);
   if (reason !== undefined) return kill(observed, memory, { reason });
   // A pause of writes blocks the PUBLISH that precedes WAIT, but never INFO. So a later INFO reply proves that the
   // server is alive.
@@ -80,7 +90,8 @@ export function decideHang(
   }
   const infoSilence = now - seen.pendingSince;
   const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
-  const limit = plan.strict && !plan.holdsReplies && seenAsMaster ? plan.maxLag : HANG_TIMEOUT_MS;
+  const timeout = Math.max(HANG_TIMEOUT_MS, input.isStopping ? plan.grace : 0);
+  const limit = plan.strict && !plan.holdsReplies && seenAsMaster ? plan.maxLag : timeout;
   const waiting = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
   if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...waiting, memory };
   const runs = runningSince(observed, memory);
@@ -90,8 +101,10 @@ export function decideHang(
 }
 
 /** Returns the reason to kill a server that still replies, if there is one. */
-function whyUseless(observed: ObservedState, seenAsMaster: boolean): string | undefined {
+function whyUseless(observed: ObservedState, seenAsMaster: boolean, { own, isUnloaded }: HangInput): string | undefined {
   const { plan, now, server, busySince, divergedRun } = observed;
+  if (own?.server === 'recovering') return 'record-lost';
+  if (isUnloaded) return own?.isPreparing ? 'elected-without-its-file' : undefined;
   if (hasDiscardedData(observed) && runningInfo(observed)?.master === plan.me) return 'full-sync-failed';
   if (divergedRun && divergedRun === server.run && runningInfo(observed)?.linkUp) return 'replica-was-writable';
   if (busySince === undefined || !plan.strict || !seenAsMaster) return undefined;

@@ -2,7 +2,8 @@ import { type AgentEvent, event } from '../events.js';
 import type { DurableMemory } from './memory.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
-import { freshView, infoAt, runningInfo } from './views.js';
+import { awaitsFirstSync } from './restart.js';
+import { freshView, infoAt, isDetached, runningInfo } from './views.js';
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */
 const PROMOTABLE_PRIORITY = 100;
@@ -74,7 +75,7 @@ export interface MaintenanceState {
  * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync |
  * | The server is a writable master with persistence and enough replicas | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
  * | The server is a replica in sync | Set its priority to 100 |
- * | The server is a replica with persistence, and is loading a full sync | Record on the volume that the data file is outdated |
+ * | The server is a replica with persistence, and is loading a full sync or resuming from a snapshot | Record on the volume that the data file is outdated |
  * | The server is master or in sync, and its data is on disk | Record on the volume that the data file is complete |
  * | The server is a replica that is not in sync | Poll it every 200 ms, and leave its priority unchanged |
  * | The server is master, but some Sentinels do not report that yet | Poll the Sentinels every 50 ms |
@@ -169,7 +170,10 @@ function maintainReplica(
   const pollMs = inSync ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
   const needs: PollNeeds = { own: pollMs, nearest: STEADY_POLL_MS };
   let { raisedAt } = maintenance;
-  const file = trackDataFile(observed.plan, maintenance, info, inSync);
+  // The AOF stays up to date until a sync begins. A partial resync begins as soon as the server has a master.
+  const mayResume = durable.restart?.substitute === 'snapshot' && !isDetached(info, observed.plan.me);
+  const isUnchanged = awaitsFirstSync(observed, durable.restart) && !mayResume;
+  const file = trackDataFile(observed.plan, maintenance, isUnchanged ? { ...info, isOnDisk: true } : info, inSync);
   orders.push(...file.orders);
   if (inSync) {
     if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });

@@ -76,6 +76,8 @@ export interface MemberInput {
   /** The time at which the server confirmed the current pause of writes. */
   readonly pausedAt?: number;
   readonly isStopping: boolean;
+  /** Whether the server started without its AOF, and has not synced yet. */
+  readonly isUnloaded?: boolean;
 }
 
 /** Returns this agent's view of the protocol, or undefined if its volume has no valid record. */
@@ -117,7 +119,7 @@ export function decideMember(
   const role = required.kind === 'sealed' && handover?.staysMaster ? { ...required, staysMaster: true } : required;
   const roleMemory = round.add('role', decideRole(observed, before.role, role, input.pausedAt, round.nextNumber));
 
-  let position = role.kind === 'sealed' ? sealedPosition(observed, member, roleMemory, role) : undefined;
+  let position = role.kind === 'sealed' ? sealedPosition(observed, member, roleMemory, role, input) : undefined;
   const scan = position?.stream && round.add('scan', decideScan(observed, member, before.scan, roleMemory, round));
   if (position && scan?.isDone)
     position = { ...position, hasReadFile: true, file: storedPosition(record, -1, storedData(observed)).file };
@@ -220,13 +222,13 @@ function decideDemotion(
 }
 
 /** Returns the server's position once it can no longer change. A server that has not started is sealed by nature. */
-function sealedPosition(observed: ObservedState, member: Member, memory: RoleMemory, role: Role): Position | undefined {
+function sealedPosition(observed: ObservedState, member: Member, memory: RoleMemory, role: Role, { isUnloaded }: MemberInput): Position | undefined {
   const { record, ordinal } = member;
   const { state, run } = observed.server;
   const stored = storedPosition(record, ordinal, storedData(observed));
   if (state === 'waiting') return withRestoredData(observed, stored);
   const info = infoInRole(observed, memory, role);
-  if (!info || run === undefined || hasDiscardedData(observed)) return undefined;
+  if (!info || run === undefined || (hasDiscardedData(observed) && !isUnloaded)) return undefined;
   return withRestoredData(observed, memoryPosition(record, ordinal, { run, info }) ?? stored);
 }
 
@@ -259,6 +261,8 @@ function nextRecord(
   const promised = promise(member);
   if (promised || !position || !info || server.run === undefined) return promised;
   const sealed = { run: server.run, info, position };
+  // The position is that of a file which the server has not loaded. If the server is chosen, hang.ts restarts it.
+  if (hasDiscardedData(observed)) return joinTerm(member, sealed);
   return beginTerm(member, sealed, plan.strict && plan.syncsWrites) ?? joinTerm(member, sealed);
 }
 

@@ -13,6 +13,7 @@ import type { MemberMemory } from './member.js';
 import type { NodeLossMemory } from './node-loss.js';
 import type { PauseMemory } from './pause.js';
 import type { ReceivingMemory } from './receiving/receiving.js';
+import type { RestartMemory } from './restart.js';
 import type { WaitingMemory } from './round.js';
 import type { SentinelMemory } from './sentinel.js';
 import type { StartMemory } from './start.js';
@@ -54,6 +55,8 @@ export interface DurableMemory {
   readonly paused: boolean;
   /** Whether the local Sentinel has not reached the master since it started. */
   readonly patient: boolean;
+  /** Set while a server that started without its AOF has not enabled it yet. */
+  readonly restart?: RestartMemory;
 }
 
 export const CPU_SAMPLE_INTERVAL_MS = 1000;

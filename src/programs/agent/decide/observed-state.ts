@@ -2,6 +2,7 @@ import type { Contact, MasterView, ServerInfo } from '../../../contract/agent-st
 import type { Policy } from '../../../contract/policy.js';
 import type { IncarnationRecord, ReceiveOrder } from '../../../contract/receiving.js';
 import type { SwitchoverRequest } from '../../../contract/switchover.js';
+import type { ReplicationPosition } from '../../../redis/info.js';
 import type { FilePosition, Repair } from '../protocol/position.js';
 import type { EpochRecord, Report } from '../protocol/state.js';
 
@@ -128,6 +129,12 @@ export interface VolumeData {
    * cannot read.
    */
   readonly foreign?: boolean;
+  /** Whether the AOF is so large that loading it would delay a full sync noticeably. */
+  readonly isLarge?: boolean;
+  /** Set if the last stop saved a snapshot with exactly the data of the AOF. The position may be slightly too early. */
+  readonly snapshot?: ReplicationPosition;
+  /** The reason why the last stop left no usable snapshot. Undefined if that stop was not planned. */
+  readonly whyNoSnapshot?: string;
 }
 
 /** The state that the Sentinel saved on its volume. */

@@ -8,8 +8,13 @@ import type { MemberAddress } from './observed-state.js';
  * its result appears under that number in `ObservedState.results`.
  */
 export type Order =
-  /** Starts the waiting server, sealed. With `setAside`, a damaged data file is first moved away. */
-  | { readonly do: 'start-server'; readonly setAside?: boolean }
+  /**
+   * Starts the waiting server, sealed. With `setAside`, a damaged data file is first moved away. With `substitute`, the
+   * server neither loads nor writes its AOF, and refuses reads until it has synced.
+   */
+  | { readonly do: 'start-server'; readonly setAside?: boolean; readonly substitute?: Substitute }
+  /** Gives a server that started with a `substitute` its normal configuration. */
+  | { readonly do: 'enable-aof' }
   /** Sends SIGKILL to the local server. */
   | { readonly do: 'end-server' }
   /** Sends SIGKILL to the local Sentinel. */
@@ -93,8 +98,11 @@ export type Order =
   | { readonly do: 'save-incarnation'; readonly record: IncarnationRecord }
   /** Replies to the pending request of the process that imports data. Without `refusal`, the request has succeeded. */
   | { readonly do: 'reply-to-feeder'; readonly refusal?: string }
-  /** Lets the preStop hook return. */
-  | { readonly do: 'release-hook' };
+  /** Lets the preStop hook return. Unless `whyNoSnapshot` is set, the server is first configured to save a snapshot. */
+  | { readonly do: 'release-hook'; readonly whyNoSnapshot?: string };
+
+/** The data that a starting server loads instead of its AOF (see restart.ts). */
+export type Substitute = 'snapshot' | 'nothing';
 
 /** A flag that is stored on the volume, because it must outlive the pod. */
 export type VolumeFact =

@@ -39,7 +39,7 @@ export function hasReplicated({ offset }: ServerInfo): boolean {
   return offset > 1;
 }
 
-/** Whether the server has emptied its memory for a full sync, and has then failed to load the new data. */
+/** Whether the server lacks the data of its AOF, because a full sync has failed to load, or because it started without it. */
 export function hasDiscardedData(observed: ObservedState): boolean {
   const info = runningInfo(observed);
   return info?.role === 'replica' && !info.loading && info.streamOffset === undefined && info.hasStoppedAof === true;

@@ -2,7 +2,7 @@
 // failover that the Sentinels have performed.
 
 import { event } from '../events.js';
-import { FIRST_EPOCH, memoryPosition, storedPosition } from '../protocol/local-position.js';
+import { FIRST_EPOCH, memoryPosition, storedPosition, syncedId } from '../protocol/local-position.js';
 import { type Member, missingForRecovery, recover } from '../protocol/rules.js';
 import { type EpochRecord, NO_BALLOT } from '../protocol/state.js';
 import type { ObservedState } from './observed-state.js';
@@ -110,7 +110,7 @@ export function adoptSentinelFailover(observed: ObservedState, member: Member): 
     info && run !== undefined && !hasSynced
       ? {
           run,
-          replicationId: info.replicationId,
+          replicationId: syncedId(info),
           position:
             memoryPosition(record, plan.ordinal, { run, info }) ??
             storedPosition(record, plan.ordinal, storedData(observed)),

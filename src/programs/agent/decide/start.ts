@@ -1,18 +1,23 @@
 import { event } from '../events.js';
 import { currentTerm, isChosen, type Member } from '../protocol/rules.js';
 import type { ObservedState } from './observed-state.js';
-import { idle, type Order, type Step } from './orders.js';
+import { idle, type Order, type Step, type Substitute } from './orders.js';
 import { hasData } from './position.js';
 import { addressOf, isWritable, recentReport } from './reports.js';
+import { chooseSubstitute } from './restart.js';
 import { freshInfo } from './views.js';
 
 /** If the server is still not running this long after the agent ordered its start, the agent repeats the order. */
 const START_TIMEOUT_MS = 5000;
 const INFO_MAX_AGE_MS = 1500;
+/** How long a start waits for the master's INFO, which shows whether a snapshot is worth loading. */
+const INFO_WAIT_MS = 500;
 
 export interface StartMemory {
   /** The time at which the agent ordered the server to start. */
   readonly startedAt?: number;
+  /** The data that this order makes the server load instead of its AOF. */
+  readonly substitute?: Substitute;
 }
 
 /**
@@ -48,11 +53,16 @@ export function decideStart(
   if (!member || !((isChosen(member) && !hasLostChosenData) || master !== undefined || !isWritable(observed))) {
     return { ...idle(NOT_STARTING, AWAITS_MASTER, { servers: 200, sentinels: 200 }), again: 200 };
   }
+  const masterInfo = freshInfo(observed.servers.get(master ?? ''), now - INFO_MAX_AGE_MS);
+  if (master !== undefined && data.snapshot && !masterInfo && now - server.since < INFO_WAIT_MS)
+    return { ...idle(NOT_STARTING, 'querying the master', { servers: 200 }), again: 100 };
+  const { substitute, whyFullSync } = master === undefined ? {} : chooseSubstitute(observed, masterInfo);
   const orders: Order[] = hasData(observed) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];
-  orders.push({ do: 'start-server', setAside: data.fault !== undefined });
-  const fields = { epoch: member.ballot.epoch, movedAside: data.fault && `damaged-file (${data.fault})` };
+  orders.push({ do: 'start-server', setAside: data.fault !== undefined, substitute });
+  const fields = { epoch: member.ballot.epoch, loads: substitute, movedAside: data.fault && `damaged-file (${data.fault})` };
   const log = [isChosen(member) ? event('start-master', fields) : event('start-replica', { master, ...fields })];
-  return { ...idle({ startedAt: now }, 'starting the server'), orders, log };
+  if (whyFullSync !== undefined) log.push(event('full-sync-needed', {}, whyFullSync));
+  return { ...idle({ startedAt: now, substitute }, 'starting the server'), orders, log };
 }
 
 /** The reason that `decideStart` gives if only an election keeps the server from starting. */

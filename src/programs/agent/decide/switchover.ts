@@ -4,6 +4,7 @@ import { isConsideredDown, type Trigger } from './detection.js';
 import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
 import { addressOf, isWritable, recentReport, recentReports } from './reports.js';
+import { whyNoSnapshot } from './restart.js';
 import { freshInfo, freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** How long the agent looks for a replica and requests votes before it gives up. Writes continue in the meantime. */
@@ -331,11 +332,11 @@ function fail(observed: ObservedState, { current, ...memory }: InProgress, reaso
   return releaseHook(observed, { ...idle(memory, reason), log });
 }
 
-function releaseHook({ server }: ObservedState, step: SwitchoverStep): SwitchoverStep {
+function releaseHook(observed: ObservedState, step: SwitchoverStep): SwitchoverStep {
   return {
     ...step,
-    memory: { ...step.memory, stopping: { run: server.run } },
-    orders: [{ do: 'release-hook' }],
+    memory: { ...step.memory, stopping: { run: observed.server.run } },
+    orders: [{ do: 'release-hook', whyNoSnapshot: whyNoSnapshot(observed) }],
   };
 }
 

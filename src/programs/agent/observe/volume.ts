@@ -3,6 +3,7 @@ import { link, mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs
 import { basename, join } from 'node:path';
 import { factPath, repairPath, snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../decide/observed-state.js';
+import type { Substitute } from '../decide/orders.js';
 import { NO_DATA } from '../decide/position.js';
 import { type AgentEvent, event } from '../events.js';
 import { readText, replaceFileOnDisk, setFlagFile, syncDirectory } from '../files.js';
@@ -10,6 +11,7 @@ import type { Repair } from '../protocol/position.js';
 import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
 import { CHECKSUMS_FILE } from './checksums.js';
 import { type CheckedData, checkData, type DataSource, fingerprintOf, newestSource, SNAPSHOT } from './data-files.js';
+import { checkSnapshot, removeRestartNote } from './restart-note.js';
 
 export interface VolumeInspection {
   readonly data: VolumeData;
@@ -38,6 +40,11 @@ const MIN_FREE_BYTES = 65_536;
  * engine never removes them.
  */
 const LEFTOVER = /^temp-.*\.(rdb|aof|manifest)$/;
+/**
+ * The size from which a server skips an AOF that a full sync will replace. A smaller file loads in a fraction of a second,
+ * and lets the server win an election without another restart.
+ */
+const LARGE_AOF_BYTES = 8 * 2 ** 20;
 /** The AOF that `salvage` has built from damaged files. */
 const SALVAGED_DIR = `${AOF_DIR}.salvaged`;
 /** The name of an old snapshot while the server converts a newer AOF to a snapshot. */
@@ -83,7 +90,10 @@ export class DataDirectory {
     const { fault, repair } = inspection.data;
     this.inspected = inspection.fingerprint;
     if (checked && repair && !fault) await this.removeTornTails(checked, repair);
-    return inspection;
+    if (!checked || this.snapshots || checked.base === join(this.dir, SNAPSHOT)) return inspection;
+    const baseBytes = checked.base && !fault ? (await stat(checked.base)).size : 0;
+    const isLarge = checked.increments.reduce((sum, { size }) => sum + size, baseBytes) >= LARGE_AOF_BYTES || undefined;
+    return { ...inspection, data: { ...inspection.data, isLarge, ...(await checkSnapshot(this.dataDir, version)) } };
   }
 
   /**
@@ -110,9 +120,11 @@ export class DataDirectory {
    * | A snapshot | AOF | The snapshot becomes the base file of a new AOF |
    * | An AOF | Snapshots | The server keeps the AOF until it has saved a snapshot (see `SnapshotConversion`) |
    * @param data the result of the last inspection
+   * @param substitute the data to load instead of the AOF, which then stays as it is
    */
-  async prepareStart(data: VolumeData): Promise<string[]> {
+  async prepareStart(data: VolumeData, substitute?: Substitute): Promise<string[]> {
     if (!this.persistent) return [];
+    await removeRestartNote(this.dataDir);
     const salvaged = join(this.dir, SALVAGED_DIR);
     const isSalvaged = existsSync(salvaged);
     const found = await newestSource(this.dataDir);
@@ -130,8 +142,12 @@ export class DataDirectory {
     const loadsAof = !this.snapshots || existsSync(this.aofDir);
     const flag = snapshotFlagPath(this.dataDir);
     if (existsSync(flag) === loadsAof) await setFlagFile(flag, !loadsAof);
-    if (!this.isConverting) return [];
     const dump = join(this.dir, SNAPSHOT);
+    if (substitute && !isSalvaged) {
+      if (substitute === 'nothing' || !data.snapshot) await rm(dump, { force: true });
+      return ['appendonly no', 'replica-serve-stale-data no'];
+    }
+    if (!this.isConverting) return [];
     if (existsSync(dump)) await rename(dump, join(this.dir, SUPERSEDED_SNAPSHOT));
     return ['appendonly yes'];
   }

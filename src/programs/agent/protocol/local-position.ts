@@ -52,6 +52,14 @@ export function storedPosition({ term }: EpochRecord, ordinal: number, data: Sto
 }
 
 /**
+ * Returns the replication ID to record when a server joins another server's term. A server that has loaded a snapshot may
+ * already have the master's ID, which a sync would then not change. An ID therefore counts only after a sync.
+ */
+export function syncedId({ replicationId, streamOffset }: ServerInfo): string {
+  return streamOffset === undefined ? '' : replicationId;
+}
+
+/**
  * Returns the position of the data in a server's memory, or undefined if the server still has the data that it loaded
  * from its volume.
  *
@@ -63,7 +71,11 @@ export function memoryPosition(record: EpochRecord, ordinal: number, server: Run
   const { replicationId: id, streamOffset: offset } = server.info;
   const inTerm = { epoch: term.epoch, maxEpoch: term.epoch, stream: { id, offset: offset ?? 0 } };
   const joined = record.joinedWith?.run === server.run ? record.joinedWith : undefined;
-  if (!joined) return offset === undefined || (term.master ?? ordinal) === ordinal ? undefined : inTerm;
+  if (!joined) {
+    if (offset === undefined || (term.master ?? ordinal) === ordinal) return undefined;
+    // A server that has resumed from a snapshot may still lack writes of earlier terms.
+    return term.isWritable && offset < term.startOffset ? undefined : inTerm;
+  }
   // A full sync that fails to load leaves the server empty, and without a replication backlog.
   if (offset === undefined && joined.position.stream?.offset) return { epoch: 0, maxEpoch: term.epoch };
   // A head writes nothing itself. Until it has synced, a server that missed the election may still have newer data.

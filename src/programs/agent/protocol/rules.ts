@@ -6,7 +6,7 @@
 // both. That server confirmed the write before it promised, because it is sealed afterwards. Its position therefore
 // includes the write, and the new master's position covers that position.
 
-import type { RunningServer } from './local-position.js';
+import { type RunningServer, syncedId } from './local-position.js';
 import { isMajority, mergeMemberships, sizesInForce } from './membership.js';
 import { covers, distrustTornFile, hasLongestFile, type Position, stillHolds } from './position.js';
 import {
@@ -147,7 +147,8 @@ function join(member: Member, { run, info, position }: SealedServer, term: Term)
   // A former master is demoted first. Its replication ID then changes only by a sync or a promotion.
   if (!hasPromised(member) || info.role !== 'replica') return undefined;
   const membership = mergeMemberships([member.record, ...member.peers].map((one) => one.membership));
-  return { ...member.record, term, membership, joinedWith: { run, replicationId: info.replicationId, position } };
+  const replicationId = term.master === member.ordinal ? info.replicationId : syncedId(info);
+  return { ...member.record, term, membership, joinedWith: { run, replicationId, position } };
 }
 
 /** Rule 8: returns a record that drops the sizes of earlier terms, or undefined if they are still needed or gone. */

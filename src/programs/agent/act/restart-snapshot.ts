@@ -1,0 +1,80 @@
+import { rm, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parseInfo, type ReplicationPosition } from '../../../redis/info.js';
+import { describe, type Outcome } from '../../../redis/outcome.js';
+import type { AgentContext } from '../agent-context.js';
+import { event } from '../events.js';
+import type { Lifecycle } from '../lifecycle.js';
+import { SNAPSHOT } from '../observe/data-files.js';
+import { noteNoSnapshot, noteSnapshot } from '../observe/restart-note.js';
+import type { ServerConnections } from '../observe/servers.js';
+
+const COMMAND_TIMEOUT_MS = 1000;
+const MIB = 2 ** 20;
+const UNFINISHED =
+  'the server was killed before it had saved a snapshot. If that happens in every update, raise pod.terminationGracePeriod';
+
+/**
+ * Makes a stopping replica save a snapshot, from which its next start can resume replication (see decide/restart.ts).
+ *
+ * The server saves the snapshot on SIGTERM, after its last write to the AOF, and does not exit if that fails. An exit
+ * status of 0 therefore proves that both files have the same data.
+ */
+export class RestartSnapshot {
+  /** The run of the server that will save a snapshot, and its position at the time of the request. */
+  private requested?: { readonly token: string; readonly position: ReplicationPosition };
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+    private readonly lifecycle: Lifecycle,
+  ) {}
+
+  /**
+   * Configures the server to save a snapshot on SIGTERM, or records why it will not.
+   * @param obstacle the reason against a snapshot that the decision has found, if any
+   */
+  async request(obstacle: string | undefined): Promise<void> {
+    const { settings, log } = this.context;
+    const token = this.lifecycle.redis.runningToken;
+    // A server that is configured with snapshots saves and loads them by itself.
+    if (!settings.persistent || settings.snapshots || token === undefined) return;
+    const reason = obstacle ?? (await this.configure(token));
+    if (reason !== undefined) log(event('snapshot-skipped', {}, reason));
+    await noteNoSnapshot(settings.dataDir, reason ?? UNFINISHED);
+  }
+
+  /** Marks the snapshot as usable if the server has saved it. Call this after the server's exit. */
+  async finish(): Promise<void> {
+    const { settings, log } = this.context;
+    if (!this.requested) return;
+    if (!this.lifecycle.hasExitedCleanly(this.requested.token)) return log(event('snapshot-skipped', {}, UNFINISHED));
+    await noteSnapshot(settings.dataDir, this.requested.position);
+    log(event('snapshot-saved'));
+  }
+
+  /** Returns the reason if the server will not save a snapshot. */
+  private async configure(token: string): Promise<string | undefined> {
+    const reply = await this.send(['INFO', 'memory', 'replication']);
+    if (reply.kind !== 'reply') return `INFO failed: ${describe(reply)}`;
+    const info = parseInfo(String(reply.reply));
+    const folder = join(this.context.settings.dataDir, 'redis');
+    // The AOF is newer than this file, which the snapshot would replace anyway.
+    await rm(join(folder, SNAPSHOT), { force: true });
+    const { bavail, bsize } = await statfs(folder);
+    // A snapshot is smaller than the same data in memory.
+    const [needed, free] = [Number(info.get('used_memory')) / MIB, (bavail * bsize) / MIB];
+    if (free < needed)
+      return `a snapshot needs up to ${Math.ceil(needed)} MiB, but the volume has ${Math.floor(free)} MiB free. Enlarge the volume`;
+    const outcome = await this.send(['CONFIG', 'SET', 'shutdown-on-sigterm', 'save']);
+    if (outcome.kind !== 'reply') return `CONFIG SET failed: ${describe(outcome)}`;
+    const position = { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
+    this.requested = { token, position };
+    return undefined;
+  }
+
+  private send(command: readonly string[]): Promise<Outcome> {
+    const link = this.servers.link(this.context.plan.me);
+    return new Promise((resolve) => (link ? link.ask(command, resolve, COMMAND_TIMEOUT_MS) : resolve({ kind: 'silent', afterMs: 0 })));
+  }
+}

@@ -1,0 +1,197 @@
+import { existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { timesLogged, untilLogged } from './support/agent.js';
+import { crashAll } from './support/all-stopped.js';
+import { ALL, fill, kept } from './support/data.js';
+import { acknowledged } from './support/master-terms.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { addToConfiguration, appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle } from './support/volume.js';
+
+const LONG = { tags: 'long' };
+const MIB = 2 ** 20;
+
+/** Starts a topology with the test keys, and with `mebibytes` of other data. */
+async function started(profile = Profile.STRICT, mebibytes = 0) {
+  const { rehearsal, master } = await healthyRehearsal({ profile });
+  await untilOnDisk(rehearsal);
+  await writeFiller(rehearsal, master, mebibytes);
+  await fill(rehearsal, master);
+  const [replica, other] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
+  return { rehearsal, master, replica, other };
+}
+
+async function writeFiller(rehearsal: Rehearsal, master: string, mebibytes: number): Promise<void> {
+  for (let key = 0; key < mebibytes; key++) await rehearsal.view.redis(master, 'SET', `filler:${key}`, 'x'.repeat(MIB));
+}
+
+async function untilOnDisk(rehearsal: Rehearsal, pods = rehearsal.servers): Promise<void> {
+  for (const pod of pods) {
+    await rehearsal.until(async () => {
+      const info = await rehearsal.view.info(pod, 'persistence');
+      const isWritten = info.aof_enabled === '1' && info.aof_rewrite_in_progress === '0';
+      return isWritten && !existsSync(onVolume(rehearsal, pod, 'redis.outdated'));
+    }, `${pod} does not write its AOF`);
+  }
+}
+
+async function fullSyncs(rehearsal: Rehearsal, master: string): Promise<number> {
+  return Number((await rehearsal.view.info(master, 'stats')).sync_full);
+}
+
+/** Starts a pod whose server takes 30 ms for each key that it loads, so that a test can act before it has synced. */
+async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
+  rehearsal.start([pod]);
+  addToConfiguration(rehearsal, pod, 'key-load-delay 30000\nloading-process-events-interval-bytes 1024');
+  await untilLogged(rehearsal, 'loads=snapshot', [pod]);
+}
+
+for (const [name, profile, tags] of [
+  ['strict', Profile.STRICT, 'slow'],
+  ['durable', Profile.DURABLE, 'long'],
+  ['default', Profile.DEFAULT, 'long'],
+] as const) {
+  it(`${name} needs no full sync in a rolling restart, and keeps every write on disk`, { tags }, async () => {
+    const { rehearsal } = await started(profile);
+    const writer = rehearsal.writer();
+    for (const pod of rehearsal.servers.toReversed()) {
+      await acknowledged(rehearsal, writer, 50);
+      await rehearsal.deletePod(pod);
+      const master = await rehearsal.masterOtherThan(pod);
+      const before = await fullSyncs(rehearsal, master);
+      await acknowledged(rehearsal, writer, 50);
+      rehearsal.start([pod]);
+      await rehearsal.healthy();
+      await untilOnDisk(rehearsal);
+      expect(await fullSyncs(rehearsal, master), pod).toBe(before);
+      expect(timesLogged(rehearsal, pod, 'setting-restored')).toBe(0);
+      expect(await rehearsal.view.redis(pod, 'CONFIG', 'GET', 'replica-serve-stale-data')).toContain('yes');
+    }
+    await writer.stop();
+    await crashAll(rehearsal);
+    rehearsal.start();
+    await rehearsal.healthy();
+    expect(await writer.report()).toMatchObject({ lost: 0 });
+  }, 180_000);
+}
+
+it('does not use a snapshot a second time', LONG, async () => {
+  const { rehearsal, master, replica } = await started();
+  await rehearsal.replacePod(replica);
+  await rehearsal.healthy();
+  await untilOnDisk(rehearsal);
+  await rehearsal.crashPod(replica);
+  expect(existsSync(onVolume(rehearsal, replica, 'redis/dump.rdb'))).toBe(true);
+  const before = await fullSyncs(rehearsal, master);
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  expect(await fullSyncs(rehearsal, master)).toBe(before + 1);
+});
+
+it('logs that the backlog was too small, and makes a full sync', LONG, async () => {
+  const { rehearsal, master, replica } = await started();
+  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'repl-backlog-size', String(MIB));
+  await rehearsal.deletePod(replica);
+  await writeFiller(rehearsal, master, 4);
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  expect(timesLogged(rehearsal, replica, 'Raise replicationBacklog')).toBe(1);
+  expect(timesLogged(rehearsal, replica, 'loads=snapshot')).toBe(0);
+  expect(await rehearsal.view.redis(replica, 'STRLEN', 'filler:3')).toBe(MIB);
+});
+
+it('logs that the server was killed while it saved the snapshot, and makes a full sync', LONG, async () => {
+  const { rehearsal, replica } = await started();
+  await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'rdb-key-save-delay', '200000');
+  const deleted = rehearsal.deletePod(replica);
+  await rehearsal.until(() => rehearsal.log(replica, 'redis').includes('Saving the final RDB'), 'it does not save');
+  rehearsal.killServer(replica);
+  await deleted;
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  expect(timesLogged(rehearsal, replica, 'full-sync-needed the server was killed before')).toBe(1);
+  expect(await kept(rehearsal, replica)).toBe(ALL);
+});
+
+it.skipIf(!canMount())('stops at once, and logs why, if the volume has no room for a snapshot', LONG, async () => {
+  const { rehearsal, replica } = await started();
+  await rehearsal.crashPod(replica);
+  mountSmall(onVolume(rehearsal, replica, 'redis'), '8m');
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  await untilOnDisk(rehearsal);
+  writeFileSync(onVolume(rehearsal, replica, 'redis/other'), Buffer.alloc(7.5 * MIB));
+  await rehearsal.replacePod(replica);
+  await rehearsal.healthy();
+  expect(timesLogged(rehearsal, replica, 'full-sync-needed a snapshot needs up to')).toBe(1);
+  expect(rehearsal.log(replica, 'redis')).not.toContain('Saving the final RDB');
+});
+
+it('does not blame the AOF if the snapshot fails to load', LONG, async () => {
+  const { rehearsal, replica } = await started();
+  await rehearsal.deletePod(replica);
+  const dump = onVolume(rehearsal, replica, 'redis/dump.rdb');
+  const { atimeMs, mtimeMs } = statSync(dump);
+  overwriteMiddle(dump);
+  // Bit rot does not change the file's modification time.
+  utimesSync(dump, atimeMs / 1000, (Math.floor(mtimeMs) + 0.5) / 1000);
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  expect(timesLogged(rehearsal, replica, 'loads=snapshot')).toBe(1);
+  expect(timesLogged(rehearsal, replica, 'data-unreadable')).toBe(0);
+  expect(await kept(rehearsal, replica)).toBe(ALL);
+});
+
+it('a server that is loading its snapshot takes part in a failover without another restart', LONG, async () => {
+  const { rehearsal, master, replica, other } = await started();
+  await rehearsal.deletePod(replica);
+  await startSlowly(rehearsal, replica);
+  await rehearsal.crashPod(master);
+  expect(await rehearsal.masterOtherThan(master)).toBe(other);
+  await untilOnDisk(rehearsal, [replica]);
+  expect(await kept(rehearsal, replica, other)).toBe(ALL);
+  expect(timesLogged(rehearsal, replica, 'server-killed')).toBe(0);
+});
+
+it('skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected', LONG, async () => {
+  const { rehearsal, master, replica, other } = await started(Profile.DEFAULT, 10);
+  await rehearsal.crashPod(other);
+  await rehearsal.view.redis(master, 'SET', 'late', 'yes');
+  await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
+  await rehearsal.crashPod(replica);
+  const increment = appendOnlyFile(rehearsal, replica, 'incr');
+  const before = readFileSync(increment);
+  const loads = () => rehearsal.log(replica, 'redis').split('DB loaded from append only file').length;
+  const loadsBefore = loads();
+  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
+  rehearsal.start([replica]);
+  await untilLogged(rehearsal, 'loads=nothing', [replica]);
+  // The agent restores changed settings every 5 s, and must not enable the AOF of the empty server.
+  await sleep(6000);
+  await expect(rehearsal.view.redis(replica, 'GET', 'late')).rejects.toThrow('MASTERDOWN');
+  expect(loads()).toBe(loadsBefore);
+  expect(readFileSync(increment).equals(before)).toBe(true);
+  expect(existsSync(onVolume(rehearsal, replica, 'redis.outdated'))).toBe(false);
+
+  await rehearsal.crashPod(master);
+  rehearsal.loseVolume(master);
+  rehearsal.start([master, other]);
+  expect(await rehearsal.healthy()).toBe(replica);
+  expect(timesLogged(rehearsal, replica, 'elected-without-its-file')).toBe(1);
+  for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
+  await untilOnDisk(rehearsal);
+}, 180_000);
+
+it('loses nothing if all pods are deleted at once', LONG, async () => {
+  const { rehearsal } = await started(Profile.STRICT, 10);
+  const writer = rehearsal.writer();
+  await acknowledged(rehearsal, writer, 100);
+  await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
+  rehearsal.start();
+  await rehearsal.healthy();
+  await untilOnDisk(rehearsal);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+  for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
+}, 180_000);
