@@ -77,6 +77,8 @@ export class RedisConfig {
       ['shutdown-timeout', 20],
       // Anything that blocks the server for 100 ms, such as a slow disk, then appears in `LATENCY LATEST`.
       ['latency-monitor-threshold', 100],
+      // After a crash, the server would otherwise test all of its memory before it exits, which delays the failover.
+      ['crash-memcheck-enabled', 'no'],
       ...this.ioThreads(),
       ...this.lazyFree(),
       ...this.memory(),

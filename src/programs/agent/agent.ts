@@ -34,6 +34,7 @@ import { PodIncarnation } from './incarnation.js';
 import { Lifecycle } from './lifecycle.js';
 import { hasAddressChanged } from './observe/address-watch.js';
 import { ClockSkewMonitor } from './observe/clock-skew.js';
+import { ExitWatch } from './observe/exit-watch.js';
 import { GatewayMonitor } from './observe/gateway.js';
 import { MemoryLimitMonitor } from './observe/memory-limit.js';
 import { PeerNetwork } from './observe/peer-network.js';
@@ -211,6 +212,7 @@ export class Agent implements DriverHost {
       this.clockSkew,
       this.memoryLimit,
       this.workload,
+      plan.hasServer && new ExitWatch(redis, settings.memory, () => this.memory.durable.seenAsMaster),
       this.settingsGuard,
       settings.snapshots &&
         new SnapshotConversion(

@@ -117,6 +117,23 @@ describe.each(SHELLS)('the launcher in the %s shell', (shell) => {
     expect(await launcher.exit).toBe(137);
   });
 
+  it('reports an exit on request, before `wait` has returned', async () => {
+    const { pod, launcher, token, server } = await started({ shell });
+    // Orders are handled in sequence, so the limit shows that the check has ended.
+    for (const order of ['check', 'limit']) pod.order(`${order} ${token}`);
+    await until(() => pod.file('redis.limit') !== undefined, 'the orders are not read');
+    expect(pod.file('redis.running')).toBeDefined();
+    process.kill(launcher.pid, 'SIGSTOP');
+    process.kill(server, 'SIGKILL');
+    await until(() => {
+      pod.order(`check ${token}`);
+      return pod.file('redis.running') === undefined;
+    }, 'the exit is not reported');
+    process.kill(launcher.pid, 'SIGCONT');
+    expect(await launcher.exit).toBe(137);
+    expect(pod.file('redis.ended')).toBe(`${token} 137\n`);
+  });
+
   it("reports the container's memory limit on request, and keeps accepting orders", async () => {
     const { pod, launcher, token } = await started({ shell });
     pod.order(`limit ${token}`);

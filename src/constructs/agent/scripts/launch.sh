@@ -11,7 +11,14 @@ case $1 in
 esac
 
 # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do cat "$max" >"$at.limit" || :; done; } 2>/dev/null
+await() {
+  while read -r line <&3 && [ "$line" != "$1 $token" ]; do
+    if [ "$line" = "check $token" ]; then check; else cat "$max" >"$at.limit"; fi || :
+  done
+} 2>/dev/null
+
+# check: reports an exit that is still in progress. A process has no pages from the moment the kernel starts to free them.
+check() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ] && rm -f "$at.running"; }
 
 # Process 1 of a container ignores every signal that it has no handler for.
 trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
