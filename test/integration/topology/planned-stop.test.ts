@@ -22,6 +22,19 @@ it('moves the master at most twice in a rolling restart, and loses nothing', asy
   expect(masterTerms(writer.acks).length).toBeLessThanOrEqual(3);
 }, 120_000);
 
+it('keeps the only replica running until another is in sync', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const [away, needed] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
+  await rehearsal.deletePod(away);
+  const deleted = rehearsal.deletePod(needed);
+  await sleep(4000);
+  expect(await rehearsal.view.redis(master, 'SET', 'key', 'value')).toBe('OK');
+  rehearsal.start([away]);
+  await deleted;
+  expect(await rehearsal.view.redis(away, 'GET', 'key')).toBe('value');
+  expect(await rehearsal.view.redis(master, 'SET', 'key', 'later')).toBe('OK');
+});
+
 it('switches over even if the master has reached maxclients', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed();
   rehearsal.start();

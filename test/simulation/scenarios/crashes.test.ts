@@ -91,6 +91,34 @@ describe.each(PROFILES)('profile %s', (profile) => {
     }
   });
 
+  it.each([
+    ['a replica', 2],
+    ['the master', 0],
+  ])('deleting the pod of %s while another server is away does not stop the writes', (_, deleted) => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile });
+      topology.delete(1, 12_000);
+      topology.run(4000);
+      topology.delete(deleted, 8000);
+      const end = topology.now + 30_000;
+      while (topology.now < end) {
+        topology.writesResume(3000);
+        topology.run(200);
+      }
+      topology.becomesHealthy();
+      expect(topology.lost).toEqual({ acknowledged: 0, confirmed: 0 });
+    }
+  });
+
+  it('pods that are all deleted at once do not wait for each other', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile });
+      for (const ordinal of [2, 1, 0]) topology.delete(ordinal, 60_000);
+      const { servers } = topology.world;
+      topology.until('all servers have stopped', () => servers.every(({ alive }) => !alive), 20_000);
+    }
+  });
+
   it('agents that get no CPU for 10 s kill no server and cause no failover', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });

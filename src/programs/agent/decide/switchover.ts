@@ -21,6 +21,11 @@ const PREFERRED_REPLICA_WAIT_MS = 150;
 const ELECTION_TIMEOUT_MS = 15_000;
 /** An election returns the same master if that master has sent a replication PING during the pause. */
 const MAX_ELECTIONS = 3;
+/**
+ * The part of the grace period in which a replica stops even if the master needs it. The preStop hook gives up when 35 s
+ * are left, and the agent needs some time before that to request a snapshot.
+ */
+const HOLD_RESERVE_MS = 38_000;
 const VIEW_MAX_AGE_MS = 1500;
 const MAX_RESULTS = 4;
 
@@ -130,7 +135,25 @@ function stopReplica(
   // A running election may be about to promote this server, or may need its promise.
   const isUndecided = !own || own.isPreparing || (own.ballot.epoch > own.term.epoch && own.server === 'running');
   if (isUndecided && waitedMs < PREFLIGHT_TIMEOUT_MS) return poll(memory, 'waiting for the election', {});
+  if (own && waitedMs < observed.plan.grace - HOLD_RESERVE_MS && isNeededForWrites(observed, own))
+    return { ...idle(memory, 'the master needs this replica to accept writes'), again: 200 };
   return releaseHook(observed, idle(memory, 'not master'));
+}
+
+/**
+ * Whether the master would refuse writes without this replica, until another server is back. A StatefulSet's rolling
+ * update deletes a pod even if another pod is down.
+ */
+function isNeededForWrites(observed: ObservedState, own: AgentReport): boolean {
+  const { servers, minReplicas } = observed.plan;
+  const peers = recentReports(observed);
+  const hasSpareReplica = servers.length - 1 > minReplicas;
+  const masterStays = peers.some(({ isLeading, canServe }) => isLeading && canServe);
+  // If several replicas are stopping, the lowest ordinals stay.
+  const others = peers.filter((peer) => peer.hasCaughtUp && (peer.canServe || peer.ordinal < own.ordinal));
+  // A former master has not caught up yet when its switchover ends.
+  const isRunning = own.server === 'running';
+  return isRunning && hasSpareReplica && masterStays && isWritable(observed) && others.length < minReplicas;
 }
 
 function unrequestedCause(
