@@ -45,7 +45,8 @@ export async function main(args: readonly string[]): Promise<number> {
 
 async function fill(rehearsal: Rehearsal, mebibytes: number): Promise<void> {
   const master = await settled(rehearsal);
-  const onAll = (...command: string[]) => Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
+  const onAll = (...command: string[]) =>
+    Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
   const value = randomBytes(VALUE_BYTES / 2).toString('hex');
   // One rewrite at the end is faster than one each time that the file doubles.
   await onAll('CONFIG', 'SET', 'auto-aof-rewrite-percentage', '0');

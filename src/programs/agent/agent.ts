@@ -296,7 +296,9 @@ export class Agent implements DriverHost {
 
   /** Completes the work on the volume that follows the server's exit. Never rejects. */
   stop(): Promise<void> {
-    return this.restartSnapshot.finish().catch(({ message }: Error) => this.log(event('snapshot-skipped', {}, message)));
+    return this.restartSnapshot
+      .finish()
+      .catch(({ message }: Error) => this.log(event('snapshot-skipped', {}, message)));
   }
 
   /**

@@ -173,10 +173,11 @@ function fail(error: unknown): never {
 }
 
 // The agent is the last container of its pod to be stopped, so the engines have already exited.
-for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, async () => {
- await agent?.stop();
- process.exit(0);
-});
+for (const signal of ['SIGTERM', 'SIGINT'] as const)
+  process.on(signal, async () => {
+    await agent?.stop();
+    process.exit(0);
+  });
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 main(process.argv.slice(2)).catch((error: Error) => {

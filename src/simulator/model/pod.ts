@@ -213,7 +213,12 @@ export class SimulatedPod {
       if (this.volume.damaged && this.volume.aof !== undefined) return this.serverEnded();
       server.setCredentials(this.active);
       world.secrets.certificateLoaded();
-      server.start(this.volume, { master: server, priority: world.startPriority, skipsFile: order.substitute !== undefined, snapshot });
+      server.start(this.volume, {
+        master: server,
+        priority: world.startPriority,
+        skipsFile: order.substitute !== undefined,
+        snapshot,
+      });
     });
   }
 

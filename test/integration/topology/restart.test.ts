@@ -8,9 +8,17 @@ import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { addToConfiguration, appendOnlyFile, canMount, mountSmall, onVolume, overwriteMiddle } from './support/volume.js';
+import {
+  addToConfiguration,
+  appendOnlyFile,
+  canMount,
+  mountSmall,
+  onVolume,
+  overwriteMiddle,
+} from './support/volume.js';
 
-const LONG = { tags: 'long' };
+const TIMEOUT_MS = 180_000;
+const LONG = { tags: 'long', timeout: TIMEOUT_MS };
 const MIB = 2 ** 20;
 
 /** Starts a topology with the test keys, and with `mebibytes` of other data. */
@@ -53,28 +61,33 @@ for (const [name, profile, tags] of [
   ['durable', Profile.DURABLE, 'long'],
   ['default', Profile.DEFAULT, 'long'],
 ] as const) {
-  it(`${name} needs no full sync in a rolling restart, and keeps every write on disk`, { tags }, async () => {
-    const { rehearsal } = await started(profile);
-    const writer = rehearsal.writer();
-    for (const pod of rehearsal.servers.toReversed()) {
-      await acknowledged(rehearsal, writer, 50);
-      await rehearsal.deletePod(pod);
-      const master = await rehearsal.masterOtherThan(pod);
-      const before = await fullSyncs(rehearsal, master);
-      await acknowledged(rehearsal, writer, 50);
-      rehearsal.start([pod]);
+  it(
+    `${name} needs no full sync in a rolling restart, and keeps every write on disk`,
+    { tags, timeout: TIMEOUT_MS },
+    async () => {
+      const { rehearsal } = await started(profile);
+      const writer = rehearsal.writer();
+      for (const pod of rehearsal.servers.toReversed()) {
+        await acknowledged(rehearsal, writer, 50);
+        await rehearsal.deletePod(pod);
+        const master = await rehearsal.masterOtherThan(pod);
+        const before = await fullSyncs(rehearsal, master);
+        await acknowledged(rehearsal, writer, 50);
+        rehearsal.start([pod]);
+        await rehearsal.healthy();
+        await untilOnDisk(rehearsal);
+        expect(await fullSyncs(rehearsal, master), pod).toBe(before);
+        expect(timesLogged(rehearsal, pod, 'setting-restored')).toBe(0);
+        expect(await rehearsal.view.redis(pod, 'CONFIG', 'GET', 'replica-serve-stale-data')).toContain('yes');
+      }
+      await writer.stop();
+      await crashAll(rehearsal);
+      rehearsal.start();
       await rehearsal.healthy();
-      await untilOnDisk(rehearsal);
-      expect(await fullSyncs(rehearsal, master), pod).toBe(before);
-      expect(timesLogged(rehearsal, pod, 'setting-restored')).toBe(0);
-      expect(await rehearsal.view.redis(pod, 'CONFIG', 'GET', 'replica-serve-stale-data')).toContain('yes');
-    }
-    await writer.stop();
-    await crashAll(rehearsal);
-    rehearsal.start();
-    await rehearsal.healthy();
-    expect(await writer.report()).toMatchObject({ lost: 0 });
-  }, 180_000);
+      expect(await writer.report()).toMatchObject({ lost: 0 });
+    },
+    180_000,
+  );
 }
 
 it('does not use a snapshot a second time', LONG, async () => {
@@ -155,43 +168,53 @@ it('a server that is loading its snapshot takes part in a failover without anoth
   expect(timesLogged(rehearsal, replica, 'server-killed')).toBe(0);
 });
 
-it('skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected', LONG, async () => {
-  const { rehearsal, master, replica, other } = await started(Profile.DEFAULT, 10);
-  await rehearsal.crashPod(other);
-  await rehearsal.view.redis(master, 'SET', 'late', 'yes');
-  await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
-  await rehearsal.crashPod(replica);
-  const increment = appendOnlyFile(rehearsal, replica, 'incr');
-  const before = readFileSync(increment);
-  const loads = () => rehearsal.log(replica, 'redis').split('DB loaded from append only file').length;
-  const loadsBefore = loads();
-  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
-  rehearsal.start([replica]);
-  await untilLogged(rehearsal, 'loads=nothing', [replica]);
-  // The agent restores changed settings every 5 s, and must not enable the AOF of the empty server.
-  await sleep(6000);
-  await expect(rehearsal.view.redis(replica, 'GET', 'late')).rejects.toThrow('MASTERDOWN');
-  expect(loads()).toBe(loadsBefore);
-  expect(readFileSync(increment).equals(before)).toBe(true);
-  expect(existsSync(onVolume(rehearsal, replica, 'redis.outdated'))).toBe(false);
+it(
+  'skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected',
+  LONG,
+  async () => {
+    const { rehearsal, master, replica, other } = await started(Profile.DEFAULT, 10);
+    await rehearsal.crashPod(other);
+    await rehearsal.view.redis(master, 'SET', 'late', 'yes');
+    await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
+    await rehearsal.crashPod(replica);
+    const increment = appendOnlyFile(rehearsal, replica, 'incr');
+    const before = readFileSync(increment);
+    const loads = () => rehearsal.log(replica, 'redis').split('DB loaded from append only file').length;
+    const loadsBefore = loads();
+    await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
+    rehearsal.start([replica]);
+    await untilLogged(rehearsal, 'loads=nothing', [replica]);
+    // The agent restores changed settings every 5 s, and must not enable the AOF of the empty server.
+    await sleep(6000);
+    await expect(rehearsal.view.redis(replica, 'GET', 'late')).rejects.toThrow('MASTERDOWN');
+    expect(loads()).toBe(loadsBefore);
+    expect(readFileSync(increment).equals(before)).toBe(true);
+    expect(existsSync(onVolume(rehearsal, replica, 'redis.outdated'))).toBe(false);
 
-  await rehearsal.crashPod(master);
-  rehearsal.loseVolume(master);
-  rehearsal.start([master, other]);
-  expect(await rehearsal.healthy()).toBe(replica);
-  expect(timesLogged(rehearsal, replica, 'elected-without-its-file')).toBe(1);
-  for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
-  await untilOnDisk(rehearsal);
-}, 180_000);
+    await rehearsal.crashPod(master);
+    rehearsal.loseVolume(master);
+    rehearsal.start([master, other]);
+    expect(await rehearsal.healthy()).toBe(replica);
+    expect(timesLogged(rehearsal, replica, 'elected-without-its-file')).toBe(1);
+    for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
+    await untilOnDisk(rehearsal);
+  },
+  180_000,
+);
 
-it('loses nothing if all pods are deleted at once', LONG, async () => {
-  const { rehearsal } = await started(Profile.STRICT, 10);
-  const writer = rehearsal.writer();
-  await acknowledged(rehearsal, writer, 100);
-  await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
-  rehearsal.start();
-  await rehearsal.healthy();
-  await untilOnDisk(rehearsal);
-  expect(await writer.report()).toMatchObject({ lost: 0 });
-  for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
-}, 180_000);
+it(
+  'loses nothing if all pods are deleted at once',
+  LONG,
+  async () => {
+    const { rehearsal } = await started(Profile.STRICT, 10);
+    const writer = rehearsal.writer();
+    await acknowledged(rehearsal, writer, 100);
+    await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
+    rehearsal.start();
+    await rehearsal.healthy();
+    await untilOnDisk(rehearsal);
+    expect(await writer.report()).toMatchObject({ lost: 0 });
+    for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
+  },
+  180_000,
+);

@@ -6,7 +6,8 @@ const SEEDS = Array.from({ length: share(10) }, (_, index) => index + 1);
 /** Timings of a data set that is large enough for a restarted server to skip its AOF, in milliseconds. */
 const LARGE = { copyMs: 1500, loadMs: 1000, rewriteMs: 1000, waitShare: 1 };
 
-const fullSyncs = ({ lines }: SimulatedTopology) => lines.filter((line) => line.includes('completed a full sync')).length;
+const fullSyncs = ({ lines }: SimulatedTopology) =>
+  lines.filter((line) => line.includes('completed a full sync')).length;
 
 function healthy(seed: number, profile: 'default' | 'strict' | 'durable'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, LARGE);
@@ -50,7 +51,8 @@ describe.each(['default', 'strict', 'durable'] as const)('profile %s', (profile)
 });
 
 const STEPS: Record<string, (topology: SimulatedTopology) => boolean> = {
-  'saves its snapshot': (topology) => topology.server(2).file.onSnapshot !== undefined && !topology.server(2).responsive,
+  'saves its snapshot': (topology) =>
+    topology.server(2).file.onSnapshot !== undefined && !topology.server(2).responsive,
   'has exited': (topology) => !topology.server(2).alive,
   'has a recorded snapshot': (topology) => topology.pod(2).volume.snapshot !== undefined,
   'loads its snapshot': (topology) => topology.server(2).file.isSkipped && topology.server(2).loading,
@@ -58,17 +60,20 @@ const STEPS: Record<string, (topology: SimulatedTopology) => boolean> = {
   'rewrites its AOF': (topology) => topology.server(2).file.rewriting,
 };
 
-it.each(Object.entries(STEPS))('durable loses nothing if all nodes lose power while a replica %s', (name, isReached) => {
-  for (const seed of SEEDS) {
-    const topology = healthy(seed, 'durable');
-    topology.delete(2);
-    const deadline = topology.now + 30_000;
-    while (!isReached(topology) && topology.now < deadline) topology.run(1);
-    expect(isReached(topology), name).toBe(true);
-    for (const ordinal of [0, 1, 2]) topology.crash(ordinal, 3000);
-    topology.run(3000);
-    topology.becomesHealthy(120_000);
-    expect(topology.lost).toEqual({ acknowledged: 0, confirmed: 0 });
-    expect(topology.violations).toEqual([]);
-  }
-});
+it.each(Object.entries(STEPS))(
+  'durable loses nothing if all nodes lose power while a replica %s',
+  (name, isReached) => {
+    for (const seed of SEEDS) {
+      const topology = healthy(seed, 'durable');
+      topology.delete(2);
+      const deadline = topology.now + 30_000;
+      while (!isReached(topology) && topology.now < deadline) topology.run(1);
+      expect(isReached(topology), name).toBe(true);
+      for (const ordinal of [0, 1, 2]) topology.crash(ordinal, 3000);
+      topology.run(3000);
+      topology.becomesHealthy(120_000);
+      expect(topology.lost).toEqual({ acknowledged: 0, confirmed: 0 });
+      expect(topology.violations).toEqual([]);
+    }
+  },
+);

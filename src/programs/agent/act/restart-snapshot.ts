@@ -75,6 +75,8 @@ export class RestartSnapshot {
 
   private send(command: readonly string[]): Promise<Outcome> {
     const link = this.servers.link(this.context.plan.me);
-    return new Promise((resolve) => (link ? link.ask(command, resolve, COMMAND_TIMEOUT_MS) : resolve({ kind: 'silent', afterMs: 0 })));
+    return new Promise((resolve) =>
+      link ? link.ask(command, resolve, COMMAND_TIMEOUT_MS) : resolve({ kind: 'silent', afterMs: 0 }),
+    );
   }
 }

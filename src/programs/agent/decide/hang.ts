@@ -101,7 +101,11 @@ export function decideHang(
 }
 
 /** Returns the reason to kill a server that still replies, if there is one. */
-function whyUseless(observed: ObservedState, seenAsMaster: boolean, { own, isUnloaded }: HangInput): string | undefined {
+function whyUseless(
+  observed: ObservedState,
+  seenAsMaster: boolean,
+  { own, isUnloaded }: HangInput,
+): string | undefined {
   const { plan, now, server, busySince, divergedRun } = observed;
   if (own?.server === 'recovering') return 'record-lost';
   if (isUnloaded) return own?.isPreparing ? 'elected-without-its-file' : undefined;

@@ -222,7 +222,13 @@ function decideDemotion(
 }
 
 /** Returns the server's position once it can no longer change. A server that has not started is sealed by nature. */
-function sealedPosition(observed: ObservedState, member: Member, memory: RoleMemory, role: Role, { isUnloaded }: MemberInput): Position | undefined {
+function sealedPosition(
+  observed: ObservedState,
+  member: Member,
+  memory: RoleMemory,
+  role: Role,
+  { isUnloaded }: MemberInput,
+): Position | undefined {
   const { record, ordinal } = member;
   const { state, run } = observed.server;
   const stored = storedPosition(record, ordinal, storedData(observed));

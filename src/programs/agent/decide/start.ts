@@ -59,7 +59,11 @@ export function decideStart(
   const { substitute, whyFullSync } = master === undefined ? {} : chooseSubstitute(observed, masterInfo);
   const orders: Order[] = hasData(observed) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];
   orders.push({ do: 'start-server', setAside: data.fault !== undefined, substitute });
-  const fields = { epoch: member.ballot.epoch, loads: substitute, movedAside: data.fault && `damaged-file (${data.fault})` };
+  const fields = {
+    epoch: member.ballot.epoch,
+    loads: substitute,
+    movedAside: data.fault && `damaged-file (${data.fault})`,
+  };
   const log = [isChosen(member) ? event('start-master', fields) : event('start-replica', { master, ...fields })];
   if (whyFullSync !== undefined) log.push(event('full-sync-needed', {}, whyFullSync));
   return { ...idle({ startedAt: now, substitute }, 'starting the server'), orders, log };

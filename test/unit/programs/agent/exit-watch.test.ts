@@ -12,7 +12,11 @@ it.each([
   onTestFinished(() => void vi.useRealTimers());
   const order = vi.fn();
   let isMaster = true;
-  const watch = new ExitWatch({ runningToken: 'token', order } as unknown as EngineContainer, memoryLimit, () => isMaster);
+  const watch = new ExitWatch(
+    { runningToken: 'token', order } as unknown as EngineContainer,
+    memoryLimit,
+    () => isMaster,
+  );
   watch.tick();
   watch.tick();
   vi.advanceTimersToNextTimer();

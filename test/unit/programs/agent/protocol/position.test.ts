@@ -108,6 +108,7 @@ describe('the position in memory', () => {
     ['a replica that has only loaded its file', FROM_FILE, 'stream-4', undefined, fileAt(4, 50)],
     ['a restarted replica before its sync', RESTARTED, 'new', undefined, undefined],
     ['a restarted replica after its sync', RESTARTED, 'stream-5', 200, streamAt(5, 200)],
+    ['a restarted replica that has resumed before the start of the term', RESTARTED, 'stream-5', 99, undefined],
     ['a restarted master', { ...RESTARTED, ...OWN }, 'stream-5', 200, undefined],
     ['a server without a term', { joinedWith: undefined, term: termOf(5, undefined) }, 'stream-5', 200, undefined],
     ['the master', OWN, 'stream-5', 200, streamAt(5, 200, MASTER)],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AgentReport, ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
+import { memoryPosition } from '../../../../../src/programs/agent/protocol/local-position.js';
 import { NO_MEMBERSHIP } from '../../../../../src/programs/agent/protocol/membership.js';
 import {
   beginTerm,
@@ -19,8 +20,13 @@ import {
   requiredRole,
   settle,
 } from '../../../../../src/programs/agent/protocol/rules.js';
-import { NO_BALLOT, type Report, type Role } from '../../../../../src/programs/agent/protocol/state.js';
-import { ballotOf, RUN, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
+import {
+  type EpochRecord,
+  NO_BALLOT,
+  type Report,
+  type Role,
+} from '../../../../../src/programs/agent/protocol/state.js';
+import { ballotOf, fileAt, RUN, recordOf, reportOf, streamAt, termOf } from '../../../../support/agent/protocol.js';
 import { replica } from '../decide/world.js';
 
 const OLD = recordOf(5, 0);
@@ -44,6 +50,16 @@ function sealed(info: Partial<ServerInfo> = {}) {
 function ofLineage(ordinal: number, lineage: string | undefined, changes: Partial<AgentReport> = {}) {
   return reportOf(ordinal, OLD, { term: termOf(5, 0, { lineage }), isLeading: false, ...changes });
 }
+
+it("a server that joins with a snapshot of the master's stream counts as synced once it has resumed", () => {
+  const term = termOf(6, 0);
+  const peers = [reportOf(0, recordOf(6, 0), { term, isLeading: true })];
+  const loaded = { ...sealed({ replicationId: 'stream-6', streamOffset: undefined }), position: fileAt(5, 10) };
+  const record = joinTerm(member({ peers }), loaded) as EpochRecord;
+  expect(memoryPosition(record, 1, loaded)).toEqual(fileAt(5, 10));
+  const resumed = { ...loaded, info: { ...loaded.info, streamOffset: 2000 } };
+  expect(memoryPosition(record, 1, resumed)).toEqual(streamAt(6, 2000));
+});
 
 describe('a promise', () => {
   it('goes to the highest ballot, and to only one ballot in each epoch', () => {
