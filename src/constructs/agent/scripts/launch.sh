@@ -4,21 +4,16 @@
 # orders for an earlier run are ignored. While the agent is down, no process is started or stopped.
 set -eu
 umask 077
-at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so await copies it for the agent
+at=$RUN_DIR/$1 max=/sys/fs/cgroup/memory.max # only this container can read it, so report copies it for the agent
 case $1 in
   redis) set -- "$ENGINE-server" "$RUN_DIR/redis.conf" ;;
   sentinel) set -- "$ENGINE-server" "$DATA_DIR/sentinel/sentinel.conf" --sentinel ;;
 esac
 
 # await ORDER: waits for that order. Run it in the background: signals interrupt `wait`, but not `read` in all shells.
-await() {
-  while read -r line <&3 && [ "$line" != "$1 $token" ]; do
-    if [ "$line" = "check $token" ]; then check; else cat "$max" >"$at.limit"; fi || :
-  done
-} 2>/dev/null
-
-# check: reports an exit that is still in progress. A process has no pages from the moment the kernel starts to free them.
-check() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ] && rm -f "$at.running"; }
+await() { while read -r line <&3 && [ "$line" != "$1 $token" ]; do report || :; done; } 2>/dev/null
+report() { if [ "$line" = "check $token" ]; then exiting && rm -f "$at.running"; else cat "$max" >"$at.limit"; fi; }
+exiting() { read -r pages _ <"/proc/${server:-}/statm" && [ "$pages" = 0 ]; } # true while the kernel frees the memory
 
 # Process 1 of a container ignores every signal that it has no handler for.
 trap 'kill "${reader:-}" 2>/dev/null || :; exit 143' TERM INT
@@ -36,13 +31,12 @@ mv "$at.waiting" "$at.running"
 "$@" 3<&- &
 server=$!
 # A server ignores SIGTERM while it writes its first append-only file, so the signal is repeated.
-trap 'interrupted=1; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
+trap 'interrupted=yes; while kill -TERM "$server" 2>/dev/null; do sleep 1; done &' TERM INT
 { await kill && kill -KILL "$server"; } &
 reader=$!
-while :; do # a `wait` that a signal has interrupted does not return the server's status
-  status=0 interrupted=
+until [ "${interrupted:-}" = no ] || [ "${status:-129}" -le 128 ]; do # an interrupted `wait` returns over 128
+  status=0 interrupted=no
   wait "$server" || status=$?
-  if [ -z "$interrupted" ] || [ "$status" -le 128 ]; then break; fi
 done
 kill "$reader" 2>/dev/null || :
 printf '%s %s\n' "$token" "$status" >"$at.new"
