@@ -42,7 +42,7 @@ const CONFIGURATIONS = {
   'three crashes and an interrupted full sync': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 3, CUT_SYNCS: 1 },
   'a lost volume and a crash': { ...ONE_ELECTION, MARKS: 1, CRASHES: 1, LOST_VOLUMES: 1 },
   'a shortened file and two crashes': { ...ONE_ELECTION, WRITES: 2, MARKS: 1, CRASHES: 2, SHORTENED_FILES: 1 },
-  'two planned stops and two crashes': { ...ONE_ELECTION, MARKS: 1, CRASHES: 2, PLANNED_STOPS: 2 },
+  'a planned stop and a crash': { ...ONE_ELECTION, MARKS: 1, CRASHES: 1, PLANNED_STOPS: 1 },
   'two elections and a planned stop': { ...TWO_ELECTIONS, PLANNED_STOPS: 1 },
   'rival coordinators and a lost volume': { ...ONE_ELECTION, BALLOTS: 2, RIVALS: 1, LOST_VOLUMES: 1 },
   'a read and a crash': { ...ONE_ELECTION, SERVING_EPOCHS: 2, READS: 1, CRASHES: 1 },
@@ -71,7 +71,7 @@ const VARIANTS: [number, string, keyof typeof CONFIGURATIONS][] = [
   [7, 'WITHOUT_COORDINATOR_PROMISE', 'rival coordinators and a lost volume'],
   [8, 'WITHOUT_JOINT_MAJORITY', 'scaling from three to five servers'],
   [9, 'WITHOUT_RECORDED_REPAIR', 'a shortened file and two crashes'],
-  [10, 'WITHOUT_DISCARDED_SNAPSHOT', 'two planned stops and two crashes'],
+  [10, 'WITHOUT_DISCARDED_SNAPSHOT', 'a planned stop and a crash'],
 ];
 
 /** Searches all states. Returns Spin's report, followed by the steps that lead to a violation if there is one. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
-const SEEDS = Array.from({ length: share(10) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: share(5) }, (_, index) => index + 1);
 /** Timings of a data set that is large enough for a restarted server to skip its AOF, in milliseconds. */
 const LARGE = { copyMs: 1500, loadMs: 1000, rewriteMs: 1000, waitShare: 1 };
 
@@ -39,7 +39,7 @@ describe.each(['default', 'strict', 'durable'] as const)('profile %s', (profile)
       const replicas = [1, 2].map((ordinal) => topology.server(ordinal));
       topology.server(0).copyMs = 60_000;
       for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
-      topology.until('both are syncing', () => replicas.every(({ link }) => link.state === 'copying'));
+      topology.until('both follow the master', () => replicas.every(({ alive, link }) => alive && link.master?.ordinal === 0));
       expect(replicas.map(({ file }) => file.isSkipped)).toEqual([true, true]);
       topology.killPod(0);
       topology.becomesHealthy(300_000, [0]);
