@@ -3,6 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
+import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
+import { Engine } from '../../../src/contract/engine/engine.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
@@ -19,11 +22,12 @@ import {
 
 const TIMEOUT_MS = 180_000;
 const LONG = { tags: 'long', timeout: TIMEOUT_MS };
+const STRICT = { profile: Profile.STRICT };
 const MIB = 2 ** 20;
 
 /** Starts a topology with the test keys, and with `mebibytes` of other data. */
-async function started(profile = Profile.STRICT, mebibytes = 0) {
-  const { rehearsal, master } = await healthyRehearsal({ profile });
+async function started(props: RedisSentinelProps = STRICT, mebibytes = 0) {
+  const { rehearsal, master } = await healthyRehearsal(props);
   await untilOnDisk(rehearsal);
   await writeFiller(rehearsal, master, mebibytes);
   await fill(rehearsal, master);
@@ -56,16 +60,17 @@ async function startSlowly(rehearsal: Rehearsal, pod: string): Promise<void> {
   await untilLogged(rehearsal, 'loads=snapshot', [pod]);
 }
 
-for (const [name, profile, tags] of [
-  ['strict', Profile.STRICT, 'slow'],
-  ['durable', Profile.DURABLE, 'long'],
-  ['default', Profile.DEFAULT, 'long'],
+for (const [name, props, tags] of [
+  ['strict', STRICT, 'slow'],
+  ['durable', { profile: Profile.DURABLE }, 'long'],
+  ['default', {}, 'long'],
+  ['Valkey', { ...STRICT, engine: Engine.valkey() }, 'long'],
 ] as const) {
   it(
     `${name} needs no full sync in a rolling restart, and keeps every write on disk`,
     { tags, timeout: TIMEOUT_MS },
     async () => {
-      const { rehearsal } = await started(profile);
+      const { rehearsal } = await started(props);
       const writer = rehearsal.writer();
       for (const pod of rehearsal.servers.toReversed()) {
         await acknowledged(rehearsal, writer, 50);
@@ -172,7 +177,7 @@ it(
   'skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected',
   LONG,
   async () => {
-    const { rehearsal, master, replica, other } = await started(Profile.DEFAULT, 10);
+    const { rehearsal, master, replica, other } = await started({}, 10);
     await rehearsal.crashPod(other);
     await rehearsal.view.redis(master, 'SET', 'late', 'yes');
     await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
@@ -206,7 +211,7 @@ it(
   'loses nothing if all pods are deleted at once',
   LONG,
   async () => {
-    const { rehearsal } = await started(Profile.STRICT, 10);
+    const { rehearsal } = await started(STRICT, 10);
     const writer = rehearsal.writer();
     await acknowledged(rehearsal, writer, 100);
     await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
