@@ -1,6 +1,6 @@
 // node bench/run.mjs bench/restart CHECKOUT... [--mebibytes 4096] [--profile strict] [--crashes 1]
 //   Rehearses a rolling update and crashes of the master, with 2,000 writes a second. The built checkouts take turns, and
-//   only one topology runs at a time. It needs four times the data's size in memory, and nine times on disk.
+//   only one topology runs at a time. It needs four times the data's size in memory, and as much on disk.
 //   Exits with 1 if a write is lost.
 import { randomBytes } from 'node:crypto';
 import { loadavg } from 'node:os';
@@ -13,7 +13,7 @@ import { synthesizeWith } from '../../test/support/checkout.js';
 
 const TIMEOUT_MS = 300_000;
 const LOAD = { writers: 40, perSecond: 65 };
-/** The values are large and incompressible, so that little CPU time goes into filling, saving and loading them. */
+/** The values are large, so that filling takes little CPU time. They compress to a quarter, as JSON does. */
 const VALUE_BYTES = 16_000;
 const KEYS_PER_SCRIPT = 256;
 const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('SET', 'data:' .. ARGV[2] .. ':' .. key, ARGV[3]) end";
@@ -26,7 +26,7 @@ export async function main(args: readonly string[]): Promise<number> {
   const [mebibytes, crashes] = [Number(values.mebibytes), Number(values.crashes)];
   let lost = 0;
   for (const checkout of positionals) {
-    const topology = { profile: values.profile, memory: '8Gi', redisConfig: { rdbcompression: 'no' } };
+    const topology = { profile: values.profile, memory: '8Gi' };
     const rehearsal = await Rehearsal.create(synthesizeWith(checkout, topology));
     try {
       console.log(`${checkout}: ${values.profile}, ${rehearsal.engine} ${rehearsal.version}, ${mebibytes} MiB`);
@@ -47,7 +47,7 @@ async function fill(rehearsal: Rehearsal, mebibytes: number): Promise<void> {
   const master = await settled(rehearsal);
   const onAll = (...command: string[]) =>
     Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
-  const value = randomBytes(VALUE_BYTES / 2).toString('hex');
+  const value = randomBytes(VALUE_BYTES / 8).toString('hex').padEnd(VALUE_BYTES);
   // One rewrite at the end is faster than one each time that the file doubles.
   await onAll('CONFIG', 'SET', 'auto-aof-rewrite-percentage', '0');
   for (let step = 0; step * KEYS_PER_SCRIPT * VALUE_BYTES < mebibytes * 2 ** 20; step++) {

@@ -2,7 +2,8 @@ import { existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'n
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { Profile } from '../../../src/constructs/topology/profile.js';
+import { Persistence } from '../../../src/constructs/kube/persistence.js';
+import { Profile } from '../../../src/constructs/server/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
@@ -66,7 +67,7 @@ for (const [name, props, tags] of [
   ['default', {}, 'long'],
   ['Valkey', { ...STRICT, engine: Engine.valkey() }, 'long'],
 ] as const) {
-  it(
+  it.skipIf('engine' in props && !hasEngine('valkey'))(
     `${name} needs no full sync in a rolling restart, and keeps every write on disk`,
     { tags, timeout: TIMEOUT_MS },
     async () => {
@@ -94,6 +95,18 @@ for (const [name, props, tags] of [
     180_000,
   );
 }
+
+it('needs no full sync if the data is persisted as snapshots', LONG, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  const before = await fullSyncs(rehearsal, master);
+  await rehearsal.deletePod(replica);
+  await rehearsal.view.redis(master, 'SET', 'missed', 'yes');
+  rehearsal.start([replica]);
+  await rehearsal.healthy();
+  await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'missed')) === 'yes', 'it lags');
+  expect(await fullSyncs(rehearsal, master)).toBe(before);
+});
 
 it('does not use a snapshot a second time', LONG, async () => {
   const { rehearsal, master, replica } = await started();
