@@ -12,11 +12,11 @@ import { acknowledged } from '../../test/integration/topology/support/master-ter
 import { synthesizeWith } from '../../test/support/checkout.js';
 
 const TIMEOUT_MS = 300_000;
-const LOAD = { writers: 40, perSecond: 65 };
+const LOAD = { writers: 40, perSecond: 50 };
 /** The values are large, so that filling takes little CPU time. They compress to a quarter, as JSON does. */
 const VALUE_BYTES = 16_000;
 const KEYS_PER_SCRIPT = 256;
-const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('SET', 'data:' .. ARGV[2] .. ':' .. key, ARGV[3]) end";
+const FILL = "for key = 1, tonumber(ARGV[1]) do redis.call('COPY', 'original', 'data:' .. ARGV[2] .. ':' .. key) end";
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
@@ -48,16 +48,15 @@ async function fill(rehearsal: Rehearsal, mebibytes: number): Promise<void> {
   const onAll = (...command: string[]) =>
     Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
   const value = randomBytes(VALUE_BYTES / 8).toString('hex').padEnd(VALUE_BYTES);
-  // One rewrite at the end is faster than one each time that the file doubles.
-  await onAll('CONFIG', 'SET', 'auto-aof-rewrite-percentage', '0');
+  await rehearsal.view.redis(master, 'SET', 'original', value);
   for (let step = 0; step * KEYS_PER_SCRIPT * VALUE_BYTES < mebibytes * 2 ** 20; step++) {
-    await rehearsal.view.redis(master, 'EVAL', FILL, '0', String(KEYS_PER_SCRIPT), String(step), value);
-    await rehearsal.view.redis(master, 'WAIT', '2', '1000');
+    await rehearsal.view.redis(master, 'EVAL', FILL, '0', String(KEYS_PER_SCRIPT), String(step));
   }
-  for (const pod of rehearsal.servers) {
-    await rehearsal.view.redis(pod, 'BGREWRITEAOF');
-    await settled(rehearsal);
-  }
+  await rehearsal.view.redis(master, 'SET', 'filled', '');
+  await rehearsal.until(async () => (await onAll('EXISTS', 'filled')).every((found) => found === 1), 'the replicas lag');
+  // Until they are rewritten, the files have only the short COPY commands.
+  await onAll('BGREWRITEAOF');
+  await settled(rehearsal);
 }
 
 /** Waits until all servers are in sync and have written their AOF, and returns the master. */
