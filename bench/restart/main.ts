@@ -47,13 +47,18 @@ async function fill(rehearsal: Rehearsal, mebibytes: number): Promise<void> {
   const master = await settled(rehearsal);
   const onAll = (...command: string[]) =>
     Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, ...command)));
-  const value = randomBytes(VALUE_BYTES / 8).toString('hex').padEnd(VALUE_BYTES);
+  const value = randomBytes(VALUE_BYTES / 8)
+    .toString('hex')
+    .padEnd(VALUE_BYTES);
   await rehearsal.view.redis(master, 'SET', 'original', value);
   for (let step = 0; step * KEYS_PER_SCRIPT * VALUE_BYTES < mebibytes * 2 ** 20; step++) {
     await rehearsal.view.redis(master, 'EVAL', FILL, '0', String(KEYS_PER_SCRIPT), String(step));
   }
   await rehearsal.view.redis(master, 'SET', 'filled', '');
-  await rehearsal.until(async () => (await onAll('EXISTS', 'filled')).every((found) => found === 1), 'the replicas lag');
+  await rehearsal.until(
+    async () => (await onAll('EXISTS', 'filled')).every((found) => found === 1),
+    'the replicas lag',
+  );
   // Until they are rewritten, the files have only the short COPY commands.
   await onAll('BGREWRITEAOF');
   await settled(rehearsal);

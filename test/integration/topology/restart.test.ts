@@ -92,12 +92,13 @@ for (const [name, props, tags] of [
       await rehearsal.healthy();
       expect(await writer.report()).toMatchObject({ lost: 0 });
     },
-    180_000,
   );
 }
 
 it('needs no full sync if the data is persisted as snapshots', LONG, async () => {
-  const { rehearsal, master } = await healthyRehearsal({ persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }) });
+  const { rehearsal, master } = await healthyRehearsal({
+    persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
+  });
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
   const before = await fullSyncs(rehearsal, master);
   await rehearsal.deletePod(replica);
@@ -217,7 +218,6 @@ it(
     for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
     await untilOnDisk(rehearsal);
   },
-  180_000,
 );
 
 it(
@@ -234,5 +234,4 @@ it(
     expect(await writer.report()).toMatchObject({ lost: 0 });
     for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
   },
-  180_000,
 );

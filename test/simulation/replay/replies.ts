@@ -36,11 +36,14 @@ function infoText(info: ServerInfo): string {
   const fields = {
     loading: Number(info.loading),
     rdb_changes_since_last_save: info.changes,
+    aof_enabled: Number(!info.hasStoppedAof),
     aof_rewrite_in_progress: Number(info.rewriting),
     ...(info.role === 'master' ? { role: 'master' } : ofReplica),
     master_replid: info.replicationId,
     master_repl_offset: info.streamOffset ?? info.offset,
     repl_backlog_active: Number(info.streamOffset !== undefined),
+    repl_backlog_first_byte_offset: info.backlogStart ?? 0,
+    ...(info.previousId !== undefined && { master_replid2: info.previousId }),
   };
   const replicas = info.replicas.map(({ address, online, offset, lagMs }, index) => {
     const state = online ? 'online' : 'wait_bgsave';

@@ -39,7 +39,9 @@ describe.each(['default', 'strict', 'durable'] as const)('profile %s', (profile)
       const replicas = [1, 2].map((ordinal) => topology.server(ordinal));
       topology.server(0).copyMs = 60_000;
       for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
-      topology.until('both follow the master', () => replicas.every(({ alive, link }) => alive && link.master?.ordinal === 0));
+      topology.until('both follow the master', () =>
+        replicas.every(({ alive, link }) => alive && link.master?.ordinal === 0),
+      );
       expect(replicas.map(({ file }) => file.isSkipped)).toEqual([true, true]);
       topology.killPod(0);
       topology.becomesHealthy(300_000, [0]);

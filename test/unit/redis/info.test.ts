@@ -74,7 +74,11 @@ const unlinked = REPLICA.replace('status:up', 'status:down').replace('ago:4', 'a
 test.each<[name: string, text: string, expected: ServerInfo]>([
   ['a master', MASTER, master],
   ['a replica', REPLICA, replica],
-  ['a replica with a backlog', `${REPLICA}repl_backlog_active:1\nrepl_backlog_first_byte_offset:57\n`, { ...replica, streamOffset: 157, backlogStart: 57 }],
+  [
+    'a replica with a backlog',
+    `${REPLICA}repl_backlog_active:1\nrepl_backlog_first_byte_offset:57\n`,
+    { ...replica, streamOffset: 157, backlogStart: 57 },
+  ],
   ['a replica during an AOF rewrite', `${REPLICA}aof_rewrite_in_progress:1\n`, { ...replica, rewriting: true }],
   [
     'a replica with a scheduled AOF rewrite',
