@@ -4,7 +4,8 @@
 //   --seed      The seed of the first run. It determines the faults, but not the timing of the processes.
 //   --faults    The minimum number of faults in each run.
 //   --cuts      Instead of random faults, cuts the power of all pods this many times in each run. Prints a line for each cut.
-//   --during    With --cuts, the comma-separated activities that the cuts interrupt in turn; writes, rewrite, sync or restore.
+//   --during    With --cuts, the comma-separated activities that the cuts interrupt in turn; writes, rewrite, sync, restore,
+//               stop (a replica saves its snapshot) or resume (it loads the snapshot and rewrites its AOF).
 //   --profile   With --cuts, another profile. Only `durable` fails if it loses a write.
 //   --checkout  The folder of the built checkout to test.
 //   --keep      Keeps the logs and the history of every run, instead of only those of failed runs.

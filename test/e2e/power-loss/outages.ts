@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { runRestoreJob } from '../../../src/programs/backup/restore/job.js';
@@ -7,7 +7,7 @@ import type { Random } from '../../../src/simulator/model/random.js';
 import { jobOptions } from '../../integration/restore/job-options.js';
 import { foreignBackup } from '../../integration/restore/support.js';
 import { populate } from '../../integration/topology/support/data.js';
-import { onVolume } from '../../integration/topology/support/volume.js';
+import { addToConfiguration, onVolume } from '../../integration/topology/support/volume.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import { cutPower } from './faults.js';
 import type { Machines } from './machines.js';
@@ -43,6 +43,22 @@ export const ACTIVITIES = {
     async isUnderWay({ view }, replica) {
       const info = await view.info(replica);
       return info.master_sync_in_progress === '1' || info.aof_rewrite_in_progress === '1';
+    },
+  },
+  stop: {
+    start: async (rehearsal, replica) => void rehearsal.deletePod(replica),
+    isUnderWay: async (rehearsal, replica) =>
+      readdirSync(onVolume(rehearsal, replica, 'redis')).some((name) => /^temp-\d+\.rdb$/.test(name)),
+  },
+  resume: {
+    async start(rehearsal, replica) {
+      await rehearsal.replacePod(replica);
+      const delays = [`key-load-delay ${KEY_DELAY}`, `rdb-key-save-delay ${KEY_DELAY}`];
+      addToConfiguration(rehearsal, replica, [...delays, 'loading-process-events-interval-bytes 1024'].join('\n'));
+    },
+    async isUnderWay({ view }, replica) {
+      const info = await view.info(replica, 'persistence');
+      return info.aof_enabled === '0' || info.aof_rewrite_in_progress === '1';
     },
   },
 } satisfies Record<string, Activity>;
@@ -149,6 +165,9 @@ export class OutageRun {
     for (const pod of servers) await view.redis(pod, 'CONFIG', 'SET', 'rdb-key-save-delay', KEY_DELAY);
     const writer = rehearsal.writer();
     await rehearsal.until(() => writer.acks.length >= WRITES_BEFORE_CUT, 'writes have not resumed');
+    // Only a server that has written its AOF saves a snapshot when it stops.
+    const isOutdated = () => existsSync(onVolume(rehearsal, replica, 'redis.outdated'));
+    if (during === 'stop' || during === 'resume') await rehearsal.until(() => !isOutdated(), 'the AOF is not written');
     await activity.start(rehearsal, replica);
     await rehearsal.until(() => activity.isUnderWay(rehearsal, replica), `the ${during} has not begun`);
     await sleep(random.below(MAX_CUT_DELAY_MS));

@@ -114,7 +114,7 @@ export class FaultRun {
     for (const pod of rehearsal.servers) {
       await this.until(`${pod} has not written its append-only file`, async () => {
         const info = await rehearsal.view.info(pod, 'persistence');
-        return info.aof_rewrite_in_progress === '0' && info.aof_rewrite_scheduled === '0';
+        return info.aof_enabled === '1' && info.aof_rewrite_in_progress === '0' && info.aof_rewrite_scheduled === '0';
       });
     }
   }

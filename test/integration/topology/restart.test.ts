@@ -187,51 +187,43 @@ it('a server that is loading its snapshot takes part in a failover without anoth
   expect(timesLogged(rehearsal, replica, 'server-killed')).toBe(0);
 });
 
-it(
-  'skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected',
-  LONG,
-  async () => {
-    const { rehearsal, master, replica, other } = await started({}, 10);
-    await rehearsal.crashPod(other);
-    await rehearsal.view.redis(master, 'SET', 'late', 'yes');
-    await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
-    await rehearsal.crashPod(replica);
-    const increment = appendOnlyFile(rehearsal, replica, 'incr');
-    const before = readFileSync(increment);
-    const loads = () => rehearsal.log(replica, 'redis').split('DB loaded from append only file').length;
-    const loadsBefore = loads();
-    await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
-    rehearsal.start([replica]);
-    await untilLogged(rehearsal, 'loads=nothing', [replica]);
-    // The agent restores changed settings every 5 s, and must not enable the AOF of the empty server.
-    await sleep(6000);
-    await expect(rehearsal.view.redis(replica, 'GET', 'late')).rejects.toThrow('MASTERDOWN');
-    expect(loads()).toBe(loadsBefore);
-    expect(readFileSync(increment).equals(before)).toBe(true);
-    expect(existsSync(onVolume(rehearsal, replica, 'redis.outdated'))).toBe(false);
+it('skips a large AOF, keeps it until the sync is on disk, and loads it if it is elected', LONG, async () => {
+  const { rehearsal, master, replica, other } = await started({}, 10);
+  await rehearsal.crashPod(other);
+  await rehearsal.view.redis(master, 'SET', 'late', 'yes');
+  await rehearsal.until(async () => (await rehearsal.view.redis(replica, 'GET', 'late')) === 'yes', 'it lags');
+  await rehearsal.crashPod(replica);
+  const increment = appendOnlyFile(rehearsal, replica, 'incr');
+  const before = readFileSync(increment);
+  const loads = () => rehearsal.log(replica, 'redis').split('DB loaded from append only file').length;
+  const loadsBefore = loads();
+  await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '1000000');
+  rehearsal.start([replica]);
+  await untilLogged(rehearsal, 'loads=nothing', [replica]);
+  // The agent restores changed settings every 5 s, and must not enable the AOF of the empty server.
+  await sleep(6000);
+  await expect(rehearsal.view.redis(replica, 'GET', 'late')).rejects.toThrow('MASTERDOWN');
+  expect(loads()).toBe(loadsBefore);
+  expect(readFileSync(increment).equals(before)).toBe(true);
+  expect(existsSync(onVolume(rehearsal, replica, 'redis.outdated'))).toBe(false);
 
-    await rehearsal.crashPod(master);
-    rehearsal.loseVolume(master);
-    rehearsal.start([master, other]);
-    expect(await rehearsal.healthy()).toBe(replica);
-    expect(timesLogged(rehearsal, replica, 'elected-without-its-file')).toBe(1);
-    for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
-    await untilOnDisk(rehearsal);
-  },
-);
+  await rehearsal.crashPod(master);
+  rehearsal.loseVolume(master);
+  rehearsal.start([master, other]);
+  expect(await rehearsal.healthy()).toBe(replica);
+  expect(timesLogged(rehearsal, replica, 'elected-without-its-file')).toBe(1);
+  for (const pod of rehearsal.servers) expect(await rehearsal.view.redis(pod, 'GET', 'late')).toBe('yes');
+  await untilOnDisk(rehearsal);
+});
 
-it(
-  'loses nothing if all pods are deleted at once',
-  LONG,
-  async () => {
-    const { rehearsal } = await started(STRICT, 10);
-    const writer = rehearsal.writer();
-    await acknowledged(rehearsal, writer, 100);
-    await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
-    rehearsal.start();
-    await rehearsal.healthy();
-    await untilOnDisk(rehearsal);
-    expect(await writer.report()).toMatchObject({ lost: 0 });
-    for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
-  },
-);
+it('loses nothing if all pods are deleted at once', LONG, async () => {
+  const { rehearsal } = await started(STRICT, 10);
+  const writer = rehearsal.writer();
+  await acknowledged(rehearsal, writer, 100);
+  await Promise.all(rehearsal.servers.map((pod) => rehearsal.deletePod(pod)));
+  rehearsal.start();
+  await rehearsal.healthy();
+  await untilOnDisk(rehearsal);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+  for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'loads=snapshot')).toBe(0);
+});
