@@ -1,5 +1,6 @@
 import type { DataSummary } from '../../contract/replacement.js';
 import { type BridgeStatus, dataOfSite, lastSecond, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
+import { movedTo } from '../../contract/writer.js';
 
 /**
  * The next step of the `promote` command.
@@ -83,6 +84,10 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
     // A server may load older data from its files when it restarts.
     if (!site?.position)
       sentences.push('Servers have stopped or restarted since the lag was measured, so more writes may be missing.');
+  }
+  const external = movedTo(site?.record) ?? movedTo(peer?.record);
+  if (external) {
+    sentences.push(`A cutover has moved the writes to ${external}, which stays writable. Stop all writes there first.`);
   }
   if (peer?.record.role === 'active') {
     sentences.push('The other site is still active.');

@@ -39,6 +39,11 @@ export async function observeRunningData(jobs: BackupJobs): Promise<RunningData>
       `A restore needs a majority of the servers' agents to report the same data set, and ${statuses.length} of ${size} reply. Run 'cdkrs status' to see why.`,
     );
   }
+  if (status.writer?.migration && status.writer.role !== 'active') {
+    throw new Error(
+      `The topology is read-only because of a cutover to ${status.writer.migration.external}. Nothing was changed. See docs/migration.md#make-the-topology-writable-again`,
+    );
+  }
   const unfinished = isRestoring(status) ? status.load?.replaces : undefined;
   const id = unfinished?.id ?? status.id;
   const infos = pods.flatMap(loadedInfoOf);

@@ -274,7 +274,11 @@ export class Mover {
     request: CutoverRequest,
     task: Task,
   ): Promise<Pick<CutoverContext, 'roles' | 'session' | 'offset'>> {
-    if (this.attempt.isCopying) throw new Error('The copy is not complete.');
+    if (this.attempt.isCopying) {
+      throw new Error(
+        'The copy is not complete. See docs/migration.md#promote-a-topology-by-hand if the source is lost.',
+      );
+    }
     this.restart();
     await this.work.catch(() => {});
     const roles = this.rolesFor(request);

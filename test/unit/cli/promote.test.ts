@@ -32,6 +32,12 @@ test('a switch is refused at once if both contexts lead to the same site', () =>
   expect(planSwitch(status, status)).toEqual({ do: 'refuse', reason: expect.stringContaining('same site') });
 });
 
+test('a forced promotion names the external Redis to which a cutover has moved the writes', () => {
+  const migration = { direction: 'from', external: 'source:6379', id: 'A', startTerm: 0 } as const;
+  const moved = { ...west, record: { version: 3, role: 'demoted', term: 2, migration } } as const;
+  expect(describeLoss(bridge('disconnected', moved))).toContain('source:6379, which stays writable');
+});
+
 test('a forced promotion warns that the lag does not cover a restart of the servers', () => {
   const restarted = siteStatus('west', { position: undefined });
   expect(describeLoss(bridge('disconnected', restarted))).toContain('more writes may be missing');

@@ -81,6 +81,15 @@ describe('restore in place', () => {
     expect(steps(standIn)).not.toContain('restore');
   });
 
+  test('is refused in the preview if a cutover has moved the writes', async () => {
+    const migration = { direction: 'to', external: 'target:6379', id: 'A', startTerm: 0 } as const;
+    const members = memberAnswers('receiving', { version: 3, role: 'demoted', term: 1, migration });
+    const standIn = cluster('receiving', [LISTED], members);
+    const { status, stderr } = await standIn.run(...UNDO);
+    expect([status, steps(standIn)]).toEqual([1, []]);
+    expect(stderr).toContain('target:6379');
+  });
+
   test('continues an interrupted restore without a backup of the partly replaced data', async () => {
     const standIn = cluster('receiving', [LISTED, EVENTS.tested, EVENTS.restored, EVENTS.taken]);
     expect((await standIn.run(...UNDO, '--replace', RUNNING)).status).toBe(0);

@@ -2,6 +2,7 @@ import type { BackupEvent } from '../../../../src/contract/backup.js';
 import type { Backup, Catalog, CatalogEntry } from '../../../../src/contract/backups/catalog.js';
 import { labels as labelsOf } from '../../../../src/contract/labels.js';
 import type { Phase } from '../../../../src/contract/receiving.js';
+import type { WriterRecord } from '../../../../src/contract/writer.js';
 import { synth } from '../../constructs/synth.js';
 import type { Answers } from './fake-kubectl.js';
 import { statusOf } from './observed.js';
@@ -70,7 +71,7 @@ export function jobAnswers(...events: BackupEvent[]): Answers {
 }
 
 /** The replies for three servers with three keys. In the phase `receiving`, a restore of `RUNNING` is unfinished. */
-export function memberAnswers(phase: Phase): Answers {
+export function memberAnswers(phase: Phase, writer?: WriterRecord): Answers {
   const labels = labelsOf('cache', 'server');
   const pods = SERVERS.map((ordinal) => ({
     kind: 'Pod',
@@ -85,7 +86,7 @@ export function memberAnswers(phase: Phase): Answers {
   const load = { source: 'restore', state: 'loading', replaces: { id: RUNNING, epoch: 1, keys: 3 } };
   const incarnation = phase === 'active' ? { phase, id: RUNNING } : { phase, id: 'bbbb2222bbbb2222', load };
   const deviation = { servers: { 0: { keys: 3, role: phase === 'active' ? 'master' : 'replica' } } } as const;
-  const status = (ordinal: number) => out({ ...statusOf(ordinal, deviation), incarnation });
+  const status = (ordinal: number) => out({ ...statusOf(ordinal, deviation), incarnation: { ...incarnation, writer } });
   return {
     'get pods,statefulsets': out({ items: [set, ...pods] }),
     ...Object.fromEntries(SERVERS.map((ordinal) => [`exec cache-${ordinal} `, status(ordinal)])),
