@@ -59,7 +59,7 @@ it('rejects clocks, timers, randomness and process in decisions, and import cycl
     [`${DECIDE}/allowed.ts`]: 'export const half = Math.floor(3 / 2);',
     'src/programs/mover/decide/random.ts': 'export const draw = Math.random();',
     'src/contract/environment.ts': 'export const home = process.env.HOME;',
-    'src/programs/agent/clock.ts': 'export const now = Date.now() + Math.random();',
+    'src/programs/agent/common/clock.ts': 'export const now = Date.now() + Math.random();',
     'src/cli/one.ts': "import './two.js';",
     'src/cli/two.ts': "import './one.js';",
   });

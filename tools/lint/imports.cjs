@@ -11,7 +11,7 @@ const PURE = [
   DECIDE,
   PROTOCOL,
   '^src/contract/(?!backups/)',
-  '^src/programs/agent/events\\.ts$',
+  '^src/programs/agent/common/events\\.ts$',
   '^src/redis/(info|outcome)\\.ts$',
 ];
 
@@ -62,6 +62,38 @@ const rules = [
     'verification',
     'topology',
   ]),
+  ...orderRules('programs/agent', [
+    'common',
+    'protocol',
+    'decide',
+    'drive',
+    'config',
+    'discovery',
+    'tls',
+    'render',
+    'auth',
+    'agent-context',
+    'observe',
+    'report',
+    'act',
+    'agent',
+    'http',
+    'commands',
+    'main',
+  ]),
+  {
+    name: 'no-cycles',
+    comment: 'Move what both files need, including types, to a third file.',
+    // The simulated servers, pods and network refer to each other's types. Biome forbids cycles of values there too.
+    from: { path: '^src/', pathNot: '^src/simulator/model/' },
+    to: { circular: true },
+  },
+  {
+    name: 'gateway-stands-without-agent',
+    comment: 'Move code that both programs need to src/programs/runtime.',
+    from: { path: '^src/programs/gateway/' },
+    to: { path: '^src/programs/agent/' },
+  },
   {
     name: 'decide-is-pure',
     comment: 'A decision may use only pure modules, directly or indirectly. Pass it data, and return an order.',

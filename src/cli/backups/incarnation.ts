@@ -1,5 +1,5 @@
 import type { IncarnationStatus } from '../../contract/receiving.js';
-import type { ObservedPod } from '../status/observe.js';
+import type { ObservedPod } from '../status/observation.js';
 
 /**
  * Returns the ID and state of each server's data set, as reported by its agent. Each data set has its own folder of

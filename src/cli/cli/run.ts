@@ -4,7 +4,7 @@ import { UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { printError } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
-import type { ObservedPod } from '../status/observe.js';
+import type { ObservedPod } from '../status/observation.js';
 import session from './session.sh';
 
 export interface CliOptions {

@@ -1,7 +1,7 @@
 import { inParallel } from '../shared/in-parallel.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { containersOf } from '../shared/kubernetes.js';
-import type { Observation } from '../status/observe.js';
+import type { Observation } from '../status/observation.js';
 
 const LOG_LINES = 2000;
 const CONCURRENT_PODS = 4;

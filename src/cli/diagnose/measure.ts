@@ -5,7 +5,7 @@ import { runInAgent } from '../shared/agents.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { containersOf } from '../shared/kubernetes.js';
 import type { Evaluation } from '../status/evaluation.js';
-import type { Observation, ObservedPod } from '../status/observe.js';
+import type { Observation, ObservedPod } from '../status/observation.js';
 import throttlingScript from './throttling.sh';
 
 /** Only events of the last five minutes count as the cause of a current problem. */

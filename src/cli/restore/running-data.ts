@@ -4,7 +4,8 @@ import type { DataSummary } from '../../contract/replacement.js';
 import { incarnationsOf } from '../backups/incarnation.js';
 import type { BackupJobs } from '../shared/backup-jobs.js';
 import { BridgePod } from '../shared/bridge-pod.js';
-import { type ObservedPod, observeMembers } from '../status/observe.js';
+import type { ObservedPod } from '../status/observation.js';
+import { observeMembers } from '../status/observe.js';
 
 /** The data that an in-place restore would replace. */
 export interface RunningData {

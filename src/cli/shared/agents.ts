@@ -1,4 +1,5 @@
-import { AGENT, type ObservedPod, observeMembers } from '../status/observe.js';
+import type { ObservedPod } from '../status/observation.js';
+import { AGENT, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
 import type { Kubectl } from './kubectl.js';
 

@@ -1,5 +1,5 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
-import type { ObservedPod } from './observe.js';
+import type { ObservedPod } from './observation.js';
 
 /** An agent's report on a server or Sentinel is ignored if it is older than this. */
 const MAX_REPORT_AGE_MS = 5000;

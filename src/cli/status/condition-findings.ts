@@ -1,7 +1,7 @@
 import type { Condition } from '../../contract/agent-status.js';
 import { CONDITION_LIST, type ConditionDefinition } from '../../contract/conditions.js';
 import type { Finding } from './evaluation.js';
-import type { ObservedPod } from './observe.js';
+import type { ObservedPod } from './observation.js';
 
 /** Stands in for a condition that only a newer agent has. */
 const UNKNOWN_CONDITION: Pick<ConditionDefinition, 'finding' | 'fix' | 'causes'> = {

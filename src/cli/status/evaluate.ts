@@ -8,7 +8,7 @@ import type { Evaluation, Finding, SentinelRow, ServerRow, StatusVerdict, Wait }
 import { imageFindings, trustFindings, versionFindings } from './findings.js';
 import { leftoverFindings } from './leftovers.js';
 import { objectFindings } from './object-findings.js';
-import type { Observation, ObservedPod } from './observe.js';
+import type { Observation, ObservedPod } from './observation.js';
 import { passwordFindings, passwordRows, rotationFindings } from './passwords.js';
 import { podFindings, unexplainedPodFindings, waitFindings } from './pod-findings.js';
 import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';

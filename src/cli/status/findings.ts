@@ -1,7 +1,7 @@
 import { outdatedImages } from '../../contract/versions/outdated.js';
 import type { AgentView } from './agent-views.js';
 import type { Finding } from './evaluation.js';
-import type { Observation } from './observe.js';
+import type { Observation } from './observation.js';
 
 /**
  * Matches the Kubernetes versions with the bug kubernetes#136910: after a restart, the kubelet loses track of running

@@ -1,70 +1,24 @@
-import { type AgentStatus, parseAgentStatus } from '../../contract/agent-status.js';
+import { parseAgentStatus } from '../../contract/agent-status.js';
 import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { today } from '../shared/image-warnings.js';
 import { inParallel } from '../shared/in-parallel.js';
-import type { Kubectl, KubectlProps, RunOptions } from '../shared/kubectl.js';
+import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
 import type { Target } from '../shared/target.js';
-import { type BackupsUnreadable, type ObservedBackups, observeBackups } from './backups.js';
-import { type ObservedLeftovers, observeLeftovers } from './leftovers.js';
+import { observeBackups } from './backups.js';
+import { observeLeftovers } from './leftovers.js';
 import { findObject, type ObservedObjects, observeObjects } from './objects.js';
-import { isReady, type PodProblem, podProblem } from './pod-problem.js';
+import type { Observation, ObservedPod, ObservedStatefulSet } from './observation.js';
+import { isReady, podProblem } from './pod-problem.js';
 import { incarnationOf, isReceiving } from './receiving.js';
 import type { ObservedConnections } from './routing-findings.js';
-import { type ObservedBridge, observeBridge } from './site.js';
-import { observeSwitchedServices, type RevertedServices } from './switched-services.js';
-import { type ObservedTransfer, observeTransfer } from './transfer.js';
-
-export interface ObservedPod {
-  readonly name: string;
-  readonly component: 'server' | 'sentinel';
-  readonly node?: string;
-  readonly ready: boolean;
-  /** The pod's problem according to Kubernetes, if any. */
-  readonly problem?: PodProblem;
-  readonly agent?: AgentStatus;
-  /** The reason why the agent's status is missing. */
-  readonly silence?: string;
-}
-
-export interface ObservedStatefulSet {
-  readonly name: string;
-  readonly component: 'server' | 'sentinel';
-  readonly replicas: number;
-}
-
-/** Everything that `status` reads from the cluster, as input for `evaluate`. */
-export interface Observation {
-  readonly topology: string;
-  /** The kubectl context and namespace, which are added to suggested commands. */
-  readonly target?: KubectlProps;
-  /** The folder of the topology's manifests, for suggested commands. @default - dist/NAME */
-  readonly outputFolder?: string;
-  readonly objects?: ObservedObjects;
-  /** The results of test connections through the Services. Undefined if no agent can run the tests. */
-  readonly connections?: ObservedConnections;
-  /** The API server's version, such as `v1.35.2`. It is read only for topologies with TLS. */
-  readonly kubernetes?: string;
-  readonly sets: readonly ObservedStatefulSet[];
-  readonly pods: readonly ObservedPod[];
-  /** The state of the migration or restore in progress, if any. */
-  readonly transfer?: ObservedTransfer;
-  /** The status of the pod that connects to the other disaster recovery site. Undefined without `standbyOf`. */
-  readonly bridge?: ObservedBridge;
-  /** The state of the backup CronJobs. Undefined if the topology has no backups. */
-  readonly backups?: ObservedBackups | BackupsUnreadable;
-  /** The Services that `cutover --switch-service` pointed at the topology, but whose selectors have since changed. */
-  readonly revertedServices?: RevertedServices;
-  readonly leftovers?: ObservedLeftovers;
-  /** The images of all containers in the topology's pods. */
-  readonly images: readonly string[];
-  /** The current UTC date, as YYYY-MM-DD. */
-  readonly day: string;
-}
+import { observeBridge } from './site.js';
+import { observeSwitchedServices } from './switched-services.js';
+import { observeTransfer } from './transfer.js';
 
 /**
  * The shortest request timeout that `status` uses if `--timeout` is not given. A cluster normally replies within a

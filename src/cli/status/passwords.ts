@@ -1,7 +1,7 @@
 import type { KubectlProps } from '../shared/kubectl.js';
 import { withTargetFlags } from '../shared/suggested.js';
 import type { Finding, PasswordRow } from './evaluation.js';
-import type { ObservedPod } from './observe.js';
+import type { ObservedPod } from './observation.js';
 import { componentSubject } from './root-causes.js';
 
 /** Groups the pods by the state that they report for each password. */

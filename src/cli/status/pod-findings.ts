@@ -1,5 +1,5 @@
 import type { Finding, Wait } from './evaluation.js';
-import type { ObservedPod, ObservedStatefulSet } from './observe.js';
+import type { ObservedPod, ObservedStatefulSet } from './observation.js';
 import { describePodProblem } from './pod-problem.js';
 import { componentSubject, DAMAGED_DATA } from './root-causes.js';
 

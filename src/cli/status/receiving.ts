@@ -1,7 +1,7 @@
 import { type IncarnationStatus, isRestoring } from '../../contract/receiving.js';
 import { isSiteRecord, movedTo, newestWriter } from '../../contract/writer.js';
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
-import type { Observation, ObservedPod } from './observe.js';
+import type { Observation, ObservedPod } from './observation.js';
 
 /**
  * Returns the ID, phase and loading progress of the topology's data, from the agent in the most advanced phase. The

@@ -3,7 +3,7 @@ import { isServerSet } from '../diff/objects.js';
 import { isRolledOut, type Workload } from '../shared/kubernetes.js';
 import { nextCommit, STAGED_FEATURES, type StagedFeature, TLS_STAGES } from '../shared/stages.js';
 import type { Finding } from './evaluation.js';
-import type { Observation } from './observe.js';
+import type { Observation } from './observation.js';
 
 /** Reports the stage of turning ACL users or TLS on or off, whether that stage is complete, and the next commit. */
 export function* stageFindings({ objects, pods }: Pick<Observation, 'objects' | 'pods'>): Generator<Finding> {

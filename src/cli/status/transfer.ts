@@ -1,21 +1,14 @@
 import type { BackupEvent } from '../../contract/backup.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
+import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import { movedTo } from '../../contract/writer.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding } from './evaluation.js';
+import type { ObservedTransfer } from './observation.js';
 import { isReceiving } from './receiving.js';
-
-/** The observed state of a migration or restore. */
-export interface ObservedTransfer extends Pick<MoverStatus, 'phase' | 'text'> {
-  /** The pod that copies the data. */
-  readonly pod: string;
-  /** Whether that pod is the mover, and not a restore Job. */
-  readonly isMover?: boolean;
-}
 
 type Query = (...command: string[]) => Promise<{ readonly isReply: boolean; readonly line: string }>;
 

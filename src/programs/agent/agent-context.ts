@@ -1,11 +1,11 @@
 import type { Accounts } from './auth/accounts.js';
 import type { Passwords } from './auth/passwords.js';
 import type { UserPasswords } from './auth/user-passwords.js';
-import type { Clock } from './clock.js';
+import type { Clock } from './common/clock.js';
+import type { AgentEvent } from './common/events.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import type { PodConfig } from './decide/observed-state.js';
-import type { AgentEvent } from './events.js';
-import type { MemberNames } from './tls/member-names.js';
+import type { MemberNames } from './discovery/member-names.js';
 import type { EndpointResolver, TlsStore } from './tls/tls-store.js';
 
 export interface AgentContext {

@@ -1,4 +1,4 @@
-import type { MemberAddresses } from '../agent/observe/dns.js';
+import type { MemberAddresses } from '../runtime/member-addresses.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
 
 export interface GatewaySettings {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../programs/agent/clock.js';
-import type { DurableMemory } from '../../programs/agent/decide/memory.js';
+import type { Clock } from '../../programs/agent/common/clock.js';
+import { type AgentEvent, formatEvent } from '../../programs/agent/common/events.js';
 import type {
   AgentReport,
   EngineProcess,
@@ -8,6 +8,7 @@ import type {
   PodConfig,
 } from '../../programs/agent/decide/observed-state.js';
 import { HEARTBEAT_MS } from '../../programs/agent/decide/reports.js';
+import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
 import {
   Driver,
   type DriverHost,
@@ -21,7 +22,6 @@ import { nextDue } from '../../programs/agent/drive/periodic.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
 import type { ConfirmationResult, ConnectionPurpose, Transport } from '../../programs/agent/drive/transport.js';
-import { type AgentEvent, formatEvent } from '../../programs/agent/events.js';
 import type { EpochRecord } from '../../programs/agent/protocol/state.js';
 import { SimulatedConnection, type SimulatedQuery } from './connection.js';
 import type { ScheduledEvent } from './events.js';

@@ -1,4 +1,3 @@
-import type { DurableMemory } from '../../programs/agent/decide/memory.js';
 import type {
   PodConfig,
   ReceivedSwitchover,
@@ -6,6 +5,7 @@ import type {
   VolumeData,
 } from '../../programs/agent/decide/observed-state.js';
 import { NO_DATA, UNKNOWN_POSITION } from '../../programs/agent/decide/position.js';
+import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
 import { depthOf, lastMark } from './history.js';
 import type { SimulatedVolume } from './volume.js';
 import type { World } from './world.js';

@@ -1,6 +1,6 @@
-import type { DurableMemory } from '../../programs/agent/decide/memory.js';
 import type { PodConfig, SavedSentinelState, VolumeData } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
+import type { DurableMemory } from '../../programs/agent/decide/saved-memory.js';
 import type { SimulatedAgent } from './agent.js';
 import type { ScheduledEvent } from './events.js';
 import { dataOn, NO_STATE, NO_VOLUME_DATA, type RunDir, stateOn } from './inspect.js';

@@ -1,10 +1,10 @@
+import type { AgentEvent } from '../../programs/agent/common/events.js';
 import type { PasswordProcess, PasswordStepName } from '../../programs/agent/decide/password.js';
 import type { SentinelCertificate } from '../../programs/agent/decide/renewal.js';
 import type { StaleVotesObservation } from '../../programs/agent/decide/stale-votes.js';
 import type { PasswordHost, PasswordReply } from '../../programs/agent/drive/password.js';
 import type { RenewalHost } from '../../programs/agent/drive/renewal.js';
 import type { StaleVotesHost } from '../../programs/agent/drive/stale-votes.js';
-import type { AgentEvent } from '../../programs/agent/events.js';
 import type { OutcomeKind } from '../../redis/outcome.js';
 import type { SimulatedAgent } from './agent.js';
 import type { SimulatedConnection } from './connection.js';

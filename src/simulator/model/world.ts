@@ -1,11 +1,11 @@
 import type { EventFields } from '../../contract/agent-events.js';
-import { Clock } from '../../programs/agent/clock.js';
+import { Clock } from '../../programs/agent/common/clock.js';
+import type { AgentEvent } from '../../programs/agent/common/events.js';
 import type { PodConfig } from '../../programs/agent/decide/observed-state.js';
 import type { decidePassword } from '../../programs/agent/decide/password.js';
 import type { decideRenewal } from '../../programs/agent/decide/renewal.js';
 import type { decideStaleVotes } from '../../programs/agent/decide/stale-votes.js';
 import type { Decide, Driver, DriverProps } from '../../programs/agent/drive/driver.js';
-import type { AgentEvent } from '../../programs/agent/events.js';
 import { SimulatedAgent } from './agent.js';
 import { Checks } from './checks.js';
 import type { SimulatedQuery } from './connection.js';

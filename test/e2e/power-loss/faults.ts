@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { signalAll } from '../../../src/cli/rehearse/processes.js';
-import { storeSwitchoverRequest } from '../../../src/programs/agent/switchover.js';
+import { storeSwitchoverRequest } from '../../../src/programs/agent/observe/switchover-request.js';
 import type { Random } from '../../../src/simulator/model/random.js';
 import type { ContainerName, Traffic } from '../../support/rehearsal-network.js';
 import type { Machines } from './machines.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
 import { CHECKSUMS_FILE } from '../../../src/programs/agent/observe/checksums.js';
-import type { SavedState } from '../../../src/programs/agent/state-file.js';
+import type { SavedState } from '../../../src/programs/agent/observe/state-file.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
 import { sleep, until } from '../../support/agent/wait.js';

@@ -1,4 +1,4 @@
-import { Clock } from '../../../src/programs/agent/clock.js';
+import { Clock } from '../../../src/programs/agent/common/clock.js';
 import { type Decision, decide } from '../../../src/programs/agent/decide/agent.js';
 import type { ObservedState, Vote } from '../../../src/programs/agent/decide/observed-state.js';
 import { Driver, type DriverHost, type DriverProps } from '../../../src/programs/agent/drive/driver.js';

@@ -1,4 +1,4 @@
-import { Clock } from '../../../src/programs/agent/clock.js';
+import { Clock } from '../../../src/programs/agent/common/clock.js';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
 import { Driver, type DriverHost } from '../../../src/programs/agent/drive/driver.js';
 import type {

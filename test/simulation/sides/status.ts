@@ -1,5 +1,5 @@
 import type { Finding } from '../../../src/cli/status/evaluation.js';
-import type { ObservedPod } from '../../../src/cli/status/observe.js';
+import type { ObservedPod } from '../../../src/cli/status/observation.js';
 import { incarnationOf, isReceiving, receivingFindings } from '../../../src/cli/status/receiving.js';
 import { siteFindings } from '../../../src/cli/status/site.js';
 import { transferFindings } from '../../../src/cli/status/transfer.js';

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import type { AgentContext } from '../../../src/programs/agent/agent-context.js';
 import { Accounts } from '../../../src/programs/agent/auth/accounts.js';
 import { Passwords } from '../../../src/programs/agent/auth/passwords.js';
-import { Clock } from '../../../src/programs/agent/clock.js';
+import { Clock } from '../../../src/programs/agent/common/clock.js';
+import { formatEvent } from '../../../src/programs/agent/common/events.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
-import { formatEvent } from '../../../src/programs/agent/events.js';
+import { IDENTITY_NAMES } from '../../../src/programs/agent/discovery/member-names.js';
 import { podConfigOf } from '../../../src/programs/agent/observe/pod-config.js';
-import { IDENTITY_NAMES } from '../../../src/programs/agent/tls/member-names.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';
 

@@ -4,7 +4,7 @@ import type { KubeObject, Pod, Workload } from '../../../src/cli/shared/kubernet
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
-import type { Observation } from '../../../src/cli/status/observe.js';
+import type { Observation } from '../../../src/cli/status/observation.js';
 import { describePodProblem } from '../../../src/cli/status/pod-problem.js';
 import { referencesOf, templateOf } from '../../../src/cli/status/references.js';
 import { POD_NAME_LABEL } from '../../../src/contract/labels.js';

@@ -2,11 +2,11 @@ import { serverInfo } from '../../../redis/info.js';
 import type { Reply } from '../../../redis/outcome.js';
 import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
 import { type AddressRepairMemory, decideAddressRepair, type FormerAddressUse } from '../decide/address-change.js';
 import type { MemberAddress, ServerInfo } from '../decide/observed-state.js';
+import { isSentinelOutdated } from '../discovery/address-watch.js';
 import { Periodic } from '../drive/periodic.js';
-import { event } from '../events.js';
-import { isSentinelOutdated } from '../observe/address-watch.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
+import { remove, writePrivate } from '../common/files.js';
 import type { MemberAddress, OrderResult } from '../decide/observed-state.js';
 import type { Order, VolumeFact } from '../decide/orders.js';
 import type { HostOrder } from '../drive/driver.js';
 import type { OrderResults } from '../drive/results.js';
-import { event } from '../events.js';
-import { remove, writePrivate } from '../files.js';
 import { Link } from '../observe/link.js';
 import { type Mark, markCommands } from '../observe/marks.js';
 import { type ServerConnections, serverLink } from '../observe/servers.js';

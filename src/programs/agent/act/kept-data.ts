@@ -3,7 +3,7 @@
 
 import { link, mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { syncDirectory } from '../files.js';
+import { syncDirectory } from '../common/files.js';
 
 const DUMP = 'dump.rdb';
 const AOF_FOLDER = 'appendonlydir';

@@ -3,7 +3,7 @@ import { constants, readFileSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { syncDirectory } from '../files.js';
+import { syncDirectory } from '../common/files.js';
 import type { EpochRecord } from '../protocol/state.js';
 
 /** The size of a disk sector, which a disk writes either completely or not at all. */

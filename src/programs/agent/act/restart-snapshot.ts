@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { parseInfo, type ReplicationPosition } from '../../../redis/info.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
-import { event } from '../events.js';
-import type { Lifecycle } from '../lifecycle.js';
+import { event } from '../common/events.js';
 import { SNAPSHOT } from '../observe/data-files.js';
 import { noteNoSnapshot, noteSnapshot } from '../observe/restart-note.js';
 import type { ServerConnections } from '../observe/servers.js';
+import type { Lifecycle } from './lifecycle.js';
 
 const COMMAND_TIMEOUT_MS = 1000;
 const MIB = 2 ** 20;

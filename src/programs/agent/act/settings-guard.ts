@@ -7,6 +7,7 @@ import type { Outcome } from '../../../redis/outcome.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { MasterView } from '../decide/observed-state.js';
 import {
   changedSettings,
@@ -16,7 +17,6 @@ import {
   type SettingValues,
 } from '../decide/settings.js';
 import { Periodic } from '../drive/periodic.js';
-import { type AgentEvent, event } from '../events.js';
 import type { Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
 import { quoted } from '../render/quoted.js';

@@ -1,9 +1,9 @@
 import { sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
+import type { AgentEvent } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import type { StaleVotesObservation } from '../decide/stale-votes.js';
 import { StaleVotesDriver, type StaleVotesHost } from '../drive/stale-votes.js';
-import type { AgentEvent } from '../events.js';
 import type { SentinelConnections } from '../observe/sentinels.js';
 
 const REQUEST_TIMEOUT_MS = 1000;

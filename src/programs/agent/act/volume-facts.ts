@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
+import { replaceFileOnDisk, setFlagFile } from '../common/files.js';
 import { factPath, repairPath } from '../config/paths.js';
 import type { VolumeFact } from '../decide/orders.js';
-import { replaceFileOnDisk, setFlagFile } from '../files.js';
 import { baseOf } from '../observe/append-only.js';
 
 /**

@@ -1,11 +1,10 @@
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { PasswordProcess } from '../decide/password.js';
-import type { LinkCredentials } from '../observe/link.js';
-import { type ActivePasswords, authDirectives } from '../render/auth-directives.js';
+import { type ActivePasswords, authDirectives, type Login } from '../render/auth-directives.js';
+import { hashOf } from './passwords.js';
 import type { UserPasswords } from './user-passwords.js';
 
 /** The ACL templates in the configuration directory. They list users and permissions, but no passwords. */
@@ -13,11 +12,6 @@ const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
   server: 'users.acl',
   sentinel: 'sentinel-users.acl',
 };
-
-export interface Login {
-  readonly user?: string;
-  readonly password?: string;
-}
 
 /**
  * Returns the login of an internal ACL user: its name, and a password derived from the topology's `password`.
@@ -128,11 +122,6 @@ function templatesIn(text: string): { readonly name: string; readonly permission
   });
 }
 
-/** The SHA-256 hash of a password. ACL rules contain only the hash, never the password. */
-export function hashOf(password: string): string {
-  return createHash('sha256').update(password).digest('hex');
-}
-
 /** Returns the ACL rules that enable a user with these password hashes. Without hashes, they disable the user. */
 function passwordRules(hashes: readonly string[]): string {
   return hashes.length === 0 ? 'off' : ['on', ...hashes.map((hash) => `#${hash}`)].join(' ');
@@ -141,4 +130,16 @@ function passwordRules(hashes: readonly string[]): string {
 /** Replaces all passwords of a user atomically. Existing connections stay open. */
 function setUser(name: string, hashes: readonly string[]): string[] {
   return ['ACL', 'SETUSER', name, 'resetpass', ...passwordRules(hashes).split(' ')];
+}
+
+/** The credentials for connecting to a server or Sentinel. They are read again for each new connection. */
+export interface LinkCredentials {
+  /**
+   * The ACL user to log in as.
+   * @default - the default user
+   */
+  readonly user?: string;
+  /** The password to try first. */
+  readonly used?: string;
+  readonly accepted?: string;
 }

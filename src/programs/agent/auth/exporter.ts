@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { get } from 'node:http';
+import { type AgentEvent, event } from '../common/events.js';
+import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { type AgentEvent, event } from '../events.js';
-import { replaceFile } from '../files.js';
 import { dialsTls } from '../tls/tls-store.js';
 import { loginOf } from './accounts.js';
 import type { Passwords } from './passwords.js';

@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto';
 import { linkSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readText, remove, replaceFile, writePrivate } from '../files.js';
+import { readText, remove, replaceFile, writePrivate } from '../common/files.js';
 
 /** A password read from a mounted Secret, or the reason why it cannot be used. */
 export interface MountedPassword {
@@ -111,4 +112,9 @@ function format([used, accepted = '']: readonly [string, string?]): string {
 function parse(text: string): [string, string?] {
   const [used = '', accepted = ''] = text.split('\n');
   return [used, accepted === '' ? undefined : accepted];
+}
+
+/** The SHA-256 hash of a password. ACL rules contain only the hash, never the password. */
+export function hashOf(password: string): string {
+  return createHash('sha256').update(password).digest('hex');
 }

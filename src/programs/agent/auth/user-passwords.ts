@@ -1,7 +1,6 @@
 import { join } from 'node:path';
-import { readText, replaceFile } from '../files.js';
-import { hashOf } from './accounts.js';
-import { readSecret } from './passwords.js';
+import { readText, replaceFile } from '../common/files.js';
+import { hashOf, readSecret } from './passwords.js';
 
 export interface SecretReadResult {
   readonly user: string;

@@ -1,6 +1,5 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../../runtime/settings.js';
-import type { TlsTransitionSettings } from '../tls/transition.js';
 
 export type EngineProgram = 'redis' | 'valkey';
 
@@ -209,4 +208,22 @@ function transition(read: EnvironmentReader): TlsTransitionSettings | undefined 
 function users(read: EnvironmentReader): AgentSettings['users'] {
   if (!read.has('DEFAULT_USER')) return undefined;
   return { default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']), drillUser: read.optional('DRILL_USER') };
+}
+
+/** The ports on which the server or Sentinel listens inside the pod while TLS is being turned on or off. */
+export interface InnerPorts {
+  readonly plain: number;
+  readonly tls: number;
+}
+
+/**
+ * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see
+ * `dual-mode-listener.ts`).
+ * - `accept`: outgoing connections use plaintext, and IP addresses are announced.
+ * - `prefer`: outgoing connections use TLS, and hostnames are announced.
+ */
+export interface TlsTransitionSettings {
+  readonly stage: 'accept' | 'prefer';
+  readonly redis: InnerPorts;
+  readonly sentinel: InnerPorts;
 }

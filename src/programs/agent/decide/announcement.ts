@@ -1,4 +1,4 @@
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { addressOf, isWritable, peerReports } from './reports.js';

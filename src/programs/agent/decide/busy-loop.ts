@@ -1,5 +1,4 @@
-import { event } from '../events.js';
-import { CPU_SAMPLE_INTERVAL_MS } from './memory.js';
+import { event } from '../common/events.js';
 import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
 
@@ -70,3 +69,5 @@ export function decideBusyLoop(observed: ObservedState, before: BusyLoopMemory):
     log: [event('sentinel-reconnects', { reason: 'busy-loop', cpuPercent: Math.round(cpu.percent) })],
   };
 }
+
+export const CPU_SAMPLE_INTERVAL_MS = 1000;

@@ -1,4 +1,4 @@
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { isSilent, majority, runningInfo } from './views.js';

@@ -1,4 +1,4 @@
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { ObservedState, PodConfig } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { recentReport } from './reports.js';

@@ -1,15 +1,16 @@
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import { FIRST_EPOCH } from '../protocol/local-position.js';
 import { isMajority } from '../protocol/membership.js';
 import { currentTerm, hasPromised, type Member, promisesFor } from '../protocol/rules.js';
 import { type Ballot, type Choice, NO_COORDINATOR, type Term } from '../protocol/state.js';
-import { detectFailure, type ElectionReason, type Trigger } from './detection.js';
+import { detectFailure, type Trigger } from './detection.js';
+import type { Attempt, Election, FailoverMemory } from './memory.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';
 import { addressOf, isWritable, nameServers, peerReports, recentReport, recentReports } from './reports.js';
 import type { Round } from './round.js';
 import { type Promised, type Selection, selectMaster } from './selection.js';
-import { requestVotes, type VoteRequest } from './sentinel-votes.js';
+import { requestVotes } from './sentinel-votes.js';
 import { freshInfo, isSilent, reportedMaster } from './views.js';
 
 /** Each agent waits this much longer than the one before it, so that usually only one starts an election. */
@@ -24,36 +25,6 @@ const VOTES_VALID_MS = 3000;
 const ELECTION_NEEDS: PollNeeds = { servers: 200, sentinels: 500 };
 /** Most elections end within this time. Until then, only the coordinator polls, so that the others reply sooner. */
 const BYSTANDER_MS = 100;
-
-export interface FailoverMemory {
-  /** The time since which the agent has had a ballot without a master. */
-  readonly sealedSince?: number;
-  /** The election that the agent is about to start, to supersede the ballot of the epoch `after`. */
-  readonly attempt?: Attempt;
-  /** The election that this agent coordinates. */
-  readonly election?: Election;
-  /** The time from the detection of the last crash until a replica was promoted, in milliseconds. */
-  readonly lastCrashMs?: number;
-}
-
-interface Attempt {
-  readonly reason: ElectionReason;
-  readonly after: number;
-  readonly since: number;
-  readonly votes?: VoteRequest;
-  /** The time of the last vote request, on the `realNow` clock. */
-  readonly votedAt?: number;
-  /** The reason why the last vote request failed. */
-  readonly problem?: string;
-}
-
-interface Election extends Pick<Attempt, 'reason' | 'since' | 'votedAt'> {
-  readonly epoch: number;
-  readonly preferred?: number;
-  readonly oldMaster?: number;
-  /** The running servers that promised while the election was still waiting for slower ones. */
-  readonly prompt?: readonly number[];
-}
 
 export interface FailoverState {
   readonly failover: FailoverMemory;

@@ -1,7 +1,7 @@
-import { event } from '../events.js';
-import type { DurableMemory } from './memory.js';
+import { event } from '../common/events.js';
 import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
+import type { DurableMemory } from './saved-memory.js';
 import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The interval at which the agent checks that replicas confirm writes. */

@@ -1,7 +1,7 @@
 // The limits of an operator's `promote`, which makes one server the master and so replaces the data of all others.
 
 import { whyNotReplace } from '../../../contract/replacement.js';
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import type { EpochRecord } from '../protocol/state.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';

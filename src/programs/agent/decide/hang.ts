@@ -1,5 +1,5 @@
 import type { EventFields } from '../../../contract/agent-events.js';
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import { isBusyWithScript } from './down-after.js';
 import type { AgentReport, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';

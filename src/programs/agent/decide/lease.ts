@@ -1,5 +1,5 @@
 import { usesLease } from '../../../contract/policy.js';
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import { CONFIRM_INTERVAL_MS, type FenceMemory } from './fence.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';

@@ -1,8 +1,8 @@
-import { type AgentEvent, event } from '../events.js';
-import type { DurableMemory } from './memory.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, ObservedState, PodConfig, ServerInfo } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
 import { awaitsFirstSync } from './restart.js';
+import type { DurableMemory } from './saved-memory.js';
 import { freshView, infoAt, isDetached, runningInfo } from './views.js';
 
 /** The `replica-priority` of a promotable replica, which is Redis's default. */

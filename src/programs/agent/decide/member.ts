@@ -1,7 +1,7 @@
 // Runs the failover protocol for this pod. The rules are in ../protocol. This file feeds them with observations, and
 // turns their results into orders and into the report for the other agents.
 
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import { memoryPosition, storedPosition } from '../protocol/local-position.js';
 import { NO_MEMBERSHIP } from '../protocol/membership.js';
 import { type Position, stillHolds } from '../protocol/position.js';
@@ -20,7 +20,6 @@ import {
 } from '../protocol/rules.js';
 import {
   type Ballot,
-  type Choice,
   type EpochRecord,
   isSameBallot,
   NO_BALLOT,
@@ -29,6 +28,7 @@ import {
 } from '../protocol/state.js';
 import { isBusyWithScript } from './down-after.js';
 import { mayLoseOnlyCopy } from './forced-promotion.js';
+import type { MemberMemory } from './memory.js';
 import type { AgentReport, ObservedState, ServerCondition } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { hasDiscardedData, storedData } from './position.js';
@@ -55,21 +55,6 @@ const ANNOUNCEMENT_WAIT_MS = 100;
  * (src/constructs/access/proxy-config.ts), plus 50 ms for the reply.
  */
 const PROXY_DISCOVERY_MS = 150;
-
-export interface MemberMemory {
-  /** The highest ballot that this agent has seen or opened, and the choice for that ballot. */
-  readonly ballot: Ballot;
-  readonly choice?: Choice;
-  readonly role: RoleMemory;
-  /** The order that reads the AOF of the sealed server, and the time at which that server was sealed. */
-  readonly scan?: { readonly number: number; readonly sealedAt?: number; readonly isDone?: boolean };
-  /** The time at which this master's agent learned of the next master, and whether it has disconnected the clients. */
-  readonly replaced?: { readonly at: number; readonly hasRedirected?: boolean };
-  /** Whether the server is a master that must not accept writes, because a later ballot exists. */
-  readonly isDeposed?: boolean;
-  /** The report for the other agents. Undefined until the volume has been inspected. */
-  readonly report?: AgentReport;
-}
 
 /** The facts that `decideMember` needs from the other decisions. */
 export interface MemberInput {

@@ -1,21 +1,22 @@
-import { NO_BALLOT } from '../protocol/state.js';
+import { type Ballot, type Choice, NO_BALLOT } from '../protocol/state.js';
 import type { AnnouncementMemory, SentinelPromotionMemory } from './announcement.js';
-import type { BusyLoopMemory } from './busy-loop.js';
+import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS } from './busy-loop.js';
 import type { ClientRedirectMemory } from './client-redirect.js';
+import type { ElectionReason } from './detection.js';
 import type { DownAfterMemory } from './down-after.js';
-import type { FailoverMemory } from './failover.js';
 import type { FenceMemory } from './fence.js';
 import type { HangMemory } from './hang.js';
 import type { IncarnationIdMemory } from './incarnation-id.js';
 import type { LeaseMemory } from './lease.js';
 import type { MaintenanceMemory } from './maintenance.js';
-import type { MemberMemory } from './member.js';
 import type { NodeLossMemory } from './node-loss.js';
+import type { AgentReport } from './observed-state.js';
 import type { PauseMemory } from './pause.js';
-import type { ReceivingMemory } from './receiving/receiving.js';
-import type { RestartMemory } from './restart.js';
-import type { WaitingMemory } from './round.js';
-import type { SentinelMemory } from './sentinel.js';
+import type { FeederOrderMemory } from './receiving/order-steps.js';
+import type { RoleMemory } from './role.js';
+import type { DurableMemory } from './saved-memory.js';
+import type { SentinelMemory } from './sentinel-start.js';
+import type { VoteRequest } from './sentinel-votes.js';
 import type { StartMemory } from './start.js';
 import type { SwitchoverMemory } from './switchover.js';
 
@@ -45,22 +46,6 @@ export interface Memory {
   readonly receiving: ReceivingMemory;
 }
 
-/** The state that survives a restart of the agent. It is stored in the pod's in-memory volume. */
-export interface DurableMemory {
-  /** Whether the server was master when it was last observed. */
-  readonly seenAsMaster: boolean;
-  /** Whether the master is isolated, so that its writes must stay paused. */
-  readonly fenced: boolean;
-  /** Whether the agent may have paused the server's writes. */
-  readonly paused: boolean;
-  /** Whether the local Sentinel has not reached the master since it started. */
-  readonly patient: boolean;
-  /** Set while a server that started without its AOF has not enabled it yet. */
-  readonly restart?: RestartMemory;
-}
-
-export const CPU_SAMPLE_INTERVAL_MS = 1000;
-
 export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
   return {
     durable: { seenAsMaster: false, fenced: false, paused: false, patient: false, ...durable },
@@ -85,4 +70,65 @@ export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
     incarnationId: {},
     receiving: { feederOrder: {} },
   };
+}
+
+/** Why the pod is waiting and since when. The other fields limit how often the reason is logged. */
+export interface WaitingMemory {
+  readonly reason?: string;
+  readonly since: number;
+  /** The time at which the reason last changed. */
+  readonly changedAt?: number;
+  /** The recently logged reasons, newest first. */
+  readonly logged?: readonly { readonly reason: string; readonly at: number }[];
+}
+
+export interface FailoverMemory {
+  /** The time since which the agent has had a ballot without a master. */
+  readonly sealedSince?: number;
+  /** The election that the agent is about to start, to supersede the ballot of the epoch `after`. */
+  readonly attempt?: Attempt;
+  /** The election that this agent coordinates. */
+  readonly election?: Election;
+  /** The time from the detection of the last crash until a replica was promoted, in milliseconds. */
+  readonly lastCrashMs?: number;
+}
+
+export interface MemberMemory {
+  /** The highest ballot that this agent has seen or opened, and the choice for that ballot. */
+  readonly ballot: Ballot;
+  readonly choice?: Choice;
+  readonly role: RoleMemory;
+  /** The order that reads the AOF of the sealed server, and the time at which that server was sealed. */
+  readonly scan?: { readonly number: number; readonly sealedAt?: number; readonly isDone?: boolean };
+  /** The time at which this master's agent learned of the next master, and whether it has disconnected the clients. */
+  readonly replaced?: { readonly at: number; readonly hasRedirected?: boolean };
+  /** Whether the server is a master that must not accept writes, because a later ballot exists. */
+  readonly isDeposed?: boolean;
+  /** The report for the other agents. Undefined until the volume has been inspected. */
+  readonly report?: AgentReport;
+}
+
+export interface ReceivingMemory {
+  readonly feederOrder: FeederOrderMemory;
+  /** The time since which the head has had no link to the process that imports data. */
+  readonly feederLostAt?: number;
+}
+
+export interface Attempt {
+  readonly reason: ElectionReason;
+  readonly after: number;
+  readonly since: number;
+  readonly votes?: VoteRequest;
+  /** The time of the last vote request, on the `realNow` clock. */
+  readonly votedAt?: number;
+  /** The reason why the last vote request failed. */
+  readonly problem?: string;
+}
+
+export interface Election extends Pick<Attempt, 'reason' | 'since' | 'votedAt'> {
+  readonly epoch: number;
+  readonly preferred?: number;
+  readonly oldMaster?: number;
+  /** The running servers that promised while the election was still waiting for slower ones. */
+  readonly prompt?: readonly number[];
 }

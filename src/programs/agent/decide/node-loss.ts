@@ -1,4 +1,4 @@
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import { LEASE_MS } from './lease.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';

@@ -1,5 +1,5 @@
 import type { IncarnationRecord } from '../../../contract/receiving.js';
-import type { AgentEvent } from '../events.js';
+import type { AgentEvent } from '../common/events.js';
 import type { EpochRecord, Role } from '../protocol/state.js';
 import type { MemberAddress } from './observed-state.js';
 

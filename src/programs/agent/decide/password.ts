@@ -1,4 +1,4 @@
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { BaseStep } from './orders.js';
 
 /** A process in the pod that has a password. */

@@ -1,7 +1,7 @@
 // The two ways in which an agent gets a record without an election: it replaces a lost one, or it adopts the result of a
 // failover that the Sentinels have performed.
 
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import { FIRST_EPOCH, memoryPosition, storedPosition, syncedId } from '../protocol/local-position.js';
 import { type Member, missingForRecovery, recover } from '../protocol/rules.js';
 import { type EpochRecord, NO_BALLOT } from '../protocol/state.js';

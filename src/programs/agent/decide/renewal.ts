@@ -1,5 +1,5 @@
 import { CERTIFICATE_IN_USE } from '../../../contract/agent-status.js';
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { BaseStep } from './orders.js';
 
 export interface SentinelCertificate {

@@ -5,7 +5,7 @@
 // Invariant: the AOF remains the volume's data. It is not changed until the server has synced, and a server is never
 // promoted without it. The snapshot is only an optimization, which is valid for one start.
 
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import type { ObservedState, ServerInfo } from './observed-state.js';
 import { idle, type Order, type Step, type Substitute } from './orders.js';
 import { hasData, hasDiscardedData } from './position.js';

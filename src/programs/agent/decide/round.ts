@@ -1,16 +1,6 @@
-import { type AgentEvent, event } from '../events.js';
-import type { Memory } from './memory.js';
+import { type AgentEvent, event } from '../common/events.js';
+import type { Memory, WaitingMemory } from './memory.js';
 import type { Order, PollNeeds, Step } from './orders.js';
-
-/** Why the pod is waiting and since when. The other fields limit how often the reason is logged. */
-export interface WaitingMemory {
-  readonly reason?: string;
-  readonly since: number;
-  /** The time at which the reason last changed. */
-  readonly changedAt?: number;
-  /** The recently logged reasons, newest first. */
-  readonly logged?: readonly { readonly reason: string; readonly at: number }[];
-}
 
 /** The combined result of running each of the agent's decision functions once. */
 export interface Decision {

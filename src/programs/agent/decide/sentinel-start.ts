@@ -1,8 +1,7 @@
-import { type AgentEvent, event } from '../events.js';
-import type { DurableMemory } from './memory.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { PollNeeds, Step } from './orders.js';
-import type { SentinelMemory } from './sentinel.js';
+import type { DurableMemory } from './saved-memory.js';
 import { freshView, isOpaque, isSilent, reportedMaster } from './views.js';
 
 /** How long the agent waits before it repeats an order to start or kill the Sentinel. */
@@ -170,4 +169,29 @@ function start(
     log: [...log, event('start-sentinel', { master, epoch: configEpoch })],
     again: 100,
   };
+}
+
+export interface SentinelMemory {
+  /**
+   * The time at which the agent began to ask the other Sentinels which server is master. Without saved state, the local
+   * Sentinel cannot start until they reply. If an election may be running, the Sentinel also waits until `heldUntil`.
+   */
+  readonly adoptingSince?: number;
+  readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
+  readonly heldUntil?: number;
+  /** Whether another Sentinel reported the master as down, or a failover, while the local Sentinel waited to start. */
+  readonly seesDown?: boolean;
+  readonly startedAt?: number;
+  /** The time at which the agent raised the down-after of the newly started Sentinel. */
+  readonly graceSince?: number;
+  /** The start of the current period in which the master replies to the agent but not to the local Sentinel. */
+  readonly masterRepliesSince?: number;
+  /**
+   * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
+   * milliseconds. The timeout doubles with each reset.
+   */
+  readonly reconnectAfter?: number;
+  /** The time at which the agent last killed the Sentinel. */
+  readonly killedAt?: number;
+  readonly hadDataRecorded: boolean;
 }

@@ -1,9 +1,14 @@
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import { HANG_TIMEOUT_MS } from './hang.js';
-import type { DurableMemory } from './memory.js';
 import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
 import type { Order, PollNeeds, Step } from './orders.js';
-import { SENTINEL_ORDER_RETRY_MS, type SentinelSupervision, startSentinel } from './sentinel-start.js';
+import type { DurableMemory } from './saved-memory.js';
+import {
+  SENTINEL_ORDER_RETRY_MS,
+  type SentinelMemory,
+  type SentinelSupervision,
+  startSentinel,
+} from './sentinel-start.js';
 import { freshView } from './views.js';
 
 /**
@@ -18,31 +23,6 @@ const STARTUP_GRACE_MS = 10_000;
  * to be dead.
  */
 const STUCK_LINK_MS = 3000;
-
-export interface SentinelMemory {
-  /**
-   * The time at which the agent began to ask the other Sentinels which server is master. Without saved state, the local
-   * Sentinel cannot start until they reply. If an election may be running, the Sentinel also waits until `heldUntil`.
-   */
-  readonly adoptingSince?: number;
-  readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
-  readonly heldUntil?: number;
-  /** Whether another Sentinel reported the master as down, or a failover, while the local Sentinel waited to start. */
-  readonly seesDown?: boolean;
-  readonly startedAt?: number;
-  /** The time at which the agent raised the down-after of the newly started Sentinel. */
-  readonly graceSince?: number;
-  /** The start of the current period in which the master replies to the agent but not to the local Sentinel. */
-  readonly masterRepliesSince?: number;
-  /**
-   * How long the local Sentinel may fail to reach a responsive master before its connections are reset, in
-   * milliseconds. The timeout doubles with each reset.
-   */
-  readonly reconnectAfter?: number;
-  /** The time at which the agent last killed the Sentinel. */
-  readonly killedAt?: number;
-  readonly hadDataRecorded: boolean;
-}
 
 /**
  * Starts and supervises the local Sentinel. The Sentinel always starts with all its peers configured, and with the

@@ -1,4 +1,4 @@
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import type { BaseStep } from './orders.js';
 
 export interface StaleVotesObservation {

@@ -1,4 +1,4 @@
-import { event } from '../events.js';
+import { event } from '../common/events.js';
 import { currentTerm, isChosen, type Member } from '../protocol/rules.js';
 import type { ObservedState } from './observed-state.js';
 import { idle, type Order, type Step, type Substitute } from './orders.js';

@@ -1,5 +1,5 @@
 import { SWITCHOVER_EXPIRY_MS, type SwitchoverResult } from '../../../contract/switchover.js';
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 import { isConsideredDown, type Trigger } from './detection.js';
 import type { AgentReport, ObservedState, ReceivedSwitchover, ServerInfo } from './observed-state.js';
 import { idle, type PollNeeds, type Step } from './orders.js';

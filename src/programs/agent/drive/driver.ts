@@ -1,9 +1,10 @@
-import type { Clock } from '../clock.js';
+import type { Clock } from '../common/clock.js';
+import type { AgentEvent } from '../common/events.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
-import type { DurableMemory, Memory } from '../decide/memory.js';
+import type { Memory } from '../decide/memory.js';
 import type { AgentReport, ObservedAgent, ObservedState, PodConfig } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
-import type { AgentEvent } from '../events.js';
+import type { DurableMemory } from '../decide/saved-memory.js';
 import type { EpochRecord } from '../protocol/state.js';
 import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
 import { LeaseTracker } from './lease-tracker.js';

@@ -1,5 +1,6 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import type { OutcomeKind } from '../../../redis/outcome.js';
+import type { AgentEvent } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import {
   newPasswordMemory,
@@ -10,7 +11,6 @@ import {
   type PasswordSurvey,
   decidePassword as realDecide,
 } from '../decide/password.js';
-import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
 /** The interval at which the agent checks whether a password rotation must start or advance. */

@@ -1,3 +1,4 @@
+import type { AgentEvent } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import {
   CERTIFICATE_POLL_MS,
@@ -6,7 +7,6 @@ import {
   decideRenewal as realDecide,
   type SentinelCertificate,
 } from '../decide/renewal.js';
-import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
 /** The interface through which the certificate renewal uses its environment: a real pod or the simulator. */

@@ -1,3 +1,4 @@
+import type { AgentEvent } from '../common/events.js';
 import type { PodConfig } from '../decide/observed-state.js';
 import {
   decideStaleVotes as realDecide,
@@ -5,7 +6,6 @@ import {
   type StaleVotesMemory,
   type StaleVotesObservation,
 } from '../decide/stale-votes.js';
-import type { AgentEvent } from '../events.js';
 import { Periodic } from './periodic.js';
 
 /**

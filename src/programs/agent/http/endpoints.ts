@@ -2,14 +2,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AGENT_STATUS_VERSION } from '../../../contract/agent-status.js';
 import { conditionsOf, type PodFacts } from '../../../contract/conditions.js';
 import type { Agent } from '../agent.js';
-import type { Clock } from '../clock.js';
+import type { Clock } from '../common/clock.js';
 import { awaitsElection } from '../decide/agent.js';
 import { runningInfo } from '../decide/views.js';
 import type { DiskUsageGauge } from '../observe/disk-usage.js';
 import type { WaitTracker } from '../report/log.js';
+import { whyNotReady } from '../report/readiness.js';
 import type { DualModeListener } from '../tls/dual-mode-listener.js';
 import { metrics, replicasInSync, startupMetrics } from './metrics.js';
-import { whyNotReady } from './readiness.js';
 import type { AgentEndpoints } from './server.js';
 
 /** The liveness probe fails if the decision loop, which normally runs every second, has not run for this long. */

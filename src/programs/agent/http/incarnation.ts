@@ -3,9 +3,9 @@ import { isSameSignature, signOrder } from '../../../contract/order-signature.js
 import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { derivedPassword } from '../../../redis/internal-users.js';
 import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
-import type { IncarnationDriver } from '../drive/incarnation.js';
+import type { IncarnationEndpoint } from '../observe/incarnation.js';
+import { parseOrder, readJson } from '../observe/incarnation-messages.js';
 import type { ActivePasswords } from '../render/auth-directives.js';
-import { parseOrder, readJson } from './incarnation-messages.js';
 import type { LongPolls } from './long-polls.js';
 
 /**
@@ -13,11 +13,6 @@ import type { LongPolls } from './long-polls.js';
  * agent.
  */
 const LONG_POLL_MS = 2000;
-
-export interface IncarnationEndpoint {
-  readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
-  readonly passwords: ActivePasswords;
-}
 
 /** Handles `GET` and `POST` of `/incarnation`. The protocol is described in `contract/receiving.ts`. */
 export async function serveIncarnation(

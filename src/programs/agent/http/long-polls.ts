@@ -1,4 +1,4 @@
-import type { NotReady } from './readiness.js';
+import type { NotReady } from '../report/readiness.js';
 
 /** HAProxy's current view of this server, which it sends with every health check (`http-check send-state`). */
 export type ProxyState =

@@ -2,7 +2,7 @@ import { CONDITION_LIST, conditionsOf, type PodFacts } from '../../../contract/c
 import { type IncarnationRecord, PHASES } from '../../../contract/receiving.js';
 import { CLIENT_LIMITS, type Workload } from '../../../contract/workload.js';
 import { counter, flag, gauge, type MetricFamily, type MetricSample, renderMetrics } from '../../runtime/metrics.js';
-import type { Clock } from '../clock.js';
+import type { Clock } from '../common/clock.js';
 import type { Decision } from '../decide/agent.js';
 import type { Memory } from '../decide/memory.js';
 import type { ObservedState, ServerInfo } from '../decide/observed-state.js';

@@ -10,10 +10,11 @@ import {
   sendReply,
   serveHttp,
 } from '../../runtime/http.js';
+import type { IncarnationEndpoint } from '../observe/incarnation.js';
 import { TEST_WRITE_TIMEOUT_MS } from '../observe/workload.js';
-import { type IncarnationEndpoint, serveIncarnation } from './incarnation.js';
+import { type NotReady, READINESS, type ReadinessKind } from '../report/readiness.js';
+import { serveIncarnation } from './incarnation.js';
 import { HOLD_MS, LONG_HOLD_MS, type LongPolls, parseProxyState, statusFor } from './long-polls.js';
-import { type NotReady, READINESS, type ReadinessKind } from './readiness.js';
 import { type SwitchoverEndpoint, serveSwitchover } from './switchover.js';
 
 /**

@@ -3,9 +3,9 @@ import { isSameSignature, signSwitchover } from '../../../contract/order-signatu
 import { SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import type { HttpReply } from '../../runtime/http.js';
 import type { AgentContext } from '../agent-context.js';
-import { hashOf } from '../auth/accounts.js';
-import { parseSwitchoverRequest, storeSwitchoverRequest } from '../switchover.js';
-import { readJson } from './incarnation-messages.js';
+import { hashOf } from '../auth/passwords.js';
+import { readJson } from '../observe/incarnation-messages.js';
+import { parseSwitchoverRequest, storeSwitchoverRequest } from '../observe/switchover-request.js';
 
 export type SwitchoverEndpoint = Pick<AgentContext, 'settings' | 'passwords' | 'userPasswords'>;
 

@@ -6,7 +6,7 @@ import { open, stat, watch } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
-import { formatChecked, parseChecked, readText } from '../files.js';
+import { formatChecked, parseChecked, readText } from '../common/files.js';
 import { type ByteRange, readChunks, readManifest } from './append-only.js';
 
 export const CHECKSUMS_FILE = 'checksums.json';

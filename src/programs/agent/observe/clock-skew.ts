@@ -1,9 +1,9 @@
 import { MAX_CLOCK_OFFSET_MS } from '../../../contract/conditions.js';
 import { parseInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import { nextDue } from '../drive/periodic.js';
-import { event } from '../events.js';
 import type { ServerConnections } from './servers.js';
 
 const SKEW_CHECK_INTERVAL_MS = 60_000;

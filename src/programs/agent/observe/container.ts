@@ -1,7 +1,7 @@
 import { closeSync, constants, openSync, statSync, writeSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { readText } from '../common/files.js';
 import type { EngineProcess } from '../decide/observed-state.js';
-import { readText } from '../files.js';
 
 export type EngineContainerName = 'redis' | 'sentinel';
 

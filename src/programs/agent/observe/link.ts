@@ -1,19 +1,8 @@
 import { Connection } from '../../../redis/connection.js';
 import type { Outcome, Reply } from '../../../redis/outcome.js';
 import { LIMITS, type ParserLimits } from '../../../redis/parser.js';
+import type { LinkCredentials } from '../auth/accounts.js';
 import type { EndpointResolver } from '../tls/tls-store.js';
-
-/** The credentials for connecting to a server or Sentinel. They are read again for each new connection. */
-export interface LinkCredentials {
-  /**
-   * The ACL user to log in as.
-   * @default - the default user
-   */
-  readonly user?: string;
-  /** The password to try first. */
-  readonly used?: string;
-  readonly accepted?: string;
-}
 
 export interface LinkProps {
   readonly host: string;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import type { MemoryLimitStatus } from '../../../contract/agent-status.js';
 import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
+import { readText } from '../common/files.js';
 import { Periodic } from '../drive/periodic.js';
-import { event } from '../events.js';
-import { readText } from '../files.js';
 import type { EngineContainer } from './container.js';
 
 const LIMIT_CHECK_INTERVAL_MS = 60_000;

@@ -4,9 +4,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReplicationPosition } from '../../../redis/info.js';
+import { formatChecked, parseChecked, readText, replaceFileOnDisk, setFlagFile } from '../common/files.js';
 import { restartNotePath } from '../config/paths.js';
 import type { VolumeData } from '../decide/observed-state.js';
-import { formatChecked, parseChecked, readText, replaceFileOnDisk, setFlagFile } from '../files.js';
 import { AOF_DIR } from './append-only.js';
 import { checkData, type DataSource, fingerprintOf, SNAPSHOT } from './data-files.js';
 

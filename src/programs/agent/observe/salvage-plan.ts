@@ -4,7 +4,7 @@ import { TailChecksum } from '../../replication/rdb/checksum.js';
 import { CHECKSUM_BYTES, emptyDump, OPCODE } from '../../replication/rdb/format.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
 import { findReadablePart } from '../../replication/rdb/readable-part.js';
-import { replaceFileOnDisk } from '../files.js';
+import { replaceFileOnDisk } from '../common/files.js';
 import { type ByteRange, formatManifest, MANIFEST, readChunks, sizeWithoutZeros } from './append-only.js';
 import { checkData, type DataSource } from './data-files.js';
 import type { CheckedIncrement } from './increments.js';

@@ -3,8 +3,8 @@ import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentCredentials } from '../auth/accounts.js';
 import type { MemberAddress } from '../decide/observed-state.js';
+import type { MemberNames } from '../discovery/member-names.js';
 import { nextDue } from '../drive/periodic.js';
-import type { MemberNames } from '../tls/member-names.js';
 import { Link, type LinkProps } from './link.js';
 import { serverLink } from './servers.js';
 

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { link, mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { type AgentEvent, event } from '../common/events.js';
+import { readText, replaceFileOnDisk, setFlagFile, syncDirectory } from '../common/files.js';
 import { factPath, repairPath, snapshotFlagPath } from '../config/paths.js';
 import type { VolumeData } from '../decide/observed-state.js';
 import type { Substitute } from '../decide/orders.js';
 import { NO_DATA } from '../decide/position.js';
-import { type AgentEvent, event } from '../events.js';
-import { readText, replaceFileOnDisk, setFlagFile, syncDirectory } from '../files.js';
 import type { Repair } from '../protocol/position.js';
 import { AOF_DIR, formatManifest, MANIFEST, readChunks, sequenceOf } from './append-only.js';
 import { CHECKSUMS_FILE } from './checksums.js';

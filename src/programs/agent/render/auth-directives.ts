@@ -21,3 +21,8 @@ export function authDirectives({ used, accepted }: ActivePasswords, rules: reado
   if (accepted !== undefined) return [one, user(quoted(`>${used}`), quoted(`>${accepted}`))];
   return rules.length === 0 ? [one] : [one, user(quoted(`>${used}`))];
 }
+
+export interface Login {
+  readonly user?: string;
+  readonly password?: string;
+}

@@ -1,4 +1,4 @@
-import { TLS_FILES } from '../tls/certificate.js';
+import { TLS_FILES } from '../../runtime/tls-files.js';
 import type { TlsConfig } from '../tls/tls-store.js';
 import { quoted } from './quoted.js';
 

@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import type { NotReady, ReadinessKind } from '../http/readiness.js';
+import type { NotReady, ReadinessKind } from './readiness.js';
 
 /**
  * The server's role, as the agent reports it to the proxies. `none` means that they must not route clients to this

@@ -2,8 +2,7 @@ import { createHash, createPrivateKey, type KeyObject, X509Certificate } from 'n
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-
-export const TLS_FILES = { cert: 'tls.crt', key: 'tls.key', ca: 'ca.crt' } as const;
+import { TLS_FILES } from '../../runtime/tls-files.js';
 
 /** A validated certificate with its private key and CA bundle, all in PEM format. */
 export interface ValidatedCertificate {

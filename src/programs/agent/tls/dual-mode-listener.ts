@@ -1,5 +1,5 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { type AgentEvent, event } from '../events.js';
+import { type AgentEvent, event } from '../common/events.js';
 
 /** The address and ports on which the server or Sentinel listens inside the pod, behind `DualModeListener`. */
 export interface InternalEndpoint {

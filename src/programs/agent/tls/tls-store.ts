@@ -4,11 +4,11 @@ import { basename, join } from 'node:path';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { CURRENT_CERTIFICATE_FILE } from '../../../contract/paths.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import type { AgentSettings } from '../config/agent-settings.js';
-import { replaceFile } from '../files.js';
-import { type MemberAddresses, withoutTrailingDot } from '../observe/dns.js';
-import { type CertificateRequirements, TLS_FILES, type ValidatedCertificate } from './certificate.js';
-import type { TlsTransitionSettings } from './transition.js';
+import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
+import { TLS_FILES } from '../../runtime/tls-files.js';
+import { replaceFile } from '../common/files.js';
+import type { AgentSettings, TlsTransitionSettings } from '../config/agent-settings.js';
+import type { CertificateRequirements, ValidatedCertificate } from './certificate.js';
 
 /** Maps a member's address and port to the endpoint to connect to, including TLS options. */
 export type EndpointResolver = (address: string, port: number) => Pick<Endpoint, 'host' | 'port' | 'tls'>;

@@ -1,25 +1,7 @@
+import type { MemberAddresses } from '../../runtime/member-addresses.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import type { MemberAddresses } from '../observe/dns.js';
 import type { InternalEndpoint } from './dual-mode-listener.js';
 import { addressesByName, dialsTls, type EndpointResolver, ownName, type TlsStore } from './tls-store.js';
-
-/** The ports on which the server or Sentinel listens inside the pod while TLS is being turned on or off. */
-export interface InnerPorts {
-  readonly plain: number;
-  readonly tls: number;
-}
-
-/**
- * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see
- * `dual-mode-listener.ts`).
- * - `accept`: outgoing connections use plaintext, and IP addresses are announced.
- * - `prefer`: outgoing connections use TLS, and hostnames are announced.
- */
-export interface TlsTransitionSettings {
-  readonly stage: 'accept' | 'prefer';
-  readonly redis: InnerPorts;
-  readonly sentinel: InnerPorts;
-}
 
 /**
  * Returns the `bind` directive for the server and the Sentinel. While TLS is being turned on or off, they listen only

@@ -1,6 +1,6 @@
 import { externalPorts } from '../../../contract/external-ports.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { type MemberAddresses, withoutTrailingDot } from '../../agent/observe/dns.js';
+import { type MemberAddresses, withoutTrailingDot } from '../../runtime/member-addresses.js';
 import type { AddressMapper } from './addresses.js';
 
 const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;

@@ -1,5 +1,5 @@
 import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { readSavedAddresses } from '../../agent/observe/dns.js';
+import { readSavedAddresses } from '../../runtime/member-addresses.js';
 import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
 import { certificateReader } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';

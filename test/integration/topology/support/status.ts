@@ -1,7 +1,7 @@
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { evaluate } from '../../../../src/cli/status/evaluate.js';
 import type { Evaluation } from '../../../../src/cli/status/evaluation.js';
-import type { ObservedPod } from '../../../../src/cli/status/observe.js';
+import type { ObservedPod } from '../../../../src/cli/status/observation.js';
 import { parseAgentStatus } from '../../../../src/contract/agent-status.js';
 
 /** Evaluates the agents' `/status` pages as `cdkrs status` does. */

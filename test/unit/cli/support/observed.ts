@@ -1,4 +1,4 @@
-import type { Observation, ObservedPod } from '../../../../src/cli/status/observe.js';
+import type { Observation, ObservedPod } from '../../../../src/cli/status/observation.js';
 import type { AgentStatus, MasterView, ServerInfo } from '../../../../src/contract/agent-status.js';
 import { conditionsOf, type PodFacts } from '../../../../src/contract/conditions.js';
 

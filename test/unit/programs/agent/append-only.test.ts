@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
-import { formatChecked } from '../../../../src/programs/agent/files.js';
+import { formatChecked } from '../../../../src/programs/agent/common/files.js';
 import { listFiles, readManifest } from '../../../../src/programs/agent/observe/append-only.js';
 import { CHECKSUMS_FILE } from '../../../../src/programs/agent/observe/checksums.js';
 import { checkIncrements } from '../../../../src/programs/agent/observe/increments.js';

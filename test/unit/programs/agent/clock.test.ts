@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Clock, STALL_THRESHOLD_MS } from '../../../../src/programs/agent/clock.js';
+import { Clock, STALL_THRESHOLD_MS } from '../../../../src/programs/agent/common/clock.js';
 
 /** Creates a clock whose real time the test controls. */
 function clockAt(start: number) {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { formatEvent } from '../../../../src/programs/agent/events.js';
+import { formatEvent } from '../../../../src/programs/agent/common/events.js';
 import { DualModeListener, type ListenerLimits } from '../../../../src/programs/agent/tls/dual-mode-listener.js';
 import { until } from '../../../support/agent/wait.js';
 import { freePort } from '../../../support/free-port.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/member-names.js';
 import { isLeaseRenewal } from '../../../../src/programs/agent/observe/subscription.js';
-import { IDENTITY_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
 
 it.each([
   ['a renewal by a member', ['message', 'agent:lease', 's0'], true],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatEvent } from '../../../../src/programs/agent/events.js';
+import { formatEvent } from '../../../../src/programs/agent/common/events.js';
 import { WaitTracker } from '../../../../src/programs/agent/report/log.js';
 
 it('logs a reason once, and again every 30 s while it lasts', () => {

@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { Clock } from '../../../../src/programs/agent/clock.js';
+import { Clock } from '../../../../src/programs/agent/common/clock.js';
 import type { Contact } from '../../../../src/programs/agent/decide/observed-state.js';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/discovery/member-names.js';
 import { PeerPoller } from '../../../../src/programs/agent/drive/peer.js';
 import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/peer-state.js';
 import { RespConnection } from '../../../../src/programs/agent/observe/resp-connection.js';
 import { serverQueries } from '../../../../src/programs/agent/observe/servers.js';
-import { IDENTITY_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
 import { FakeServer } from '../../redis/server.js';
 
 /** Polls a fake server that responds to INFO with `answer`, and returns the observed state after the first result. */

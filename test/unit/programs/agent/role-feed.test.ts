@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { NotReady } from '../../../../src/programs/agent/http/readiness.js';
+import type { NotReady } from '../../../../src/programs/agent/report/readiness.js';
 import { RoleFeed, type RoutingRole, roleOf } from '../../../../src/programs/agent/report/role-feed.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 

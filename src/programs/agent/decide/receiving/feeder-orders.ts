@@ -7,7 +7,7 @@ import {
   STALE_NONCE,
 } from '../../../../contract/receiving.js';
 import { isSiteRecord, movedTo } from '../../../../contract/writer.js';
-import { event } from '../../events.js';
+import { event } from '../../common/events.js';
 import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
 import { freshInfo, localServer, otherServers } from '../views.js';

@@ -1,5 +1,5 @@
 import type { IncarnationRecord, ReceiveOrder } from '../../../../contract/receiving.js';
-import { event } from '../../events.js';
+import { event } from '../../common/events.js';
 import type { Order, PollNeeds, Step } from '../orders.js';
 import type { ReceivingState } from './state.js';
 

@@ -1,6 +1,6 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
 import { newestWriter } from '../../../../contract/writer.js';
-import { event } from '../../events.js';
+import { event } from '../../common/events.js';
 import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import { addressOf, peerReports, recentReports } from '../reports.js';

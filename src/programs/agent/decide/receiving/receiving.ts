@@ -1,10 +1,10 @@
-import { event } from '../../events.js';
+import { event } from '../../common/events.js';
+import type { ReceivingMemory } from '../memory.js';
 import type { AgentReport, ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
 import type { Round } from '../round.js';
 import { runningInfo } from '../views.js';
 import { decideFeederOrder } from './feeder-orders.js';
-import type { FeederOrderMemory } from './order-steps.js';
 import { decidePhase, expectsToReceive } from './phase.js';
 import { decideManualPromotion, decidePromotion } from './promotion.js';
 import { decideRestore, withoutReplacedPeers } from './restore.js';
@@ -16,12 +16,6 @@ import { decideWriter, mayChangeWriter, withoutOutdatedPeers } from './writer.js
  * Kubernetes may give that process's IP address to another pod.
  */
 const FEEDER_TIMEOUT_MS = 30_000;
-
-export interface ReceivingMemory {
-  readonly feederOrder: FeederOrderMemory;
-  /** The time since which the head has had no link to the process that imports data. */
-  readonly feederLostAt?: number;
-}
 
 /**
  * Decides whether the topology is writable or waits for data from a migration, a restore or another site, and executes the

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decideFence, type FenceState } from '../../../../../src/programs/agent/decide/fence.js';
-import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { decidePause, type PauseMemory } from '../../../../../src/programs/agent/decide/pause.js';
+import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import { Play, playAgent } from './play.js';
 import { counter, EPOCH, OFFSET, Scene, type SceneProps } from './scene.js';
 

@@ -1,4 +1,5 @@
-import { Clock } from '../../../../../src/programs/agent/clock.js';
+import { Clock } from '../../../../../src/programs/agent/common/clock.js';
+import type { AgentEvent } from '../../../../../src/programs/agent/common/events.js';
 import type { ObservedState } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { HEARTBEAT_MS } from '../../../../../src/programs/agent/decide/reports.js';
 import {
@@ -9,7 +10,6 @@ import {
   type MutableObservedState,
 } from '../../../../../src/programs/agent/drive/driver.js';
 import { nextDue } from '../../../../../src/programs/agent/drive/periodic.js';
-import type { AgentEvent } from '../../../../../src/programs/agent/events.js';
 import type { EpochRecord } from '../../../../../src/programs/agent/protocol/state.js';
 import type { Query } from './connection.js';
 import { WorldTransport } from './transport.js';

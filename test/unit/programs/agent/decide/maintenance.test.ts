@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decideMaintenance, type MaintenanceState } from '../../../../../src/programs/agent/decide/maintenance.js';
-import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../src/programs/agent/decide/orders.js';
+import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import { recordOf } from '../../../../support/agent/protocol.js';
 import { Play } from './play.js';
 import { EPOCH, NEVER_AUTHENTICATED, ORPHAN, Scene, type SceneProps } from './scene.js';

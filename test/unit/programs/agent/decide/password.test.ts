@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatEvent } from '../../../../../src/programs/agent/common/events.js';
 import {
   decidePassword,
   newPasswordMemory,
@@ -6,7 +7,6 @@ import {
   type PasswordObservation,
   type PasswordSurvey,
 } from '../../../../../src/programs/agent/decide/password.js';
-import { formatEvent } from '../../../../../src/programs/agent/events.js';
 
 const OLD = 's3cret-1';
 const NEW = 's3cret-2';

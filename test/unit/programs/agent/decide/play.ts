@@ -1,9 +1,10 @@
+import { formatEvent } from '../../../../../src/programs/agent/common/events.js';
 import { type Decision, decide, newMemory } from '../../../../../src/programs/agent/decide/agent.js';
 import { type DownAfterMemory, decideDownAfter } from '../../../../../src/programs/agent/decide/down-after.js';
-import type { DurableMemory, Memory } from '../../../../../src/programs/agent/decide/memory.js';
+import type { Memory } from '../../../../../src/programs/agent/decide/memory.js';
 import type { ObservedState, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order, PollNeeds, Step } from '../../../../../src/programs/agent/decide/orders.js';
-import { formatEvent } from '../../../../../src/programs/agent/events.js';
+import type { DurableMemory } from '../../../../../src/programs/agent/decide/saved-memory.js';
 import type { Player } from './host.js';
 import { NEVER_AUTHENTICATED, type Scene } from './scene.js';
 

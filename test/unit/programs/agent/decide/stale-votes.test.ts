@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { formatEvent } from '../../../../../src/programs/agent/common/events.js';
 import {
   decideStaleVotes,
   STALE_VOTES_POLL_MS,
   type StaleVotesMemory,
   type StaleVotesObservation,
 } from '../../../../../src/programs/agent/decide/stale-votes.js';
-import { formatEvent } from '../../../../../src/programs/agent/events.js';
 
 const UP = ['sentinel'];
 const COUNTED = ['sentinel', 'master_down'];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/agent.js';
 import { type ProxyState, parseProxyState, statusFor } from '../../../../../src/programs/agent/http/long-polls.js';
-import { type NotReady, type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/http/readiness.js';
+import { type NotReady, type ReadinessKind, whyNotReady } from '../../../../../src/programs/agent/report/readiness.js';
 import {
   ME,
   NOW,

@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { HOLD_MS, LongPolls } from '../../../../../src/programs/agent/http/long-polls.js';
-import type { NotReady } from '../../../../../src/programs/agent/http/readiness.js';
 import { type AgentEndpoints, serveEndpoints } from '../../../../../src/programs/agent/http/server.js';
+import type { NotReady } from '../../../../../src/programs/agent/report/readiness.js';
 import { freshAddress } from '../../../../support/agent/addresses.js';
 
 describe('the HTTP server', () => {

@@ -1,14 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { CliLogin } from '../../contract/cli-login.js';
-import { derivedPassword, INTERNAL_USERS } from '../../redis/internal-users.js';
-import { listedUsers } from './auth/accounts.js';
-import { Passwords, readSecret } from './auth/passwords.js';
-import type { AgentSettings } from './config/agent-settings.js';
-import { remove, writePrivate } from './files.js';
-import { TLS_FILES } from './tls/certificate.js';
-import { internalEndpointOf } from './tls/transition.js';
+import type { CliLogin } from '../../../contract/cli-login.js';
+import { derivedPassword, INTERNAL_USERS } from '../../../redis/internal-users.js';
+import { TLS_FILES } from '../../runtime/tls-files.js';
+import { listedUsers } from '../auth/accounts.js';
+import { Passwords, readSecret } from '../auth/passwords.js';
+import { remove, writePrivate } from '../common/files.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { internalEndpointOf } from '../tls/transition.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
 /**

@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { MemberAddresses } from '../../runtime/member-addresses.js';
+import { readText, remove, replaceFile, writePrivate } from '../common/files.js';
 import { type AddressMap, decideAddressChange, type PendingChange } from '../decide/address-change.js';
-import { readText, remove, replaceFile, writePrivate } from '../files.js';
-import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
+import { type DnsProps, resolveName, saveAddresses } from './dns.js';
 
 /**
  * How often the agent resolves the Services' DNS names to detect a new ClusterIP.

@@ -1,21 +1,21 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { retry } from '../runtime/retry.js';
-import type { VolumeFacts } from './act/volume-facts.js';
-import type { AgentContext } from './agent-context.js';
-import { pidFilePath } from './config/paths.js';
-import type { DurableMemory } from './decide/memory.js';
-import type { ObservedState, SavedSentinelState, VolumeData } from './decide/observed-state.js';
-import { NO_DATA } from './decide/position.js';
-import { event } from './events.js';
-import { remove } from './files.js';
-import { readIncarnation } from './incarnation.js';
-import { recordChecksums } from './observe/checksums.js';
-import { type ContainerRun, EngineContainer } from './observe/container.js';
-import { readSentinelState, removeTemporaryFiles } from './observe/sentinel-state.js';
-import { assertWritable, DataDirectory } from './observe/volume.js';
-import type { WaitTracker } from './report/log.js';
-import { type SavedState, type ServerStart, StateFile } from './state-file.js';
+import { retry } from '../../runtime/retry.js';
+import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
+import { remove } from '../common/files.js';
+import { pidFilePath } from '../config/paths.js';
+import type { ObservedState, SavedSentinelState, VolumeData } from '../decide/observed-state.js';
+import { NO_DATA } from '../decide/position.js';
+import type { DurableMemory } from '../decide/saved-memory.js';
+import { recordChecksums } from '../observe/checksums.js';
+import { type ContainerRun, EngineContainer } from '../observe/container.js';
+import { readIncarnation } from '../observe/incarnation.js';
+import { readSentinelState, removeTemporaryFiles } from '../observe/sentinel-state.js';
+import { type SavedState, type ServerStart, StateFile } from '../observe/state-file.js';
+import { assertWritable, DataDirectory } from '../observe/volume.js';
+import type { WaitTracker } from '../report/log.js';
+import type { VolumeFacts } from './volume-facts.js';
 
 /** The interval between attempts to use a volume that has failed. */
 const VOLUME_RETRY_MS = 5000;

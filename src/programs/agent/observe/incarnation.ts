@@ -1,14 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { request } from 'node:http';
 import { join } from 'node:path';
-import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../contract/receiving.js';
-import { sendRequest } from '../runtime/http.js';
-import type { AgentContext } from './agent-context.js';
-import type { MemberAddress } from './decide/observed-state.js';
-import type { IncarnationHost } from './drive/incarnation.js';
-import { event } from './events.js';
-import { formatChecked, readStateFile, readText, repairStateFile, writeStateFile } from './files.js';
-import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
+import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../../contract/receiving.js';
+import { sendRequest } from '../../runtime/http.js';
+import type { AgentContext } from '../agent-context.js';
+import { event } from '../common/events.js';
+import { formatChecked, readStateFile, readText, repairStateFile, writeStateFile } from '../common/files.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import type { IncarnationDriver, IncarnationHost } from '../drive/incarnation.js';
+import type { ActivePasswords } from '../render/auth-directives.js';
+import { parseRecord, parseStatus, readJson } from './incarnation-messages.js';
 
 /** The timeout for a request to another agent, which may delay its reply to a long poll by up to 2 s. */
 const REQUEST_TIMEOUT_MS = 3000;
@@ -105,4 +106,9 @@ export class PodIncarnation implements IncarnationHost {
     response.resume();
     return undefined;
   }
+}
+
+export interface IncarnationEndpoint {
+  readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
+  readonly passwords: ActivePasswords;
 }

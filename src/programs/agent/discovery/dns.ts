@@ -1,16 +1,16 @@
 import { lookup } from 'node:dns/promises';
-import { readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
+import { rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  type MemberAddresses,
+  readSavedAddresses,
+  savedAddressesPath,
+  withoutTrailingDot,
+} from '../../runtime/member-addresses.js';
+import { replaceFile } from '../common/files.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { replaceFile } from '../files.js';
-
-/** The addresses of the members' Services, by ordinal. They stay the same when pods are replaced. */
-export interface MemberAddresses {
-  readonly servers: readonly string[];
-  readonly sentinels: readonly string[];
-}
 
 /** The name of the hosts file on the pod's memory volume. */
 const HOSTS = 'hosts';
@@ -94,26 +94,4 @@ export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'],
 
 function pairs(names: readonly string[], addresses: readonly string[]): [string, string][] {
   return names.map((name, index) => [name, addresses[index] as string]);
-}
-
-/** Removes the trailing dot of a fully qualified name, to match the form in a certificate. */
-export function withoutTrailingDot(name: string): string {
-  return name.replace(/\.$/, '');
-}
-
-/** Returns the saved addresses, or undefined if they are missing or do not match the number of members. */
-export function readSavedAddresses(settings: DnsProps['settings']): MemberAddresses | undefined {
-  try {
-    const [servers = [], sentinels = []] = readFileSync(savedAddressesPath(settings), 'utf8')
-      .split('\n')
-      .map((line) => line.split(' ').filter((word) => isIP(word) !== 0));
-    const fits = servers.length === settings.servers.length && sentinels.length === settings.sentinels.length;
-    return fits ? { servers, sentinels } : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function savedAddressesPath({ runDir }: Pick<AgentSettings, 'runDir'>): string {
-  return join(runDir, 'located');
 }

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { AgentSettings } from './config/agent-settings.js';
-import type { Memory } from './decide/memory.js';
-import { replaceFile } from './files.js';
-import { readIncarnation } from './incarnation.js';
-import { newestSource } from './observe/data-files.js';
-import { planSalvage } from './observe/salvage-plan.js';
-import { DataDirectory } from './observe/volume.js';
-import type { Position } from './protocol/position.js';
-import { status } from './report/status.js';
+import { replaceFile } from '../common/files.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import type { Memory } from '../decide/memory.js';
+import { newestSource } from '../observe/data-files.js';
+import { readIncarnation } from '../observe/incarnation.js';
+import { planSalvage } from '../observe/salvage-plan.js';
+import { DataDirectory } from '../observe/volume.js';
+import type { Position } from '../protocol/position.js';
+import { status } from '../report/status.js';
 
 const OPTIONS = ['--apply', '--stop-at-damage'];
 

@@ -13,11 +13,11 @@ import { numberIn, parseInfo } from '../../../redis/info.js';
 import { BACKUP_USER, INTERNAL_USERS } from '../../../redis/internal-users.js';
 import { describe, type Reply } from '../../../redis/outcome.js';
 import { listedUsers, loginOf } from '../auth/accounts.js';
-import { topologyPassword } from '../cli-login.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../observe/link.js';
 import { tlsOptions } from '../report/connections.js';
-import { biggest, type Send, scanKeys, shortName } from './scan.js';
+import { topologyPassword } from './cli-login.js';
+import { biggest, type Send, scanKeys, shortName } from './key-scan.js';
 
 /** The timeout of each command. A server that is blocked by slow commands replies only between them. */
 const COMMAND_TIMEOUT_MS = 8000;

@@ -2,17 +2,17 @@ import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
 import type { Outcome, OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
-import type { SentinelOrders } from '../act/sentinel-orders.js';
 import type { AgentContext } from '../agent-context.js';
+import { loginOf } from '../auth/accounts.js';
+import { type MountedPassword, type Passwords, readSecret } from '../auth/passwords.js';
+import { type AgentEvent, event } from '../common/events.js';
 import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
 import type { PasswordProcess, PasswordStepName } from '../decide/password.js';
 import { PasswordDriver, type PasswordHost, type PasswordReply } from '../drive/password.js';
 import type { MutableSentinelState } from '../drive/peer-state.js';
-import { type AgentEvent, event } from '../events.js';
 import { AGENT_LIMITS, type Link } from '../observe/link.js';
 import type { SocketTransport } from '../observe/transport.js';
-import { loginOf } from './accounts.js';
-import { type MountedPassword, type Passwords, readSecret } from './passwords.js';
+import type { SentinelOrders } from './sentinel-orders.js';
 
 const REQUEST_TIMEOUT_MS = 1000;
 

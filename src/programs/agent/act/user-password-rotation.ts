@@ -1,11 +1,11 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import type { AgentContext } from '../agent-context.js';
+import type { Accounts } from '../auth/accounts.js';
+import type { UserPasswords } from '../auth/user-passwords.js';
+import { event } from '../common/events.js';
 import type { PasswordProcess } from '../decide/password.js';
 import { Periodic } from '../drive/periodic.js';
-import { event } from '../events.js';
 import type { SocketTransport } from '../observe/transport.js';
-import type { Accounts } from './accounts.js';
-import type { UserPasswords } from './user-passwords.js';
 
 /** The interval at which the users' mounted Secrets are read. */
 const SECRET_POLL_MS = 1000;

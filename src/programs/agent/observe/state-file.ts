@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import type { DurableMemory } from './decide/memory.js';
-import type { VolumeData } from './decide/observed-state.js';
-import type { Substitute } from './decide/orders.js';
-import { readText, replaceFile } from './files.js';
-import type { LoadFailure } from './observe/volume.js';
+import { readText, replaceFile } from '../common/files.js';
+import type { VolumeData } from '../decide/observed-state.js';
+import type { Substitute } from '../decide/orders.js';
+import type { DurableMemory } from '../decide/saved-memory.js';
+import type { LoadFailure } from './volume.js';
 
 /** One start of the server. */
 export interface ServerStart {

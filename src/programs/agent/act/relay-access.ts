@@ -1,11 +1,11 @@
 import { join } from 'node:path';
-import { RELAY_ACCESS_FILE, type RelayAccess } from '../../contract/relay.js';
-import type { AgentContext } from './agent-context.js';
-import { loginOf } from './auth/accounts.js';
-import type { AgentSettings } from './config/agent-settings.js';
-import { event } from './events.js';
-import { replaceFile } from './files.js';
-import { bindOf } from './tls/transition.js';
+import { RELAY_ACCESS_FILE, type RelayAccess } from '../../../contract/relay.js';
+import type { AgentContext } from '../agent-context.js';
+import { loginOf } from '../auth/accounts.js';
+import { event } from '../common/events.js';
+import { replaceFile } from '../common/files.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { bindOf } from '../tls/transition.js';
 
 const WRITE_RETRY_MS = 1000;
 

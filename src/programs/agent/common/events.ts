@@ -1,4 +1,4 @@
-import type { EventFields, EventName } from '../../contract/agent-events.js';
+import type { EventFields, EventName } from '../../../contract/agent-events.js';
 
 export interface AgentEvent {
   readonly name: EventName;
